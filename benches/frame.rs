@@ -27,7 +27,8 @@ fn main() {
 /// The sandbox with a thousand nodes and three thousand Pods, which nothing probes.
 fn scenario() -> Arc<Scenario> {
     let text = include_str!("../assets/sandbox.yaml");
-    let large = text.replacen("count: 3}", "count: 1000}", 1).replacen("replicas: 3", "replicas: 3000", 1);
+    let large =
+        text.replacen("count: 3}", "count: 1000}", 1).replacen("replicas: 3", "replicas: 3000", 1);
     let probe = "            readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}\n";
     assert_eq!(large.len(), text.len() + 6, "the sandbox is not written as this expects");
     Arc::new(load("sandbox.yaml", &large.replacen(probe, "", 1)).expect("the sandbox loads"))

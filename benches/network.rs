@@ -1,5 +1,5 @@
-//! Benchmarks of the kube-proxy state with 5,000 nodes, 10,000 Services and 100,000 endpoints. The cost of an update must
-//! depend only on what changed, and total memory must stay below 200 MB.
+//! Benchmarks of the kube-proxy state with 5,000 nodes, 10,000 Services and 100,000 endpoints. The
+//! cost of an update must depend only on what changed, and total memory must stay below 200 MB.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -23,7 +23,10 @@ fn main() {
     let before = resident_kib();
     let network = build_network(10_000, 10);
     let all = network.table().iter().map(|(_, version)| version.endpoints.len()).sum::<usize>();
-    eprintln!("{NODES} nodes, 10000 Services, {all} endpoints: {} MB", resident_kib().saturating_sub(before) / 1_024);
+    eprintln!(
+        "{NODES} nodes, 10000 Services, {all} endpoints: {} MB",
+        resident_kib().saturating_sub(before) / 1_024
+    );
     drop(network);
     divan::main();
 }
@@ -79,14 +82,26 @@ fn build_network(services: u32, endpoints: u32) -> Network {
         let name = format!("node-{node}");
         let ip = Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + node).to_string();
         let status = json!({"addresses": [{"type": "InternalIP", "address": ip}]});
-        apply_object(&mut network, read::<Node>(json!({"metadata": {"name": name}, "status": status})), SimTime::ZERO);
+        apply_object(
+            &mut network,
+            read::<Node>(json!({"metadata": {"name": name}, "status": status})),
+            SimTime::ZERO,
+        );
     }
     for service in 0..services {
         let spec = json!({"clusterIP": cluster_ip(service).to_string(), "ports": [{"port": 80, "targetPort": 8080}]});
         let metadata = json!({"namespace": "default", "name": format!("service-{service}")});
-        apply_object(&mut network, read::<Service>(json!({"metadata": metadata, "spec": spec})), SimTime::ZERO);
+        apply_object(
+            &mut network,
+            read::<Service>(json!({"metadata": metadata, "spec": spec})),
+            SimTime::ZERO,
+        );
         for number in 0..endpoints.div_ceil(100) {
-            apply_object(&mut network, slice(service, number, endpoints.min(100), true), SimTime::ZERO);
+            apply_object(
+                &mut network,
+                slice(service, number, endpoints.min(100), true),
+                SimTime::ZERO,
+            );
         }
     }
     network

@@ -1,8 +1,9 @@
-//! Benchmarks of scheduler throughput on 5,000 nodes, without an API server. Nodes and Pods are those of upstream's
-//! `test/integration/scheduler_perf`: 4 CPU, 32Gi, 110 Pods; 100m, 500Mi.
+//! Benchmarks of scheduler throughput on 5,000 nodes, without an API server. Nodes and Pods are
+//! those of upstream's `test/integration/scheduler_perf`: 4 CPU, 32Gi, 110 Pods; 100m, 500Mi.
 //!
-//! A percentage of 0 samples as many nodes as Kubernetes does by default (500 of 5,000); 100 scores all. For comparison, the
-//! uncached path, which runs every plugin on every node as upstream does, is measured with fewer Pods.
+//! A percentage of 0 samples as many nodes as Kubernetes does by default (500 of 5,000); 100 scores
+//! all. For comparison, the uncached path, which runs every plugin on every node as upstream does,
+//! is measured with fewer Pods.
 
 use std::sync::Arc;
 
@@ -56,7 +57,13 @@ impl World {
         let mut profile = Profile::default_scheduler();
         profile.percentage_of_nodes_to_score = percentage;
         let random = Seed(1).stream("kube-scheduler");
-        Self { snapshot, algorithm: Algorithm::new(profile), demands: Demands::default(), random, placed: 0 }
+        Self {
+            snapshot,
+            algorithm: Algorithm::new(profile),
+            demands: Demands::default(),
+            random,
+            placed: 0,
+        }
     }
 
     fn pods(&mut self, count: usize, spec: &Value, labels: &Value) -> Vec<Arc<PodInfo>> {
@@ -72,17 +79,21 @@ impl World {
     /// Places Pods one after another; each counts on its node before the next.
     fn place(&mut self, pods: &[Arc<PodInfo>]) {
         for pod in pods {
-            if let Ok(placement) = self.algorithm.schedule_pod(pod, &self.snapshot, &mut self.random) {
+            if let Ok(placement) =
+                self.algorithm.schedule_pod(pod, &self.snapshot, &mut self.random)
+            {
                 self.snapshot.add_pod(&placement.node, Arc::clone(pod));
                 self.placed += 1;
             }
         }
     }
 
-    /// Each Pod fails to schedule, preempts its victims, and is then scheduled on the nominated node.
+    /// Each Pod fails to schedule, preempts its victims, and is then scheduled on the nominated
+    /// node.
     fn place_with_preemption(&mut self, pods: &[Arc<PodInfo>]) {
         for pod in pods {
-            let Err(Unplaced::Unfit(error, state)) = self.algorithm.schedule_pod(pod, &self.snapshot, &mut self.random)
+            let Err(Unplaced::Unfit(error, state)) =
+                self.algorithm.schedule_pod(pod, &self.snapshot, &mut self.random)
             else {
                 continue;
             };
@@ -96,7 +107,9 @@ impl World {
             nominated.status_mut().nominated_node_name = Some(candidate.node.to_string());
             let nominated = Arc::new(self.demands.info(Arc::new(nominated)));
             self.snapshot.nominate(&candidate.node, Arc::clone(&nominated));
-            let Ok(placement) = self.algorithm.schedule_pod(&nominated, &self.snapshot, &mut self.random) else {
+            let Ok(placement) =
+                self.algorithm.schedule_pod(&nominated, &self.snapshot, &mut self.random)
+            else {
                 continue;
             };
             self.snapshot.withdraw(&pod.uid);
@@ -134,7 +147,10 @@ fn required_affinity(kind: &str, key: &str) -> Value {
 
 fn preferred_affinity(kind: &str, key: &str) -> Value {
     let term = json!({"topologyKey": key, "labelSelector": {"matchLabels": {"app": "blue"}}});
-    small_spec_with("affinity", json!({kind: {PREFERRED: [{"weight": 1, "podAffinityTerm": term}]}}))
+    small_spec_with(
+        "affinity",
+        json!({kind: {PREFERRED: [{"weight": 1, "podAffinityTerm": term}]}}),
+    )
 }
 
 /// Measures scheduling `pods` Pods with `spec`, after `before` ordinary Pods have been placed.
@@ -143,23 +159,27 @@ fn run(bencher: Bencher, percentage: usize, before: usize, pods: usize, spec: &V
     let others = world.pods(before, &small_spec(), &json!({"app": "before"}));
     world.place(&others);
     let pods = world.pods(pods, spec, &json!({"app": "blue"}));
-    bencher.counter(ItemsCount::new(pods.len())).with_inputs(|| World { placed: 0, ..world.clone() }).bench_local_refs(
+    bencher
+        .counter(ItemsCount::new(pods.len()))
+        .with_inputs(|| World { placed: 0, ..world.clone() })
+        .bench_local_refs(|world| {
+            world.place(&pods);
+            assert_eq!(world.placed, pods.len(), "every Pod finds a node");
+        });
+}
+
+/// Identical Pods at different cluster sizes, to check that the cost is linear in the number of
+/// Pods.
+#[divan::bench(args = [(0, 1_000), (0, 5_000), (100, 1_000), (100, 5_000)], sample_count = 3, sample_size = 1)]
+fn one_class(bencher: Bencher, (percentage, nodes): (usize, usize)) {
+    let mut world = World::new(nodes, percentage);
+    let pods = world.pods(nodes * 30, &small_spec(), &json!({"app": "blue"}));
+    bencher.counter(ItemsCount::new(pods.len())).with_inputs(|| world.clone()).bench_local_refs(
         |world| {
             world.place(&pods);
             assert_eq!(world.placed, pods.len(), "every Pod finds a node");
         },
     );
-}
-
-/// Identical Pods at different cluster sizes, to check that the cost is linear in the number of Pods.
-#[divan::bench(args = [(0, 1_000), (0, 5_000), (100, 1_000), (100, 5_000)], sample_count = 3, sample_size = 1)]
-fn one_class(bencher: Bencher, (percentage, nodes): (usize, usize)) {
-    let mut world = World::new(nodes, percentage);
-    let pods = world.pods(nodes * 30, &small_spec(), &json!({"app": "blue"}));
-    bencher.counter(ItemsCount::new(pods.len())).with_inputs(|| world.clone()).bench_local_refs(|world| {
-        world.place(&pods);
-        assert_eq!(world.placed, pods.len(), "every Pod finds a node");
-    });
 }
 
 /// Identical Pods without caching: every plugin runs on every node, as upstream.
@@ -187,7 +207,9 @@ fn ten_classes(bencher: Bencher) {
             )
         })
         .collect();
-    let pods: Vec<_> = (0..3_000).flat_map(|number| kinds.iter().map(move |kind| Arc::clone(&kind[number]))).collect();
+    let pods: Vec<_> = (0..3_000)
+        .flat_map(|number| kinds.iter().map(move |kind| Arc::clone(&kind[number])))
+        .collect();
     bencher
         .counter(ItemsCount::new(pods.len()))
         .with_inputs(|| world.clone())
@@ -233,10 +255,11 @@ fn preemption(bencher: Bencher) {
     let mut spec = requesting("3", "500Mi");
     spec["priority"] = json!(10);
     let high = world.pods(NODES, &spec, &json!({"app": "high"}));
-    bencher.counter(ItemsCount::new(high.len())).with_inputs(|| World { placed: 0, ..world.clone() }).bench_local_refs(
-        |world| {
+    bencher
+        .counter(ItemsCount::new(high.len()))
+        .with_inputs(|| World { placed: 0, ..world.clone() })
+        .bench_local_refs(|world| {
             world.place_with_preemption(&high);
             assert_eq!(world.placed, high.len(), "every Pod finds a node");
-        },
-    );
+        });
 }

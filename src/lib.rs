@@ -1,7 +1,8 @@
 //! podlab: a Kubernetes cluster in your terminal that you may break.
 //!
-//! This page is the architecture. A cluster is a value ([`cluster::Cluster`]) with one clock and one agenda; a run is
-//! `(scenario, seed, inputs)` and nothing else, so it can be paused, stepped, rewound, forked and asked *why*.
+//! This page is the architecture. A cluster is a value ([`cluster::Cluster`]) with one clock and
+//! one agenda; a run is `(scenario, seed, inputs)` and nothing else, so it can be paused, stepped,
+//! rewound, forked and asked *why*.
 //!
 //! # How one change travels
 //! ```text
@@ -18,8 +19,8 @@
 //! ```
 //!
 //! # The crates, lowest layer first
-//! Each folder of `src/` is a crate: `src/engine` is `podlab-engine`, and `podlab::engine` here. A crate uses only what stands
-//! above it in this list; its `Cargo.toml` says what.
+//! Each folder of `src/` is a crate: `src/engine` is `podlab-engine`, and `podlab::engine` here. A
+//! crate uses only what stands above it in this list; its `Cargo.toml` says what.
 //!
 //! | crate | what it is |
 //! |---|---|
@@ -41,7 +42,8 @@
 //! | `web/`, beside `src/` | the app as WebAssembly, and its page; of the faces it uses only `tui` |
 //!
 //! # Where to add what
-//! Each is one file among its like, and one line in the list that makes it known. A test tells of a line that was forgotten.
+//! Each is one file among its like, and one line in the list that makes it known. A test tells of a
+//! line that was forgotten.
 //!
 //! | to add | write | and put it into |
 //! |---|---|---|
@@ -58,7 +60,8 @@
 //!
 //! # What is never here
 //! - No component calls another: they write objects, others notice by watch.
-//! - No wall clock, thread, environment or hash order below `session`; `.clippy.toml` makes them compile errors.
+//! - No wall clock, thread, environment or hash order below `session`; `.clippy.toml` makes them
+//!   compile errors.
 //! - No terminal, disk or socket outside `cli`, `wire` and `class_server`.
 //! - No screen changes anything: drawing takes `&Session`.
 

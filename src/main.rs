@@ -7,7 +7,8 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// The limits on nesting in scripts and expressions assume the stack of Linux and macOS. Windows gives the main thread 1 MiB.
+/// The limits on nesting in scripts and expressions assume the stack of Linux and macOS. Windows
+/// gives the main thread 1 MiB.
 const STACK_BYTES: usize = 8 << 20;
 
 fn main() -> io::Result<ExitCode> {

@@ -1,4 +1,5 @@
-//! The class protocol. Each line is a request of seat 1, a request of the teacher, or the server's answer to one of them.
+//! The class protocol. Each line is a request of seat 1, a request of the teacher, or the server's
+//! answer to one of them.
 #![no_main]
 
 use std::sync::{Arc, LazyLock};
@@ -6,13 +7,16 @@ use std::sync::{Arc, LazyLock};
 use podlab_classroom::class::{Class, Settings};
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
-use podlab_classroom::protocol::{JoinRequest, Request, SeatAction, SeatView, TeacherAction, TeacherView};
+use podlab_classroom::protocol::{
+    JoinRequest, Request, SeatAction, SeatView, TeacherAction, TeacherView,
+};
 
 const NOW: u64 = 1_000;
 const SEAT: usize = 1;
 
-static LESSON: LazyLock<Arc<ClassLesson>> =
-    LazyLock::new(|| Arc::new(include_str!("lesson.yaml").to_owned().try_into().expect("the lesson loads")));
+static LESSON: LazyLock<Arc<ClassLesson>> = LazyLock::new(|| {
+    Arc::new(include_str!("lesson.yaml").to_owned().try_into().expect("the lesson loads"))
+});
 
 fn class_with_one_seat() -> Class {
     let settings = Settings {

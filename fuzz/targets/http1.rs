@@ -6,7 +6,10 @@ pub mod http1;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     if let http1::Parsed::Request { length, .. } = http1::parse(bytes) {
-        assert!((1..=bytes.len()).contains(&length), "the caller removes `length` bytes from its buffer");
+        assert!(
+            (1..=bytes.len()).contains(&length),
+            "the caller removes `length` bytes from its buffer"
+        );
     }
 
     podlab_machine::fuzzing::http(bytes);

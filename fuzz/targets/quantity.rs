@@ -9,7 +9,9 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     drop(Quantity::canonical(text));
 
     let Ok(quantity) = Quantity::parse(text) else { return };
-    for derived in [quantity, -quantity, quantity + quantity, -quantity - quantity, quantity.times(i64::MAX)] {
+    for derived in
+        [quantity, -quantity, quantity + quantity, -quantity - quantity, quantity.times(i64::MAX)]
+    {
         black_box((derived.value(), derived.milli_value(), derived.to_string()));
     }
 });

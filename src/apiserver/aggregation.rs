@@ -1,7 +1,8 @@
-//! The aggregation layer: routes requests for an aggregated API group to the Service that serves it.
+//! The aggregation layer: routes requests for an aggregated API group to the Service that serves
+//! it.
 //!
-//! Models `kube-aggregator/pkg/apiserver/handler_proxy.go`; the messages are those that client-go builds from its bare HTTP
-//! errors.
+//! Models `kube-aggregator/pkg/apiserver/handler_proxy.go`; the messages are those that client-go
+//! builds from its bare HTTP errors.
 
 use podlab_etcd::Store;
 use podlab_model::apiregistration::APIService;
@@ -15,14 +16,22 @@ use super::stored::Stored;
 /// The backend for a request to an aggregated group; `None` for all other groups.
 ///
 /// # Errors
-/// 404 without an APIService for the group, 503 while it is not available, 405 for anything but reading.
-pub(super) fn route(request: &Request, store: &Store<Stored>) -> Result<Option<Payload>, Box<Status>> {
+/// 404 without an APIService for the group, 503 while it is not available, 405 for anything but
+/// reading.
+pub(super) fn route(
+    request: &Request,
+    store: &Store<Stored>,
+) -> Result<Option<Payload>, Box<Status>> {
     if !metrics::is_metrics(request.kind) {
         return Ok(None);
     }
     // client-go names the verb by the HTTP method.
     let resource = request.kind.group_resource();
-    let verb = if request.verb == Verb::List || request.verb == Verb::Watch { "get" } else { request.verb.as_str() };
+    let verb = if request.verb == Verb::List || request.verb == Verb::Watch {
+        "get"
+    } else {
+        request.verb.as_str()
+    };
     let reject = |code, reason, message: &str| {
         Err(Box::new(Status::new(code, reason, format!("{message} ({verb} {resource})"))))
     };
@@ -31,14 +40,23 @@ pub(super) fn route(request: &Request, store: &Store<Stored>) -> Result<Option<P
     let Some(target) = service.and_then(|service| service.spec.as_ref()?.service.as_ref()) else {
         return reject(404, Reason::NotFound, "the server could not find the requested resource");
     };
-    let conditions = service.and_then(|service| service.status.as_ref()?.conditions.as_deref()).unwrap_or_default();
+    let conditions = service
+        .and_then(|service| service.status.as_ref()?.conditions.as_deref())
+        .unwrap_or_default();
     if !conditions.iter().any(|one| one.type_ == "Available" && one.status == "True") {
-        return reject(503, Reason::ServiceUnavailable, "the server is currently unable to handle the request");
+        return reject(
+            503,
+            Reason::ServiceUnavailable,
+            "the server is currently unable to handle the request",
+        );
     }
     if !matches!(request.verb, Verb::Get | Verb::List) {
         let message = "the server does not allow this method on the requested resource";
         return reject(405, Reason::MethodNotAllowed, message);
     }
     let or_empty = |text: &Option<String>| text.as_deref().unwrap_or_default().into();
-    Ok(Some(Payload::Aggregated { namespace: or_empty(&target.namespace), name: or_empty(&target.name) }))
+    Ok(Some(Payload::Aggregated {
+        namespace: or_empty(&target.namespace),
+        name: or_empty(&target.name),
+    }))
 }

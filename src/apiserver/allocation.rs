@@ -1,7 +1,9 @@
-//! Allocation of cluster IPs and node ports. Each is an etcd key held by one Service and written in the transaction that stores
-//! the Service. (Upstream allocates them one by one in separate objects and bitmaps, and rolls back on failure.)
+//! Allocation of cluster IPs and node ports. Each is an etcd key held by one Service and written in
+//! the transaction that stores the Service. (Upstream allocates them one by one in separate objects
+//! and bitmaps, and rolls back on failure.)
 //!
-//! Source: `pkg/registry/core/service/ipallocator`, `portallocator`, `pkg/registry/core/service/storage/alloc.go`.
+//! Source: `pkg/registry/core/service/ipallocator`, `portallocator`,
+//! `pkg/registry/core/service/storage/alloc.go`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -50,14 +52,25 @@ impl AllocationChanges {
             return;
         }
         let absent = Condition::ModRevision(Revision::NONE);
-        txn.compare.extend(self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }));
-        txn.success.extend(self.ops(&holder.copy().expect("the holder is a Service").key(), holder.cause()));
+        txn.compare.extend(
+            self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }),
+        );
+        txn.success.extend(
+            self.ops(&holder.copy().expect("the holder is a Service").key(), holder.cause()),
+        );
     }
 
-    pub(super) fn ops(&self, holder: &ObjectKey, cause: CauseId) -> impl Iterator<Item = Op<Stored>> {
+    pub(super) fn ops(
+        &self,
+        holder: &ObjectKey,
+        cause: CauseId,
+    ) -> impl Iterator<Item = Op<Stored>> {
         let put = move |key: &Key| {
-            let record =
-                self.objects.get(key).cloned().map_or_else(|| Record::Allocation(holder.clone()), Record::Object);
+            let record = self
+                .objects
+                .get(key)
+                .cloned()
+                .map_or_else(|| Record::Allocation(holder.clone()), Record::Object);
             Op::Put { key: key.clone(), value: Stored::new(record, cause), lease: None }
         };
         let delete = |key: &Key| Op::Delete(KeyRange::Key(key.clone()));
@@ -94,7 +107,8 @@ pub(super) fn allocate(
     let after = allocated_keys(service);
     let mut allocated = &after - &before;
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
-    let new_address = address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
+    let new_address =
+        address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
     let objects: BTreeMap<Key, Object> = new_address
         .into_iter()
         .flat_map(|address| service_addresses::objects(service, address, now))
@@ -111,24 +125,46 @@ pub(super) fn allocate(
 
 fn allocated_keys(service: &Service) -> BTreeSet<Key> {
     let Some(spec) = &service.spec else { return BTreeSet::new() };
-    let address = spec.cluster_ip.as_deref().filter(|address| !address.is_empty() && *address != "None");
-    let ports = spec.ports.iter().flatten().filter_map(|port| port.node_port).chain(spec.health_check_node_port);
+    let address =
+        spec.cluster_ip.as_deref().filter(|address| !address.is_empty() && *address != "None");
+    let ports = spec
+        .ports
+        .iter()
+        .flatten()
+        .filter_map(|port| port.node_port)
+        .chain(spec.health_check_node_port);
     let ports = ports.filter(|port| *port != 0);
-    address.map(storage_key::cluster_ip).into_iter().chain(ports.map(storage_key::node_port)).collect()
+    address
+        .map(storage_key::cluster_ip)
+        .into_iter()
+        .chain(ports.map(storage_key::node_port))
+        .collect()
 }
 
 /// The cluster is single-stack IPv4. Source: `alloc.go`, `initIPFamilyFields`.
 fn check_families(spec: &ServiceSpec, errors: &mut Errors) {
-    let is_headless_without_selector =
-        spec.cluster_ip.as_deref() == Some("None") && spec.selector.as_ref().is_none_or(|selector| selector.is_empty());
+    let is_headless_without_selector = spec.cluster_ip.as_deref() == Some("None")
+        && spec.selector.as_ref().is_none_or(|selector| selector.is_empty());
     if is_headless_without_selector {
         return;
     }
-    if let Some(policy) = spec.ip_family_policy.as_deref().filter(|policy| *policy == "RequireDualStack") {
-        errors.invalid("spec.ipFamilyPolicy", policy, "this cluster is not configured for dual-stack services");
+    if let Some(policy) =
+        spec.ip_family_policy.as_deref().filter(|policy| *policy == "RequireDualStack")
+    {
+        errors.invalid(
+            "spec.ipFamilyPolicy",
+            policy,
+            "this cluster is not configured for dual-stack services",
+        );
     }
-    for (index, family) in spec.ip_families.iter().flatten().enumerate().filter(|(_, family)| *family != "IPv4") {
-        errors.invalid(format_args!("spec.ipFamilies[{index}]"), family.as_str(), "not configured on this cluster");
+    for (index, family) in
+        spec.ip_families.iter().flatten().enumerate().filter(|(_, family)| *family != "IPv4")
+    {
+        errors.invalid(
+            format_args!("spec.ipFamilies[{index}]"),
+            family.as_str(),
+            "not configured on this cluster",
+        );
     }
 }
 
@@ -149,32 +185,39 @@ fn allocate_cluster_ip(
                 errors.invalid("spec.clusterIPs[0]", given, detail);
             }
             Ok(address) if !in_range(address) => {
-                let detail =
-                    format!("failed to allocate IP {given}: the provided network does not match the current range");
+                let detail = format!(
+                    "failed to allocate IP {given}: the provided network does not match the current range"
+                );
                 errors.invalid("spec.clusterIPs", cluster_ips, detail);
             }
             Ok(_) if !is_free(&storage_key::cluster_ip(given)) => {
-                let detail = format!("failed to allocate IP {given}: provided IP is already allocated");
+                let detail =
+                    format!("failed to allocate IP {given}: provided IP is already allocated");
                 errors.invalid("spec.clusterIPs", cluster_ips, detail);
             }
             Ok(_) => {}
         }
         return;
     }
-    let random_offset = |random: &mut Stream| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2);
+    let random_offset =
+        |random: &mut Stream| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2);
     let mut choices: Vec<u64> = (0..RANDOM_ATTEMPTS).map(|_| random_offset(random)).collect();
     // Fall back to a linear search, with the static band last.
     let free = |offset: &u64| is_free(&storage_key::cluster_ip(&address_at(*offset)));
-    let chosen =
-        choices.drain(..).find(free).or_else(|| (STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND).find(free));
+    let chosen = choices
+        .drain(..)
+        .find(free)
+        .or_else(|| (STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND).find(free));
     match chosen.map(address_at) {
         Some(address) => {
             spec.cluster_ips = Some(vec![address.clone()]);
             spec.cluster_ip = Some(address);
         }
-        None => {
-            errors.invalid("spec.clusterIPs", serde_json::json!([]), "failed to allocate a serviceIP: range is full")
-        }
+        None => errors.invalid(
+            "spec.clusterIPs",
+            serde_json::json!([]),
+            "failed to allocate a serviceIP: range is full",
+        ),
     }
 }
 
@@ -184,7 +227,8 @@ fn allocate_node_ports(
     random: &mut Stream,
     errors: &mut Errors,
 ) {
-    let (needs_node_ports, spec_may_have_ports) = (spec.needs_node_ports(), spec.may_have_node_ports());
+    let (needs_node_ports, spec_may_have_ports) =
+        (spec.needs_node_ports(), spec.may_have_node_ports());
     let mut own_ports = BTreeSet::new();
     for (index, port) in spec.ports.iter_mut().flatten().enumerate() {
         let field = format!("spec.ports[{index}].nodePort");
@@ -196,7 +240,8 @@ fn allocate_node_ports(
             check_requested_port(given, shared, &field, is_free, errors);
         } else if needs_node_ports {
             let free = |number: &i32| {
-                is_free(&storage_key::node_port(*number)) && !own_ports.iter().any(|(taken, _)| taken == number)
+                is_free(&storage_key::node_port(*number))
+                    && !own_ports.iter().any(|(taken, _)| taken == number)
             };
             match choose_port(free, random) {
                 Some(number) => {
@@ -220,11 +265,13 @@ fn allocate_health_check_port(
     errors: &mut Errors,
 ) {
     let field = "spec.healthCheckNodePort";
-    let taken: BTreeSet<i32> = spec.ports.iter().flatten().filter_map(|port| port.node_port).collect();
+    let taken: BTreeSet<i32> =
+        spec.ports.iter().flatten().filter_map(|port| port.node_port).collect();
     match spec.health_check_node_port.filter(|given| *given != 0) {
         Some(given) => check_requested_port(given, taken.contains(&given), field, is_free, errors),
         None => {
-            let free = |number: &i32| is_free(&storage_key::node_port(*number)) && !taken.contains(number);
+            let free =
+                |number: &i32| is_free(&storage_key::node_port(*number)) && !taken.contains(number);
             spec.health_check_node_port = choose_port(free, random);
             if spec.health_check_node_port.is_none() {
                 errors.invalid(field, 0, "failed to allocate a nodePort: range is full");
@@ -233,21 +280,31 @@ fn allocate_health_check_port(
     }
 }
 
-fn check_requested_port(given: i32, shared: bool, field: &str, is_free: &impl Fn(&Key) -> bool, errors: &mut Errors) {
+fn check_requested_port(
+    given: i32,
+    shared: bool,
+    field: &str,
+    is_free: &impl Fn(&Key) -> bool,
+    errors: &mut Errors,
+) {
     if !PORTS.contains(&given) {
         let (low, high) = (PORTS.start(), PORTS.end());
-        let detail = format!("provided port is not in the valid range. The range of valid ports is {low}-{high}");
+        let detail = format!(
+            "provided port is not in the valid range. The range of valid ports is {low}-{high}"
+        );
         errors.invalid(field, given, detail);
     } else if shared || !is_free(&storage_key::node_port(given)) {
         errors.invalid(field, given, "provided port is already allocated");
     }
 }
 
-/// Picks a random free port in the dynamic band. Falls back to a linear search, with the static band last.
+/// Picks a random free port in the dynamic band. Falls back to a linear search, with the static
+/// band last.
 fn choose_port(free: impl Fn(&i32) -> bool, random: &mut Stream) -> Option<i32> {
     let dynamic_count = (PORTS.end() - PORTS.start() - STATIC_PORTS + 1) as u64;
     let dynamic = PORTS.start() + STATIC_PORTS;
-    let choices: Vec<i32> = (0..RANDOM_ATTEMPTS).map(|_| dynamic + random.below(dynamic_count) as i32).collect();
+    let choices: Vec<i32> =
+        (0..RANDOM_ATTEMPTS).map(|_| dynamic + random.below(dynamic_count) as i32).collect();
     let chosen = choices.into_iter().find(&free);
     chosen.or_else(|| (dynamic..=*PORTS.end()).chain(*PORTS.start()..dynamic).find(&free))
 }

@@ -1,7 +1,9 @@
 //! Converts custom resources between the versions of their definition, by webhook if it names one.
 //!
-//! As with admission webhooks, a conversion that needs a call queues it and fails; it is repeated when the result is there.
-//! Source: `apiextensions-apiserver/pkg/apiserver/conversion`. **Simplified:** one call per object, and no cache.
+//! As with admission webhooks, a conversion that needs a call queues it and fails; it is repeated
+//! when the result is there.
+//! Source: `apiextensions-apiserver/pkg/apiserver/conversion`. **Simplified:** one call per object,
+//! and no cache.
 
 use std::sync::Arc;
 
@@ -72,25 +74,33 @@ impl Converter<'_> {
                     self.random,
                 ));
             };
-            let response =
-                result.as_ref().map_err(|error| format!("failed: {}", error.trim_start_matches(CALL_FAILED)));
-            *object = response.and_then(|response| converted_object(response, object, to)).map_err(|detail| {
-                let message = format!("conversion webhook for {}, Kind={} {detail}", from.api_version(), from.name());
-                Status::new(500, Reason::Unknown, message)
-            })?;
+            let response = result
+                .as_ref()
+                .map_err(|error| format!("failed: {}", error.trim_start_matches(CALL_FAILED)));
+            *object = response
+                .and_then(|response| converted_object(response, object, to))
+                .map_err(|detail| {
+                    let message = format!(
+                        "conversion webhook for {}, Kind={} {detail}",
+                        from.api_version(),
+                        from.name()
+                    );
+                    Status::new(500, Reason::Unknown, message)
+                })?;
         }
         relabel(object, kind);
         Ok(())
     }
 
-    /// Converts an object that is about to be written. If the storage version is not served, it stays in its own.
+    /// Converts an object that is about to be written. If the storage version is not served, it
+    /// stays in its own.
     pub(super) fn convert_for_storage(&mut self, object: &mut Object) -> Result<(), Box<Status>> {
         let kind = match object.kind() {
             Kind::Custom(kind) if kind.definition().conversion.is_some() => kind,
             _ => return Ok(()),
         };
-        let stored =
-            lookup::<CustomResourceDefinition>(self.store, "", &kind.definition_name()).and_then(|definition| {
+        let stored = lookup::<CustomResourceDefinition>(self.store, "", &kind.definition_name())
+            .and_then(|definition| {
                 let version = definition.spec.versions.iter().find(|version| version.storage)?;
                 kinds_of(&definition).into_iter().find(|kind| kind.info().version == version.name)
             });
@@ -99,8 +109,12 @@ impl Converter<'_> {
 }
 
 fn review(webhook: &WebhookConversion, object: &Object, to: Kind) -> Value {
-    let version = webhook.conversion_review_versions.iter().find(|one| matches!(one.as_str(), "v1" | "v1beta1"));
-    let api_version = format!("apiextensions.k8s.io/{}", version.expect("validation requires a known version"));
+    let version = webhook
+        .conversion_review_versions
+        .iter()
+        .find(|one| matches!(one.as_str(), "v1" | "v1beta1"));
+    let api_version =
+        format!("apiextensions.k8s.io/{}", version.expect("validation requires a known version"));
     let request = json!({"desiredAPIVersion": to.api_version(), "objects": [object.to_value()]});
     json!({"kind": "ConversionReview", "apiVersion": api_version, "request": request})
 }
@@ -121,13 +135,18 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     match (&*text(&response["result"]["status"]), &*text(&response["result"]["message"])) {
         ("Success", _) => {}
-        (status, "") => return Err(format!("failed: response.result.status was '{status}', not 'Success'")),
+        (status, "") => {
+            return Err(format!("failed: response.result.status was '{status}', not 'Success'"));
+        }
         (_, message) => return Err(format!("failed: {message}")),
     }
     let objects = response["convertedObjects"].as_array().map(Vec::as_slice).unwrap_or_default();
-    let [value] = objects else { return Err(format!("returned {} objects, expected 1", objects.len())) };
+    let [value] = objects else {
+        return Err(format!("returned {} objects, expected 1", objects.len()));
+    };
     let kind = Kind::Custom(to);
-    for (name, field, expected) in [("groupVersion", "apiVersion", &*kind.api_version()), ("kind", "kind", kind.name())]
+    for (name, field, expected) in
+        [("groupVersion", "apiVersion", &*kind.api_version()), ("kind", "kind", kind.name())]
     {
         let received = text(&value[field]);
         if received != expected {
@@ -138,14 +157,17 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
     }
     let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())
         .map_err(|error| format!("returned invalid metadata: {error}"))?;
-    let (before, after) = (original.meta(), std::mem::replace(&mut object.metadata, original.meta().clone()));
+    let (before, after) =
+        (original.meta(), std::mem::replace(&mut object.metadata, original.meta().clone()));
     for (name, before, after) in [
         ("name", before.name(), after.name()),
         ("namespace", before.namespace(), after.namespace()),
         ("UID", before.uid(), after.uid()),
     ] {
         if before != after {
-            return Err(format!("returned invalid object: must have the same {name}: {before} != {after}"));
+            return Err(format!(
+                "returned invalid object: must have the same {name}: {before} != {after}"
+            ));
         }
     }
     (object.metadata.labels, object.metadata.annotations) = (after.labels, after.annotations);

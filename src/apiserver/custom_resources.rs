@@ -1,4 +1,5 @@
-//! Resolves custom resource kinds against the current CustomResourceDefinition: a request may carry a kind from an older one.
+//! Resolves custom resource kinds against the current CustomResourceDefinition: a request may carry
+//! a kind from an older one.
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/customresource_handler.go`.
 
@@ -18,10 +19,17 @@ use super::stored::Stored;
 ///
 /// # Errors
 /// 404 if no established definition serves this version.
-pub(super) fn resolve_kind(request: &mut Request, store: &Store<Stored>) -> Result<(), Box<Status>> {
+pub(super) fn resolve_kind(
+    request: &mut Request,
+    store: &Store<Stored>,
+) -> Result<(), Box<Status>> {
     let Kind::Custom(requested) = request.kind else { return Ok(()) };
     if metrics::is_metrics(request.kind) {
-        request.kind = metrics::kinds().iter().copied().find(|kind| *kind == request.kind).unwrap_or(request.kind);
+        request.kind = metrics::kinds()
+            .iter()
+            .copied()
+            .find(|kind| *kind == request.kind)
+            .unwrap_or(request.kind);
         return Ok(());
     }
     let found = lookup::<CustomResourceDefinition>(store, "", &requested.definition_name());
@@ -31,9 +39,15 @@ pub(super) fn resolve_kind(request: &mut Request, store: &Store<Stored>) -> Resu
         kinds_of(definition).into_iter().find(|kind| kind.info().version == version)
     });
     let Some(Kind::Custom(kind)) = served else {
-        return Err(Box::new(Status::new(404, Reason::NotFound, "the server could not find the requested resource")));
+        return Err(Box::new(Status::new(
+            404,
+            Reason::NotFound,
+            "the server could not find the requested resource",
+        )));
     };
-    if request.verb == Verb::Create && found.is_some_and(|definition| definition.metadata.is_terminating()) {
+    if request.verb == Verb::Create
+        && found.is_some_and(|definition| definition.metadata.is_terminating())
+    {
         let reason = "create not allowed while custom resource definition is terminating";
         let name = match &request.body {
             Body::Manifest(manifest) => manifest["metadata"]["name"].as_str().unwrap_or_default(),
@@ -48,7 +62,11 @@ pub(super) fn resolve_kind(request: &mut Request, store: &Store<Stored>) -> Resu
     Ok(())
 }
 
-pub(super) fn find_served_kind(api_version: &str, kind: &str, store: &Store<Stored>) -> Option<Kind> {
+pub(super) fn find_served_kind(
+    api_version: &str,
+    kind: &str,
+    store: &Store<Stored>,
+) -> Option<Kind> {
     let definitions = lookup_all::<CustomResourceDefinition>(store, "");
     let served = definitions.iter().filter(|definition| is_established(definition));
     let mut kinds = served.flat_map(|definition| kinds_of(definition));

@@ -1,9 +1,11 @@
-//! Decodes request bodies into typed objects. Manifests are checked for unknown fields, wrong types and invalid quantities;
-//! typed objects from components pass unchanged.
+//! Decodes request bodies into typed objects. Manifests are checked for unknown fields, wrong types
+//! and invalid quantities; typed objects from components pass unchanged.
 //!
-//! Source of the texts: `apiserver/pkg/endpoints/handlers/create.go`, `sigs.k8s.io/json`, `apimachinery/pkg/api/resource`.
+//! Source of the texts: `apiserver/pkg/endpoints/handlers/create.go`, `sigs.k8s.io/json`,
+//! `apimachinery/pkg/api/resource`.
 //!
-//! Duplicate fields are detected during parsing ([`podlab_model::json_read`]) and passed in the request options.
+//! Duplicate fields are detected during parsing ([`podlab_model::json_read`]) and passed in the
+//! request options.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,20 +19,36 @@ use super::request::{Body, FieldValidation, Options, Request};
 use super::status::Status;
 
 /// Fields that map resource names to quantities, at any depth of an object.
-const QUANTITY_MAPS: [&str; 8] =
-    ["limits", "requests", "capacity", "allocatable", "hard", "used", "overhead", "allocatedResources"];
+const QUANTITY_MAPS: [&str; 8] = [
+    "limits",
+    "requests",
+    "capacity",
+    "allocatable",
+    "hard",
+    "used",
+    "overhead",
+    "allocatedResources",
+];
 /// Fields that are quantity maps only in a LimitRange.
-const LIMIT_RANGE_MAPS: [&str; 5] = ["min", "max", "default", "defaultRequest", "maxLimitRequestRatio"];
+const LIMIT_RANGE_MAPS: [&str; 5] =
+    ["min", "max", "default", "defaultRequest", "maxLimitRequestRatio"];
 const QUANTITY_FIELDS: [&str; 2] = ["sizeLimit", "divisor"];
 const INVALID_QUANTITY: &str =
     "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /// Decodes the request body. Fails with 400 and upstream's message.
-pub(super) fn object(request: &Request, warnings: &mut Vec<Arc<str>>) -> Result<Object, Box<Status>> {
+pub(super) fn object(
+    request: &Request,
+    warnings: &mut Vec<Arc<str>>,
+) -> Result<Object, Box<Status>> {
     let kind = request.kind;
     match &request.body {
-        Body::Object(object) | Body::StatusOf(object) if object.kind() == kind => Ok(object.clone()),
-        Body::Object(object) | Body::StatusOf(object) => Err(kind_mismatch(kind, object.kind().name())),
+        Body::Object(object) | Body::StatusOf(object) if object.kind() == kind => {
+            Ok(object.clone())
+        }
+        Body::Object(object) | Body::StatusOf(object) => {
+            Err(kind_mismatch(kind, object.kind().name()))
+        }
         Body::PodEvent(event) if kind == Kind::Event => Ok(event.to_event().into()),
         Body::Manifest(value) => manifest(kind, value.clone(), &request.options, warnings),
         _ => Err(Box::new(Status::bad_request("the request has no object in its body"))),
@@ -44,12 +62,15 @@ pub(super) fn manifest(
     options: &Options,
     warnings: &mut Vec<Arc<str>>,
 ) -> Result<Object, Box<Status>> {
-    if let Some(given) =
-        value.get("kind").and_then(Value::as_str).filter(|given| !given.is_empty() && *given != kind.name())
+    if let Some(given) = value
+        .get("kind")
+        .and_then(Value::as_str)
+        .filter(|given| !given.is_empty() && *given != kind.name())
     {
         return Err(kind_mismatch(kind, given));
     }
-    canonicalize_quantities(kind, &mut value).map_err(|()| cannot_be_handled(kind, INVALID_QUANTITY))?;
+    canonicalize_quantities(kind, &mut value)
+        .map_err(|()| cannot_be_handled(kind, INVALID_QUANTITY))?;
     omit_empty::strip(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)
@@ -59,7 +80,10 @@ pub(super) fn manifest(
     let errors = strict_errors(&unknown, options);
     match options.field_validation {
         FieldValidation::Strict if !errors.is_empty() => {
-            return Err(cannot_be_handled(kind, &format!("strict decoding error: {}", errors.join(", "))));
+            return Err(cannot_be_handled(
+                kind,
+                &format!("strict decoding error: {}", errors.join(", ")),
+            ));
         }
         FieldValidation::Warn => warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
@@ -74,13 +98,19 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
         positions.entry(path).or_default().push(position);
     }
     let error = |what: &str, path: &str, occurrence: usize| {
-        (positions.get(path).and_then(|all| all.get(occurrence)).copied(), format!("{what} field \"{path}\""))
+        (
+            positions.get(path).and_then(|all| all.get(occurrence)).copied(),
+            format!("{what} field \"{path}\""),
+        )
     };
-    let mut errors: Vec<_> = options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
+    let mut errors: Vec<_> =
+        options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
     errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
     errors.sort_by_key(|(position, _)| *position);
     let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {
-        (all @ [_, ..], FieldValidation::Strict) => vec![format!("yaml: unmarshal errors:\n  {}", all.join("\n  "))],
+        (all @ [_, ..], FieldValidation::Strict) => {
+            vec![format!("yaml: unmarshal errors:\n  {}", all.join("\n  "))]
+        }
         (all, _) => all.iter().map(ToString::to_string).collect(),
     };
     yaml_errors.into_iter().chain(errors.into_iter().map(|(_, text)| text)).collect()
@@ -100,7 +130,9 @@ pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<Strin
 
 fn cannot_be_handled(kind: Kind, reason: &str) -> Box<Status> {
     let (name, version) = (kind.name(), kind.info().version);
-    Box::new(Status::bad_request(format!("{name} in version \"{version}\" cannot be handled as a {name}: {reason}")))
+    Box::new(Status::bad_request(format!(
+        "{name} in version \"{version}\" cannot be handled as a {name}: {reason}"
+    )))
 }
 
 fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
@@ -112,9 +144,11 @@ fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
     Box::new(Status::bad_request(message))
 }
 
-/// Rewrites every quantity, including JSON numbers, in canonical form, as decoding a `resource.Quantity` does.
+/// Rewrites every quantity, including JSON numbers, in canonical form, as decoding a
+/// `resource.Quantity` does.
 fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
-    // Users choose the field names of custom kinds, and the `allocatable` of a CSINode holds a plain integer.
+    // Users choose the field names of custom kinds, and the `allocatable` of a CSINode holds a
+    // plain integer.
     if matches!(kind, Kind::Custom(_) | Kind::CustomResourceDefinition | Kind::CSINode) {
         return Ok(());
     }
@@ -124,11 +158,15 @@ fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
                 match field {
                     Value::Object(map)
                         if QUANTITY_MAPS.contains(&name.as_str())
-                            || kind == Kind::LimitRange && LIMIT_RANGE_MAPS.contains(&name.as_str()) =>
+                            || kind == Kind::LimitRange
+                                && LIMIT_RANGE_MAPS.contains(&name.as_str()) =>
                     {
-                        map.values_mut().try_for_each(|value| canonicalize_quantity(kind, value))?;
+                        map.values_mut()
+                            .try_for_each(|value| canonicalize_quantity(kind, value))?;
                     }
-                    Value::String(_) | Value::Number(_) if QUANTITY_FIELDS.contains(&name.as_str()) => {
+                    Value::String(_) | Value::Number(_)
+                        if QUANTITY_FIELDS.contains(&name.as_str()) =>
+                    {
                         canonicalize_quantity(kind, field)?
                     }
                     // Free-form user data holds no quantities.
@@ -138,7 +176,9 @@ fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
             }
             Ok(())
         }
-        Value::Array(items) => items.iter_mut().try_for_each(|item| canonicalize_quantities(kind, item)),
+        Value::Array(items) => {
+            items.iter_mut().try_for_each(|item| canonicalize_quantities(kind, item))
+        }
         _ => Ok(()),
     }
 }

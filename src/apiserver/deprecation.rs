@@ -1,6 +1,7 @@
 //! Deprecation warnings for API kinds.
 //!
-//! Source: the `APILifecycleDeprecated` of `staging/src/k8s.io/api`, and `apiserver/pkg/endpoints/deprecation`.
+//! Source: the `APILifecycleDeprecated` of `staging/src/k8s.io/api`, and
+//! `apiserver/pkg/endpoints/deprecation`.
 
 use podlab_model::Kind;
 
@@ -8,7 +9,9 @@ use podlab_model::Kind;
 #[must_use]
 pub(super) fn warning(kind: Kind) -> Option<&'static str> {
     match kind {
-        Kind::Endpoints => Some("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"),
+        Kind::Endpoints => {
+            Some("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
+        }
         _ => None,
     }
 }

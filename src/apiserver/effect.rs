@@ -1,4 +1,5 @@
-//! The server's inputs and effects. The cluster delivers etcd requests and responses to callers, and adds latency.
+//! The server's inputs and effects. The cluster delivers etcd requests and responses to callers,
+//! and adds latency.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -25,12 +26,14 @@ pub struct Inbound {
 /// An action that the driver must perform for the server.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Propose a transaction to the server's etcd member; reply with [`on_txn_result`](super::ApiServer::on_txn_result).
+    /// Propose a transaction to the server's etcd member; reply with
+    /// [`on_txn_result`](super::ApiServer::on_txn_result).
     Propose {
         request: RequestId,
         txn: Txn<Stored>,
     },
-    /// Request a linearizable read from the member; reply with [`on_read_ready`](super::ApiServer::on_read_ready).
+    /// Request a linearizable read from the member; reply with
+    /// [`on_read_ready`](super::ApiServer::on_read_ready).
     ReadIndex {
         request: RequestId,
     },
@@ -40,12 +43,14 @@ pub enum Effect {
         lease: LeaseId,
         ttl: SimDuration,
     },
-    /// Compact the history up to `revision`; reply with [`on_etcd_response`](super::ApiServer::on_etcd_response).
+    /// Compact the history up to `revision`; reply with
+    /// [`on_etcd_response`](super::ApiServer::on_etcd_response).
     Compact {
         request: RequestId,
         revision: Revision,
     },
-    /// Send an AdmissionReview to a webhook; reply with [`on_webhook_result`](super::ApiServer::on_webhook_result).
+    /// Send an AdmissionReview to a webhook; reply with
+    /// [`on_webhook_result`](super::ApiServer::on_webhook_result).
     CallWebhook(Box<WebhookCall>),
     Respond {
         caller: Caller,
@@ -86,7 +91,8 @@ pub struct WebhookCall {
     pub cause: CauseId,
 }
 
-/// The result of a webhook call. There is no timeout variant: the server's own deadline handles a silent peer.
+/// The result of a webhook call. There is no timeout variant: the server's own deadline handles a
+/// silent peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WebhookCallResult {
     Responded {

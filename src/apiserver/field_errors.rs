@@ -1,4 +1,5 @@
-//! Field validation errors (`field.ErrorList`), worded as in `apimachinery/pkg/util/validation/field/errors.go`.
+//! Field validation errors (`field.ErrorList`), worded as in
+//! `apimachinery/pkg/util/validation/field/errors.go`.
 
 use std::fmt::Display;
 
@@ -30,13 +31,23 @@ impl Errors {
     }
 
     /// `spec.replicas: Invalid value: -1: …`.
-    pub(super) fn invalid(&mut self, field: impl Display, value: impl Into<Value>, detail: impl Display) {
+    pub(super) fn invalid(
+        &mut self,
+        field: impl Display,
+        value: impl Into<Value>,
+        detail: impl Display,
+    ) {
         let message = format!("Invalid value: {}: {detail}", value.into());
         self.add("FieldValueInvalid", field, message);
     }
 
     /// Like `invalid`, for a value already formatted in Go syntax.
-    pub(super) fn invalid_preformatted(&mut self, field: impl Display, value: &str, detail: impl Display) {
+    pub(super) fn invalid_preformatted(
+        &mut self,
+        field: impl Display,
+        value: &str,
+        detail: impl Display,
+    ) {
         self.add("FieldValueInvalid", field, format!("Invalid value: {value}: {detail}"));
     }
 
@@ -46,12 +57,22 @@ impl Errors {
     }
 
     /// Like `invalid`, with the reason `FieldValueTypeInvalid`.
-    pub(super) fn wrong_type(&mut self, field: impl Display, value: impl Into<Value>, detail: impl Display) {
-        self.add("FieldValueTypeInvalid", field, format!("Invalid value: {}: {detail}", value.into()));
+    pub(super) fn wrong_type(
+        &mut self,
+        field: impl Display,
+        value: impl Into<Value>,
+        detail: impl Display,
+    ) {
+        self.add(
+            "FieldValueTypeInvalid",
+            field,
+            format!("Invalid value: {}: {detail}", value.into()),
+        );
     }
 
     /// Whether any error prevents CEL validation rules from running.
-    /// Source: `hasBlockingErr` of `apiextensions-apiserver/pkg/registry/customresource/strategy.go`.
+    /// Source: `hasBlockingErr` of
+    /// `apiextensions-apiserver/pkg/registry/customresource/strategy.go`.
     pub(super) fn has_blocking_error(&self) -> bool {
         const BLOCKING_REASONS: [&str; 5] = [
             "FieldValueNotSupported",
@@ -75,7 +96,10 @@ impl Errors {
     }
 
     pub(super) fn append(&mut self, other: Self) {
-        other.causes.into_iter().for_each(|cause| self.add(&cause.reason, cause.field, cause.message));
+        other
+            .causes
+            .into_iter()
+            .for_each(|cause| self.add(&cause.reason, cause.field, cause.message));
     }
 
     /// One `Invalid value` for each of `messages`.
@@ -91,13 +115,24 @@ impl Errors {
     }
 
     /// Like `unsupported`, for any JSON value.
-    pub(super) fn unsupported_value(&mut self, field: impl Display, value: &Value, supported: &[&str]) {
+    pub(super) fn unsupported_value(
+        &mut self,
+        field: impl Display,
+        value: &Value,
+        supported: &[&str],
+    ) {
         self.unsupported_preformatted(field, &value.to_string(), supported);
     }
 
-    pub(super) fn unsupported_preformatted(&mut self, field: impl Display, value: &str, supported: &[&str]) {
+    pub(super) fn unsupported_preformatted(
+        &mut self,
+        field: impl Display,
+        value: &str,
+        supported: &[&str],
+    ) {
         let quoted: Vec<_> = supported.iter().map(|one| format!("\"{one}\"")).collect();
-        let message = format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
+        let message =
+            format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
         self.add("FieldValueNotSupported", field, message);
     }
 
@@ -122,12 +157,20 @@ impl Errors {
 
     /// `data: Too long: may not be more than 1048576 bytes`.
     pub(super) fn too_long(&mut self, field: impl Display, bytes_max: usize) {
-        self.add("FieldValueTooLong", field, format!("Too long: may not be more than {bytes_max} bytes"));
+        self.add(
+            "FieldValueTooLong",
+            field,
+            format!("Too long: may not be more than {bytes_max} bytes"),
+        );
     }
 
     /// `spec.list: Too many: 5: must have at most 3 items`.
     pub(super) fn too_many(&mut self, field: impl Display, count: i64, max: i64) {
-        self.add("FieldValueTooMany", field, format!("Too many: {count}: must have at most {max} items"));
+        self.add(
+            "FieldValueTooMany",
+            field,
+            format!("Too many: {count}: must have at most {max} items"),
+        );
     }
 
     fn add(&mut self, reason: &str, field: impl Display, message: String) {
@@ -142,23 +185,37 @@ impl Errors {
     #[must_use]
     pub(super) fn into_status(self, kind: Kind, name: &str) -> Status {
         let info = kind.info();
-        let group_kind =
-            if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
+        let group_kind = if info.group.is_empty() {
+            info.name.to_owned()
+        } else {
+            format!("{}.{}", info.name, info.group)
+        };
         self.into_invalid(&group_kind, name)
     }
 
     /// 422 for something other than an object, such as a patch.
     #[must_use]
     pub(super) fn into_invalid(self, group_kind: &str, name: &str) -> Status {
-        let texts: Vec<_> = self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+        let texts: Vec<_> =
+            self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
         let summary = match &texts[..] {
             [only] => only.clone(),
             _ => format!("[{}]", texts.join(", ")),
         };
-        let mut status = Status::new(422, Reason::Invalid, format!("{group_kind} \"{name}\" is invalid: {summary}"));
+        let mut status = Status::new(
+            422,
+            Reason::Invalid,
+            format!("{group_kind} \"{name}\" is invalid: {summary}"),
+        );
         let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
         let (name, group, kind) = (name.to_owned(), group.to_owned(), kind.to_owned());
-        status.details = Some(Box::new(Details { name, group, kind, causes: self.causes, ..Details::default() }));
+        status.details = Some(Box::new(Details {
+            name,
+            group,
+            kind,
+            causes: self.causes,
+            ..Details::default()
+        }));
         status
     }
 }

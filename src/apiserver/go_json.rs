@@ -23,7 +23,8 @@ pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
     )
 }
 
-/// The message of the unstructured converter, which strategic merge patches go through: `cannot restore slice from map`.
+/// The message of the unstructured converter, which strategic merge patches go through:
+/// `cannot restore slice from map`.
 ///
 /// Source: `apimachinery/pkg/runtime/converter.go`, `fromUnstructured`.
 #[must_use]
@@ -39,7 +40,9 @@ pub(super) fn conversion_error(error: &DecodeError) -> String {
         "a sequence" => format!("cannot restore slice from {found}"),
         "a map" => format!("cannot restore map from {found}"),
         structure
-            if structure.trim_start_matches("struct ").starts_with(|letter: char| letter.is_ascii_uppercase()) =>
+            if structure
+                .trim_start_matches("struct ")
+                .starts_with(|letter: char| letter.is_ascii_uppercase()) =>
         {
             format!("cannot restore struct from: {found}")
         }
@@ -99,8 +102,9 @@ fn without_map_keys(kind: Kind, path: &str) -> String {
     let mut known = Vec::new();
     for step in path.split('.') {
         known.push(step);
-        let field =
-            holder.and_then(|id| fields.message(id)).and_then(|one| one.fields.iter().find(|it| it.json == Some(step)));
+        let field = holder
+            .and_then(|id| fields.message(id))
+            .and_then(|one| one.fields.iter().find(|it| it.json == Some(step)));
         if field.is_some_and(|field| field.cardinality == Cardinality::Map) {
             return known.join(".");
         }

@@ -37,19 +37,31 @@ impl Health {
         let mut text = String::new();
         for check in &self.checks {
             let line = if check.passed { "ok" } else { "failed: reason withheld" };
-            text.push_str(&format!("[{}]{} {line}\n", if check.passed { '+' } else { '-' }, check.name));
+            text.push_str(&format!(
+                "[{}]{} {line}\n",
+                if check.passed { '+' } else { '-' },
+                check.name
+            ));
         }
-        text.push_str(&format!("{} check {}\n", self.endpoint, if self.is_ok() { "passed" } else { "failed" }));
+        text.push_str(&format!(
+            "{} check {}\n",
+            self.endpoint,
+            if self.is_ok() { "passed" } else { "failed" }
+        ));
         text
     }
 }
 
 impl ApiServer {
-    /// `/livez`. `etcd_is_healthy` is whether the server's etcd member completed a linearizable read within [`ETCD_TIMEOUT`].
+    /// `/livez`. `etcd_is_healthy` is whether the server's etcd member completed a linearizable
+    /// read within [`ETCD_TIMEOUT`].
     #[must_use]
     pub fn livez(&self, etcd_is_healthy: bool) -> Health {
         let checks = [("ping", self.is_running()), ("log", true), ("etcd", etcd_is_healthy)];
-        Health { endpoint: "livez", checks: checks.map(|(name, passed)| Check { name, passed }).to_vec() }
+        Health {
+            endpoint: "livez",
+            checks: checks.map(|(name, passed)| Check { name, passed }).to_vec(),
+        }
     }
 
     /// `/readyz`: whether requests should be sent to it.
@@ -63,7 +75,10 @@ impl ApiServer {
             ("informer-sync", self.is_ready()),
             ("poststarthook/start-apiserver-admission-initializer", self.is_ready()),
         ];
-        Health { endpoint: "readyz", checks: checks.map(|(name, passed)| Check { name, passed }).to_vec() }
+        Health {
+            endpoint: "readyz",
+            checks: checks.map(|(name, passed)| Check { name, passed }).to_vec(),
+        }
     }
 }
 

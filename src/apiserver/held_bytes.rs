@@ -1,4 +1,5 @@
-//! How much of the host's memory the data in an object takes. Small objects count as nothing: their number is limited.
+//! How much of the host's memory the data in an object takes. Small objects count as nothing: their
+//! number is limited.
 
 use std::collections::BTreeMap;
 
@@ -8,17 +9,24 @@ use serde_json::Value;
 
 /// An object with less data is small.
 const DATA_BYTES_MIN: usize = 4 << 10;
-/// Replicas and revisions share the commands and variables of a Pod, so they count only where they are extreme.
+/// Replicas and revisions share the commands and variables of a Pod, so they count only where they
+/// are extreme.
 const POD_SPEC_BYTES_MIN: usize = 64 << 10;
 /// A JSON value without its text.
 const VALUE_BYTES: usize = 32;
 
-/// `estimated` is the part that etcd's size accounting knows: labels, annotations, and the text of ConfigMaps and Secrets.
+/// `estimated` is the part that etcd's size accounting knows: labels, annotations, and the text of
+/// ConfigMaps and Secrets.
 pub(crate) fn of(object: &Object, estimated: usize) -> u32 {
     let other = match object {
-        Object::ConfigMap(map) => map.binary_data.iter().flat_map(BTreeMap::values).map(|bytes| bytes.0.len()).sum(),
+        Object::ConfigMap(map) => {
+            map.binary_data.iter().flat_map(BTreeMap::values).map(|bytes| bytes.0.len()).sum()
+        }
         Object::Custom(custom) => custom.fields.values().map(json_bytes).sum(),
-        _ => pod_spec(object).map(pod_spec_bytes).filter(|bytes| *bytes >= POD_SPEC_BYTES_MIN).unwrap_or(0),
+        _ => pod_spec(object)
+            .map(pod_spec_bytes)
+            .filter(|bytes| *bytes >= POD_SPEC_BYTES_MIN)
+            .unwrap_or(0),
     };
 
     let bytes = estimated + other;
@@ -29,7 +37,9 @@ fn json_bytes(value: &Value) -> usize {
     let content = match value {
         Value::String(text) => text.len(),
         Value::Array(items) => items.iter().map(json_bytes).sum(),
-        Value::Object(fields) => fields.iter().map(|(name, value)| name.len() + json_bytes(value)).sum(),
+        Value::Object(fields) => {
+            fields.iter().map(|(name, value)| name.len() + json_bytes(value)).sum()
+        }
         _ => 0,
     };
     VALUE_BYTES + content

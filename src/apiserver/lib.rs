@@ -1,17 +1,20 @@
-//! kube-apiserver, the only client of etcd: authentication, authorisation, admission, defaulting, validation, storage and
+//! kube-apiserver, the only client of etcd: authentication, authorisation, admission, defaulting,
+//! validation, storage and watches.
+//!
+//! Input: a [`Request`] and its [`Caller`]. Output: the request's [`Outcome`], and events for open
 //! watches.
 //!
-//! Input: a [`Request`] and its [`Caller`]. Output: the request's [`Outcome`], and events for open watches.
+//! The server is a pure state machine that emits [`Effect`]s. Its driver (the cluster, or
+//! [`Standalone`] in tests) performs them and adds latency.
 //!
-//! The server is a pure state machine that emits [`Effect`]s. Its driver (the cluster, or [`Standalone`] in tests) performs
-//! them and adds latency.
+//! **Invariants.** Every write passes the whole pipeline: authentication, authorisation, mutating
+//! admission, defaulting and validation, validating admission with the quota last, etcd. Equal Pods
+//! of one controller share the result of admission. A server holds no state that it could not
+//! rebuild from etcd.
 //!
-//! **Invariants.** Every write passes the whole pipeline: authentication, authorisation, mutating admission, defaulting and
-//! validation, validating admission with the quota last, etcd. Equal Pods of one controller share the result of admission.
-//! A server holds no state that it could not rebuild from etcd.
-//!
-//! Reading order: [`request`], [`status`], [`effect`], [`server`], `authentication`, [`authorization`], [`flow_control`], `verbs`, [`admission`],
-//! `registry`, `managed_fields`, `watch`, `bootstrap`, [`standalone`].
+//! Reading order: [`request`], [`status`], [`effect`], [`server`], `authentication`,
+//! [`authorization`], [`flow_control`], `verbs`, [`admission`], `registry`, `managed_fields`,
+//! `watch`, `bootstrap`, [`standalone`].
 
 pub mod admission;
 mod aggregation;
@@ -61,9 +64,9 @@ pub use options::ServerOptions;
 #[expect(deprecated, reason = "the old name still works")]
 pub use request::Ticket;
 pub use request::{
-    Body, CallId, Caller, Credentials, DeleteOptions, ExecOptions, FieldValidation, List, LogOptions, Options, Outcome,
-    PatchType, Payload, Propagation, Request, Response, Scale, StreamChunk, Subresource, User, Verb, VersionMatch,
-    WatchEvent, WatchEventKind,
+    Body, CallId, Caller, Credentials, DeleteOptions, ExecOptions, FieldValidation, List,
+    LogOptions, Options, Outcome, PatchType, Payload, Propagation, Request, Response, Scale,
+    StreamChunk, Subresource, User, Verb, VersionMatch, WatchEvent, WatchEventKind,
 };
 pub use server::ApiServer;
 pub use standalone::Standalone;

@@ -1,4 +1,5 @@
-//! The place of one stored object. It changes how the object is held, but never what it is, so servers and checkpoints share it.
+//! The place of one stored object. It changes how the object is held, but never what it is, so
+//! servers and checkpoints share it.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -63,7 +64,8 @@ impl ObjectCell {
     /// The object with `revision` as its resourceVersion.
     pub(crate) fn at(&self, revision: Revision) -> Object {
         let state = &mut *self.lock();
-        // Events are read by the hundred thousand. Anything else that was read once is likely to be read again.
+        // Events are read by the hundred thousand. Anything else that was read once is likely to be
+        // read again.
         if matches!(&state.form, Form::Packed(packed) if packed.kind() != Kind::Event) {
             state.form = Form::Plain(state.form.copy());
         }

@@ -1,7 +1,8 @@
-//! The flags of kube-apiserver for authentication, authorisation and flow control, and the files that they name. The server
-//! reads them once, at its start.
+//! The flags of kube-apiserver for authentication, authorisation and flow control, and the files
+//! that they name. The server reads them once, at its start.
 //!
-//! Source: `pkg/kubeapiserver/options/{authentication,authorization}.go`, `apiserver/pkg/server/options`.
+//! Source:
+//! `pkg/kubeapiserver/options/{authentication,authorization}.go`, `apiserver/pkg/server/options`.
 
 use std::str::FromStr;
 
@@ -43,7 +44,11 @@ impl ServerOptions {
     ///
     /// # Errors
     /// The message with which kube-apiserver exits.
-    pub fn parse(args: &[String], modes: &[Mode], read: &dyn Fn(&str) -> Option<String>) -> Result<Self, String> {
+    pub fn parse(
+        args: &[String],
+        modes: &[Mode],
+        read: &dyn Fn(&str) -> Option<String>,
+    ) -> Result<Self, String> {
         let flags = Flags { args, read };
         // Removed in v1.19.
         if flags.last("basic-auth-file").is_some() {
@@ -55,11 +60,14 @@ impl ServerOptions {
         let modes = flags.modes(modes)?;
         Ok(Self {
             limits: flags.limits()?,
-            policy: flags.file("authorization-policy-file", abac::Policy::parse)?.unwrap_or_default(),
+            policy: flags
+                .file("authorization-policy-file", abac::Policy::parse)?
+                .unwrap_or_default(),
             webhook: flags.webhook()?,
             token_file: flags.file("token-auth-file", TokenFile::parse)?.unwrap_or_default(),
             // Source: `BuiltInAuthenticationOptions.ApplyAuthorization`.
-            allows_anonymous: flags.parsed("anonymous-auth", true)? && !modes.contains(&Mode::AlwaysAllow),
+            allows_anonymous: flags.parsed("anonymous-auth", true)?
+                && !modes.contains(&Mode::AlwaysAllow),
             modes,
         })
     }
@@ -74,7 +82,12 @@ impl Flags<'_> {
     /// The values of `--name=value`, `--name value` and, as `true`, of a bare `--name`.
     fn all(&self, name: &str) -> Vec<&str> {
         let value = |index: usize| match self.args[index].strip_prefix("--")?.strip_prefix(name)? {
-            "" => Some(self.args.get(index + 1).filter(|next| !next.starts_with('-')).map_or("true", String::as_str)),
+            "" => Some(
+                self.args
+                    .get(index + 1)
+                    .filter(|next| !next.starts_with('-'))
+                    .map_or("true", String::as_str),
+            ),
             rest => rest.strip_prefix('='),
         };
         (0..self.args.len()).filter_map(value).collect()
@@ -85,7 +98,8 @@ impl Flags<'_> {
     }
 
     fn parsed<T: FromStr>(&self, name: &str, default: T) -> Result<T, String> {
-        self.last(name).map_or(Ok(default), |text| text.parse().map_err(|_| invalid_argument(name, text)))
+        self.last(name)
+            .map_or(Ok(default), |text| text.parse().map_err(|_| invalid_argument(name, text)))
     }
 
     fn duration(&self, name: &str, default: SimDuration) -> Result<SimDuration, String> {
@@ -96,9 +110,14 @@ impl Flags<'_> {
         }
     }
 
-    fn file<T>(&self, name: &str, parse: fn(&str, &str) -> Result<T, String>) -> Result<Option<T>, String> {
+    fn file<T>(
+        &self,
+        name: &str,
+        parse: fn(&str, &str) -> Result<T, String>,
+    ) -> Result<Option<T>, String> {
         let Some(path) = self.last(name) else { return Ok(None) };
-        let text = (self.read)(path).ok_or_else(|| format!("open {path}: no such file or directory"))?;
+        let text =
+            (self.read)(path).ok_or_else(|| format!("open {path}: no such file or directory"))?;
         parse(path, text.trim_start_matches('\u{feff}')).map(Some)
     }
 
@@ -106,8 +125,12 @@ impl Flags<'_> {
         let names = self.all("authorization-mode").into_iter().flat_map(|list| list.split(','));
         let given: Vec<Mode> = names.map(str::parse).collect::<Result<_, _>>()?;
         if given.iter().enumerate().any(|(index, mode)| given[..index].contains(mode)) {
-            let quoted: Vec<_> = given.iter().map(|mode| format!("\"{}\"", mode.as_str())).collect();
-            return Err(format!("authorization-mode [{}] has mode specified more than once", quoted.join(" ")));
+            let quoted: Vec<_> =
+                given.iter().map(|mode| format!("\"{}\"", mode.as_str())).collect();
+            return Err(format!(
+                "authorization-mode [{}] has mode specified more than once",
+                quoted.join(" ")
+            ));
         }
         let modes = if given.is_empty() { default.to_vec() } else { given };
         for (mode, flag, file) in [
@@ -117,9 +140,13 @@ impl Flags<'_> {
             let name = mode.as_str();
             match (modes.contains(&mode), self.last(flag)) {
                 (true, None) => {
-                    return Err(format!("authorization-mode {name}'s authorization {file} file not passed"));
+                    return Err(format!(
+                        "authorization-mode {name}'s authorization {file} file not passed"
+                    ));
                 }
-                (false, Some(_)) => return Err(format!("cannot specify --{flag} without mode {name}")),
+                (false, Some(_)) => {
+                    return Err(format!("cannot specify --{flag} without mode {name}"));
+                }
                 _ => {}
             }
         }
@@ -127,12 +154,18 @@ impl Flags<'_> {
     }
 
     fn webhook(&self) -> Result<Option<webhook::Config>, String> {
-        let Some(config) = self.file("authorization-webhook-config-file", webhook::Config::parse)? else {
+        let Some(config) =
+            self.file("authorization-webhook-config-file", webhook::Config::parse)?
+        else {
             return Ok(None);
         };
         Ok(Some(webhook::Config {
-            authorized_ttl: self.duration("authorization-webhook-cache-authorized-ttl", config.authorized_ttl)?,
-            unauthorized_ttl: self.duration("authorization-webhook-cache-unauthorized-ttl", config.unauthorized_ttl)?,
+            authorized_ttl: self
+                .duration("authorization-webhook-cache-authorized-ttl", config.authorized_ttl)?,
+            unauthorized_ttl: self.duration(
+                "authorization-webhook-cache-unauthorized-ttl",
+                config.unauthorized_ttl,
+            )?,
             ..config
         }))
     }

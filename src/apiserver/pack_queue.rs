@@ -14,7 +14,8 @@ use crate::stored::Stored;
 pub(crate) const KEYS_MIN: usize = 1_000;
 /// So many objects wait, because other servers read a change a little later.
 const LENGTH_MIN: usize = 32;
-/// An object that an informer still holds would have to be copied. It waits for so long, unless there are too many.
+/// An object that an informer still holds would have to be copied. It waits for so long, unless
+/// there are too many.
 const WAIT_MAX: SimDuration = SimDuration::from_millis(20);
 const LENGTH_MAX: usize = 2_048;
 
@@ -25,7 +26,12 @@ pub(crate) struct PackQueue {
 }
 
 impl PackQueue {
-    pub(crate) fn on_applied(&mut self, events: &[Event<Stored>], store: &Store<Stored>, now: SimTime) {
+    pub(crate) fn on_applied(
+        &mut self,
+        events: &[Event<Stored>],
+        store: &Store<Stored>,
+        now: SimTime,
+    ) {
         if store.key_count() < KEYS_MIN {
             return;
         }
@@ -39,7 +45,8 @@ impl PackQueue {
         while self.waiting.len() > LENGTH_MIN {
             let (since, value) = &self.waiting[0];
             let cell = value.cell().expect("only objects wait");
-            if self.waiting.len() <= LENGTH_MAX && now.since(*since) < WAIT_MAX && cell.is_shared() {
+            if self.waiting.len() <= LENGTH_MAX && now.since(*since) < WAIT_MAX && cell.is_shared()
+            {
                 break;
             }
             cell.pack(&mut self.packer);

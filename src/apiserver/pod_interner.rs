@@ -1,5 +1,5 @@
-//! Interning of the parts of Pods, to save memory: Pods of one template share a spec, most of their metadata and the texts of
-//! their Events, and Pods bound in the same second share a status.
+//! Interning of the parts of Pods, to save memory: Pods of one template share a spec, most of their
+//! metadata and the texts of their Events, and Pods bound in the same second share a status.
 
 use std::hash::BuildHasher;
 use std::sync::Arc;
@@ -13,7 +13,8 @@ use crate::managed_fields::{Ownership, Writer};
 
 /// Cache capacity; larger than the number of owners that create Pods at the same time.
 const OWNERS_MAX: usize = 256;
-/// The same for metadata, which differs between the zones of one owner, and for the texts of Events.
+/// The same for metadata, which differs between the zones of one owner, and for the texts of
+/// Events.
 const VALUES_MAX: usize = 2_048;
 
 /// Recently seen values. A hit or miss affects only performance, never a response.
@@ -55,8 +56,11 @@ impl PodInterner {
             self.metadata.clear();
         }
         Arc::make_mut(pod).metadata.make_compact(|common| {
-            let key =
-                fast_map::Hasher::default().hash_one((&common.generate_name, &common.labels, common.is_terminating()));
+            let key = fast_map::Hasher::default().hash_one((
+                &common.generate_name,
+                &common.labels,
+                common.is_terminating(),
+            ));
             if self.metadata.get(&key).is_none_or(|known| **known != common) {
                 self.metadata.insert(key, Arc::new(common));
             }
@@ -78,8 +82,10 @@ impl PodInterner {
     /// The ownership of a new Event. Those of one manager and second share it.
     pub(super) fn event_ownership(&mut self, writer: Writer) -> Ownership {
         let now = writer.now;
-        let known =
-            self.event_owners.entry(Arc::clone(&writer.manager)).or_insert_with(|| Ownership::of_creator(writer));
+        let known = self
+            .event_owners
+            .entry(Arc::clone(&writer.manager))
+            .or_insert_with(|| Ownership::of_creator(writer));
         *known = known.created_again(now);
         known.clone()
     }

@@ -9,7 +9,9 @@ use serde_json::Value;
 use podlab_model::pod_event::PodEvent;
 use podlab_model::{Kind, Object, ObjectKey};
 
-pub use super::response::{List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind};
+pub use super::response::{
+    List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind,
+};
 
 /// An authenticated user (`user.Info`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,7 +20,8 @@ pub struct User {
     pub name: Arc<str>,
     /// `system:masters`, `system:nodes`, …
     pub groups: Vec<Arc<str>>,
-    /// Distinguishes successive users of the same name, such as recreated ServiceAccounts; usually empty.
+    /// Distinguishes successive users of the same name, such as recreated ServiceAccounts; usually
+    /// empty.
     #[serde(default, skip_serializing_if = "str::is_empty")]
     pub uid: Arc<str>,
     /// Extra attributes from the authenticator: a token's Pod and node, a certificate's ID.
@@ -41,7 +44,11 @@ impl User {
 
     #[must_use]
     pub fn new(name: &str, groups: &[&str]) -> Self {
-        Self { name: name.into(), groups: groups.iter().map(|group| Arc::from(*group)).collect(), ..Self::default() }
+        Self {
+            name: name.into(),
+            groups: groups.iter().map(|group| Arc::from(*group)).collect(),
+            ..Self::default()
+        }
     }
 
     #[must_use]
@@ -59,7 +66,8 @@ pub struct Credentials {
     pub impersonate: Option<Arc<User>>,
 }
 
-/// A connection to an API server, as the server sees it. The cluster knows which component is behind it.
+/// A connection to an API server, as the server sees it. The cluster knows which component is
+/// behind it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Caller(pub u32);
 
@@ -112,7 +120,9 @@ impl Verb {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[expect(missing_docs, reason = "each variant is the subresource of that name")]
 pub enum Subresource {
     /// The object itself.
@@ -149,9 +159,11 @@ impl Subresource {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// The user identified by the connection. If the name is empty, [`Request::bearer`] identifies the user.
+    /// The user identified by the connection. If the name is empty, [`Request::bearer`] identifies
+    /// the user.
     pub user: Arc<User>,
-    /// An `Authorization: Bearer` token that the HTTP front end did not recognise; the server authenticates it.
+    /// An `Authorization: Bearer` token that the HTTP front end did not recognise; the server
+    /// authenticates it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bearer: Option<Arc<str>>,
     /// `--as`, `--as-group`.
@@ -180,8 +192,9 @@ pub enum Body {
     /// Untyped JSON, so that unknown fields and wrong types can be reported.
     Manifest(Value),
     Patch(PatchType, Value),
-    /// A status patch whose outcome is this object's status: conditions are merged by type, every other field of the status is
-    /// replaced. What the kubelet's strategic merge patch amounts to, without the detour through JSON.
+    /// A status patch whose outcome is this object's status: conditions are merged by type, every
+    /// other field of the status is replaced. What the kubelet's strategic merge patch amounts to,
+    /// without the detour through JSON.
     #[serde(skip)]
     StatusOf(Object),
     /// A new Event about a Pod, from a recorder.
@@ -219,7 +232,8 @@ pub enum PatchType {
 pub struct Options {
     pub label_selector: Option<Arc<str>>,
     pub field_selector: Option<Arc<str>>,
-    /// The revision to start from, or `Some(0)` for whatever the watch cache holds. `None` is a read of the latest state.
+    /// The revision to start from, or `Some(0)` for whatever the watch cache holds. `None` is a
+    /// read of the latest state.
     pub resource_version: Option<u64>,
     pub limit: Option<usize>,
     pub continue_token: Option<Arc<str>>,
@@ -239,12 +253,14 @@ pub struct Options {
     pub send_initial_events: Option<bool>,
     /// The watch timeout; the server chooses one if absent.
     pub timeout_seconds: Option<u64>,
-    /// Whether responses and events include `metadata.managedFields`. The HTTP front end always sets this, as a real server
-    /// always sends them. Components do not, as the informers of kube-scheduler and kube-controller-manager trim them.
+    /// Whether responses and events include `metadata.managedFields`. The HTTP front end always
+    /// sets this, as a real server always sends them. Components do not, as the informers of
+    /// kube-scheduler and kube-controller-manager trim them.
     pub managed_fields: bool,
     /// Paths of duplicate fields in the body, found by [`podlab_model::json_read::parse`].
     pub duplicate_fields: Vec<Arc<str>>,
-    /// Paths of the fields of a JSON body in its order, which is that of the errors. If empty, errors are sorted.
+    /// Paths of the fields of a JSON body in its order, which is that of the errors. If empty,
+    /// errors are sorted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub field_order: Vec<Arc<str>>,
     /// The duplicate keys of a YAML body: `line 9: key "foo" already set in map`.
@@ -347,7 +363,13 @@ pub struct ExecOptions {
 
 impl Request {
     /// A request without name, body or options.
-    pub fn new(user: &Arc<User>, agent: &Arc<str>, verb: Verb, kind: Kind, namespace: impl Into<Arc<str>>) -> Self {
+    pub fn new(
+        user: &Arc<User>,
+        agent: &Arc<str>,
+        verb: Verb,
+        kind: Kind,
+        namespace: impl Into<Arc<str>>,
+    ) -> Self {
         Self {
             user: Arc::clone(user),
             bearer: None,

@@ -1,6 +1,7 @@
 //! The fields that a field selector may name, by kind, and their values.
 //!
-//! Source: the `AddFieldLabelConversionFunc`s of `pkg/apis/core/v1/conversion.go` and the `ToSelectableFields` of each kind.
+//! Source: the `AddFieldLabelConversionFunc`s of `pkg/apis/core/v1/conversion.go` and the
+//! `ToSelectableFields` of each kind.
 
 use std::borrow::Cow;
 
@@ -56,7 +57,9 @@ pub(super) fn supported(kind: Kind) -> &'static [&'static str] {
         Kind::Job => &["metadata.name", "metadata.namespace", "status.successful"],
         Kind::ResourceSlice => &["metadata.name", "spec.nodeName", "spec.driver"],
         Kind::Custom(kind) => &kind.definition().selectable_fields,
-        Kind::ReplicaSet | Kind::ReplicationController => &["metadata.name", "metadata.namespace", "status.replicas"],
+        Kind::ReplicaSet | Kind::ReplicationController => {
+            &["metadata.name", "metadata.namespace", "status.replicas"]
+        }
         Kind::PersistentVolume => &["metadata.name"],
         _ => COMMON_FIELDS,
     }
@@ -73,21 +76,28 @@ pub(super) fn value<'o>(object: &'o Object, field: &str) -> Option<Cow<'o, str>>
         Object::Pod(pod) => pod_field(pod, field),
         Object::Event(event) => event_field(event, field),
         Object::Node(node) if field == "spec.unschedulable" => {
-            let unschedulable = node.spec.as_ref().is_some_and(|spec| spec.unschedulable == Some(true));
+            let unschedulable =
+                node.spec.as_ref().is_some_and(|spec| spec.unschedulable == Some(true));
             Some(if unschedulable { "true" } else { "false" }.into())
         }
-        Object::Namespace(namespace) if field == "status.phase" => borrowed(&namespace.status.as_ref()?.phase),
+        Object::Namespace(namespace) if field == "status.phase" => {
+            borrowed(&namespace.status.as_ref()?.phase)
+        }
         Object::Secret(secret) if field == "type" => borrowed(&secret.type_),
-        Object::Service(service) if field == "spec.clusterIP" => borrowed(&service.spec.as_ref()?.cluster_ip),
+        Object::Service(service) if field == "spec.clusterIP" => {
+            borrowed(&service.spec.as_ref()?.cluster_ip)
+        }
         Object::Service(service) if field == "spec.type" => borrowed(&service.spec.as_ref()?.type_),
         Object::CertificateSigningRequest(request) if field == "spec.signerName" => {
             Some(request.spec.signer_name.as_str().into())
         }
-        Object::Job(job) if field == "status.successful" => {
-            Some(job.status.as_ref().and_then(|status| status.succeeded).unwrap_or(0).to_string().into())
-        }
+        Object::Job(job) if field == "status.successful" => Some(
+            job.status.as_ref().and_then(|status| status.succeeded).unwrap_or(0).to_string().into(),
+        ),
         Object::ResourceSlice(slice) if field == "spec.nodeName" => borrowed(&slice.spec.node_name),
-        Object::ResourceSlice(slice) if field == "spec.driver" => Some(slice.spec.driver.as_str().into()),
+        Object::ResourceSlice(slice) if field == "spec.driver" => {
+            Some(slice.spec.driver.as_str().into())
+        }
         Object::Custom(object) => {
             let value = object.get_path(field).filter(|value| !value.is_null())?;
             Some(value.as_str().map_or_else(|| value.to_string().into(), Cow::Borrowed))
@@ -113,7 +123,9 @@ fn pod_field<'o>(pod: &'o Pod, field: &str) -> Option<Cow<'o, str>> {
         "spec.restartPolicy" => borrowed(&spec.restart_policy),
         "spec.schedulerName" => borrowed(&spec.scheduler_name),
         "spec.serviceAccountName" => borrowed(&spec.service_account_name),
-        "spec.hostNetwork" => Some(if spec.host_network == Some(true) { "true" } else { "false" }.into()),
+        "spec.hostNetwork" => {
+            Some(if spec.host_network == Some(true) { "true" } else { "false" }.into())
+        }
         "status.phase" => Some(status.phase().into()),
         "status.podIP" | "status.podIPs" => status.pod_ip().map(Cow::Borrowed),
         "status.nominatedNodeName" => status.nominated_node().map(Cow::Borrowed),
@@ -129,7 +141,9 @@ fn event_field<'o>(event: &'o Event, field: &str) -> Option<Cow<'o, str>> {
         "involvedObject.name" | "regarding.name" => borrowed(&involved.name),
         "involvedObject.uid" | "regarding.uid" => borrowed(&involved.uid),
         "involvedObject.apiVersion" | "regarding.apiVersion" => borrowed(&involved.api_version),
-        "involvedObject.resourceVersion" | "regarding.resourceVersion" => borrowed(&involved.resource_version),
+        "involvedObject.resourceVersion" | "regarding.resourceVersion" => {
+            borrowed(&involved.resource_version)
+        }
         "involvedObject.fieldPath" | "regarding.fieldPath" => borrowed(&involved.field_path),
         "reason" => borrowed(&event.reason),
         "reportingComponent" | "reportingController" => borrowed(&event.reporting_component),

@@ -21,8 +21,8 @@ pub(super) struct Selection {
 }
 
 impl Selection {
-    /// Parses the request's selectors; a name becomes a `metadata.name` field selector. Fails with 400 and the parser's
-    /// message.
+    /// Parses the request's selectors; a name becomes a `metadata.name` field selector. Fails with
+    /// 400 and the parser's message.
     pub(super) fn from_request(request: &Request) -> Result<Self, Box<Status>> {
         let bad_request = |error: String| Box::new(Status::bad_request(error));
         let labels = match request.options.label_selector.as_deref() {
@@ -30,9 +30,13 @@ impl Selection {
             Some(text) => Selector::parse(text).map_err(|error| bad_request(error.to_string()))?,
         };
         let mut fields = FieldSelector::default();
-        if let Some(text) = request.options.field_selector.as_deref().filter(|text| !text.is_empty()) {
+        if let Some(text) =
+            request.options.field_selector.as_deref().filter(|text| !text.is_empty())
+        {
             fields = FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;
-            fields.check(selectable_fields::supported(request.kind)).map_err(|error| bad_request(error.to_string()))?;
+            fields
+                .check(selectable_fields::supported(request.kind))
+                .map_err(|error| bad_request(error.to_string()))?;
         }
         if !request.name.is_empty() {
             fields.require("metadata.name", &request.name);
@@ -112,7 +116,9 @@ impl Selection {
 
     /// Takes over the new definition of its custom kind, if that still serves its version.
     pub(super) fn follow_definition(&mut self, served: &[Kind]) {
-        let same = served.iter().find(|kind| **kind == self.kind && kind.info().version == self.kind.info().version);
+        let same = served
+            .iter()
+            .find(|kind| **kind == self.kind && kind.info().version == self.kind.info().version);
         self.kind = same.copied().unwrap_or(self.kind);
     }
 }

@@ -1,7 +1,8 @@
 //! The IPAddress of a cluster IP, and the ServiceCIDR `kubernetes` of the range.
 //!
-//! Source: `pkg/registry/core/service/ipallocator`, `pkg/controlplane/controller/defaultservicecidr`. **Simplified:** both
-//! are written in the transaction of a Service, the range with that of the Service `kubernetes`.
+//! Source: `pkg/registry/core/service/ipallocator`,
+//! `pkg/controlplane/controller/defaultservicecidr`. **Simplified:** both are written in the
+//! transaction of a Service, the range with that of the Service `kubernetes`.
 
 use podlab_engine::{Seed, SimTime};
 use podlab_model::core::Service;
@@ -15,8 +16,10 @@ use super::allocation::{NETWORK, PREFIX_LENGTH};
 use super::registry;
 
 const DEFAULT_RANGE: &str = "kubernetes";
-const LABELS: [(&str, &str); 2] =
-    [("ipaddress.kubernetes.io/ip-family", "IPv4"), ("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io")];
+const LABELS: [(&str, &str); 2] = [
+    ("ipaddress.kubernetes.io/ip-family", "IPv4"),
+    ("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io"),
+];
 
 /// The objects that record that `service` has been given `address`.
 pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Object> {
@@ -36,7 +39,11 @@ pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Obj
         name: name.into(),
     };
     let mut objects = vec![
-        IPAddress { metadata: ObjectMeta { labels, ..named(address) }, spec: IPAddressSpec { parent_ref } }.into(),
+        IPAddress {
+            metadata: ObjectMeta { labels, ..named(address) },
+            spec: IPAddressSpec { parent_ref },
+        }
+        .into(),
     ];
     if (namespace, name) == ("default", "kubernetes") {
         objects.push(default_range(named(DEFAULT_RANGE), now).into());

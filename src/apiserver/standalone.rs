@@ -77,11 +77,18 @@ impl Standalone {
         self.call_as("kubectl", request).1
     }
 
-    /// Sends a request as `actor`; also returns the call ID, which identifies the events of a watch.
+    /// Sends a request as `actor`; also returns the call ID, which identifies the events of a
+    /// watch.
     pub fn call_as(&mut self, actor: &str, request: Request) -> (CallId, Outcome) {
         self.next_call_id += 1;
         let call_id = CallId(self.next_call_id);
-        let inbound = Inbound { caller: CALLER, ticket: call_id, actor: actor.into(), cause: CauseId::NONE, request };
+        let inbound = Inbound {
+            caller: CALLER,
+            ticket: call_id,
+            actor: actor.into(),
+            cause: CauseId::NONE,
+            request,
+        };
         self.drive(|server, ctx| server.handle(inbound, ctx));
         // Advance the clock for delayed requests, such as a Pod waiting for its ServiceAccount.
         while !self.outcomes.iter().any(|(answered, _)| *answered == call_id) {
@@ -106,7 +113,8 @@ impl Standalone {
     /// If the request is rejected.
     pub fn create(&mut self, object: impl Into<Object>) -> Object {
         let object = object.into();
-        let request = Self::request(Verb::Create, object.kind(), object.namespace(), "").body(Body::Object(object));
+        let request = Self::request(Verb::Create, object.kind(), object.namespace(), "")
+            .body(Body::Object(object));
         let response = self.call(request).expect("a test creates what is allowed");
         response.object().cloned().expect("a creation answers with the object")
     }
@@ -114,7 +122,9 @@ impl Standalone {
     /// Reads an object directly from the store.
     #[must_use]
     pub fn get(&self, kind: Kind, namespace: &str, name: &str) -> Option<Object> {
-        self.store.get(&super::storage_key::for_object(kind, namespace, name)).and_then(|entry| Stored::read(entry))
+        self.store
+            .get(&super::storage_key::for_object(kind, namespace, name))
+            .and_then(|entry| Stored::read(entry))
     }
 
     /// Watch events since the last call, by call ID.
@@ -167,8 +177,15 @@ impl Standalone {
         }
     }
 
-    fn with_server(&mut self, effects: &mut Vec<Effect>, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) {
-        call(&mut self.server, &mut Ctx { now: self.now, store: &self.store, trace: &mut self.trace, effects });
+    fn with_server(
+        &mut self,
+        effects: &mut Vec<Effect>,
+        call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>),
+    ) {
+        call(
+            &mut self.server,
+            &mut Ctx { now: self.now, store: &self.store, trace: &mut self.trace, effects },
+        );
     }
 
     fn perform_effect(&mut self, effect: Effect, effects: &mut Vec<Effect>) {
@@ -178,20 +195,26 @@ impl Standalone {
                 let result = self.store.txn(&txn, &mut events);
                 let revision = self.store.revision();
                 if !events.is_empty() {
-                    self.with_server(effects, |server, ctx| server.on_applied(revision, &events, ctx));
+                    self.with_server(effects, |server, ctx| {
+                        server.on_applied(revision, &events, ctx)
+                    });
                 }
                 self.with_server(effects, |server, ctx| server.on_txn_result(request, result, ctx));
             }
             Effect::ReadIndex { request } => {
                 let revision = self.store.revision();
-                self.with_server(effects, |server, ctx| server.on_read_ready(request, Ok(revision), ctx));
+                self.with_server(effects, |server, ctx| {
+                    server.on_read_ready(request, Ok(revision), ctx)
+                });
             }
             Effect::GrantLease { request, lease, ttl } => {
-                let result = self.store.grant(lease, ttl).map(|()| AdminResponse::Lease(lease, ttl));
+                let result =
+                    self.store.grant(lease, ttl).map(|()| AdminResponse::Lease(lease, ttl));
                 self.deliver_etcd_response(request, result, effects);
             }
             Effect::Compact { request, revision } => {
-                let result = self.store.compact(revision).map(|()| AdminResponse::Compacted(revision));
+                let result =
+                    self.store.compact(revision).map(|()| AdminResponse::Compacted(revision));
                 self.deliver_etcd_response(request, result, effects);
             }
             Effect::CallWebhook(call) => {
@@ -203,7 +226,9 @@ impl Standalone {
             }
             Effect::Respond { call_id, outcome, .. } => self.outcomes.push((call_id, outcome)),
             Effect::Watch { call_id, events, .. } => self.watch_events.push((call_id, events)),
-            Effect::WatchClosed { call_id, status, .. } => self.closed_watches.push((call_id, status)),
+            Effect::WatchClosed { call_id, status, .. } => {
+                self.closed_watches.push((call_id, status))
+            }
         }
     }
 

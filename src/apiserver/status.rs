@@ -31,7 +31,8 @@ pub struct Details {
     pub uid: String,
     pub causes: Vec<FieldCause>,
     pub retry_after_seconds: Option<u32>,
-    /// Lets an expired paginated list continue at the latest revision; serialised in the Status's `metadata`.
+    /// Lets an expired paginated list continue at the latest revision; serialised in the Status's
+    /// `metadata`.
     pub continue_token: Option<Arc<str>>,
 }
 
@@ -134,7 +135,8 @@ impl Status {
     fn with_details(mut self, kind: Kind, name: &str) -> Self {
         let info = kind.info();
         let (group, kind) = (info.group.to_owned(), info.plural.to_owned());
-        self.details = Some(Box::new(Details { name: name.to_owned(), group, kind, ..Details::default() }));
+        self.details =
+            Some(Box::new(Details { name: name.to_owned(), group, kind, ..Details::default() }));
         self
     }
 
@@ -155,7 +157,10 @@ impl Status {
     /// 409: `Operation cannot be fulfilled on pods "web": …`.
     #[must_use]
     pub fn conflict(kind: Kind, name: &str, detail: &str) -> Self {
-        let message = format!("Operation cannot be fulfilled on {} \"{name}\": {detail}", kind.group_resource());
+        let message = format!(
+            "Operation cannot be fulfilled on {} \"{name}\": {detail}",
+            kind.group_resource()
+        );
         Self::new(409, Reason::Conflict, message).with_details(kind, name)
     }
 
@@ -178,7 +183,8 @@ impl Status {
         Self::new(403, Reason::Forbidden, message).with_details(kind, name)
     }
 
-    /// 403 about something that need not be an object: `users "bob" is forbidden: …`; without a resource, `forbidden: …`.
+    /// 403 about something that need not be an object: `users "bob" is forbidden: …`; without a
+    /// resource, `forbidden: …`.
     #[must_use]
     pub fn forbidden_resource(group: &str, resource: &str, name: &str, detail: &str) -> Self {
         let dot = if group.is_empty() { "" } else { "." };
@@ -225,11 +231,13 @@ impl Status {
     #[must_use]
     pub fn to_value(&self) -> Value {
         let outcome = if self.code < 400 { "Success" } else { "Failure" };
-        let mut value = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": outcome});
+        let mut value =
+            json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": outcome});
         if !self.message.is_empty() {
             value["message"] = json!(self.message);
         }
-        // A successful deletion has no code. Source: `registry/generic/registry/store.go`, `finalizeDelete`.
+        // A successful deletion has no code. Source: `registry/generic/registry/store.go`,
+        // `finalizeDelete`.
         if self.code != 200 {
             value["code"] = json!(self.code);
         }
@@ -240,7 +248,12 @@ impl Status {
             if let Some(token) = &details.continue_token {
                 value["metadata"] = json!({"continue": token});
             }
-            if **details != (Details { continue_token: details.continue_token.clone(), ..Details::default() }) {
+            if **details
+                != (Details {
+                    continue_token: details.continue_token.clone(),
+                    ..Details::default()
+                })
+            {
                 value["details"] = details.to_value();
             }
         }
@@ -251,7 +264,12 @@ impl Status {
 impl Details {
     fn to_value(&self) -> Value {
         let mut value = json!({});
-        let texts = [("name", &self.name), ("group", &self.group), ("kind", &self.kind), ("uid", &self.uid)];
+        let texts = [
+            ("name", &self.name),
+            ("group", &self.group),
+            ("kind", &self.kind),
+            ("uid", &self.uid),
+        ];
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             value[field] = json!(text);
         }

@@ -5,7 +5,8 @@
 use podlab_etcd::{Key, KeyRange};
 use podlab_model::Kind;
 
-/// A podlab-specific key that records the most recent deletion (see [`Record::Deletion`](super::stored::Record)).
+/// A podlab-specific key that records the most recent deletion (see
+/// [`Record::Deletion`](super::stored::Record)).
 pub const LAST_DELETION: &str = "/podlab/last-deletion";
 
 #[must_use]

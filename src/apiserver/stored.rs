@@ -1,7 +1,8 @@
 //! The values that the API server stores in etcd: an object and the cause of its last change.
 //!
 //! The revision of a value is known only once etcd has applied it; as in Kubernetes it is put into
-//! `metadata.resourceVersion` when the value is first read. After that every server and every watch shares that copy.
+//! `metadata.resourceVersion` when the value is first read. After that every server and every watch
+//! shares that copy.
 
 use std::sync::Arc;
 
@@ -28,8 +29,8 @@ pub enum Record {
     Object(Object),
     /// An allocated node port, with the Service that holds it.
     Allocation(ObjectKey),
-    /// The most recently deleted object. An etcd delete has no value to carry its cause, so podlab writes this record in the
-    /// same transaction.
+    /// The most recently deleted object. An etcd delete has no value to carry its cause, so podlab
+    /// writes this record in the same transaction.
     Deletion(ObjectKey),
 }
 
@@ -87,7 +88,13 @@ impl Stored {
     /// A value of `size` bytes that another client of etcd wrote.
     #[must_use]
     pub fn opaque(size: u64, cause: CauseId) -> Self {
-        Self(Arc::new(Inner { content: Content::Opaque, cause, ownership: Ownership::default(), size, held_bytes: 0 }))
+        Self(Arc::new(Inner {
+            content: Content::Opaque,
+            cause,
+            ownership: Ownership::default(),
+            size,
+            held_bytes: 0,
+        }))
     }
 
     #[must_use]
@@ -144,7 +151,11 @@ impl Stored {
     #[must_use]
     pub fn read_for_response(entry: &KeyValue<Self>, managed_fields: bool) -> Option<Object> {
         let object = Self::read(entry)?;
-        Some(if managed_fields { entry.value.ownership().with_managed_fields(object) } else { object })
+        Some(if managed_fields {
+            entry.value.ownership().with_managed_fields(object)
+        } else {
+            object
+        })
     }
 
     /// Like `read`, for a kind known at compile time.
@@ -223,7 +234,9 @@ fn data_size(object: &Object) -> usize {
         // The same in every namespace; it counts as part of the typical size.
         Object::ConfigMap(_) if object.name() == "kube-root-ca.crt" => 0,
         Object::ConfigMap(map) => map.data.as_ref().map_or(0, map_size),
-        Object::Secret(secret) => secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum(),
+        Object::Secret(secret) => {
+            secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum()
+        }
         _ => 0,
     };
     data + map_size(object.label_map()) + object.common().annotations.as_ref().map_or(0, map_size)

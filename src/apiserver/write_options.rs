@@ -1,6 +1,7 @@
 //! Validation of the options of a write request, from the URL or from the body of a deletion.
 //!
-//! Source: `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `Validate{Create,Update,Patch,Delete}Options`.
+//! Source:
+//! `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `Validate{Create,Update,Patch,Delete}Options`.
 
 use super::field_errors::Errors;
 use super::request::Verb;
@@ -57,7 +58,11 @@ impl WriteOptions<'_> {
     fn check_propagation(&self, errors: &mut Errors) {
         let Some(policy) = self.propagation else { return };
         if self.has_orphan_dependents {
-            errors.invalid("propagationPolicy", policy, "orphanDependents and deletionPropagation cannot be both set");
+            errors.invalid(
+                "propagationPolicy",
+                policy,
+                "orphanDependents and deletionPropagation cannot be both set",
+            );
         }
         if !POLICIES[..3].contains(&policy) {
             errors.unsupported("propagationPolicy", policy, &POLICIES);
@@ -74,8 +79,11 @@ impl WriteOptions<'_> {
         if self.field_manager.len() > MANAGER_LENGTH_MAX {
             errors.too_long("fieldManager", MANAGER_LENGTH_MAX);
         }
-        for (at, letter) in self.field_manager.char_indices().filter(|(_, letter)| letter.is_control()) {
-            let detail = format!("invalid character U+{:04X} (at position {at})", u32::from(letter));
+        for (at, letter) in
+            self.field_manager.char_indices().filter(|(_, letter)| letter.is_control())
+        {
+            let detail =
+                format!("invalid character U+{:04X} (at position {at})", u32::from(letter));
             errors.invalid("fieldManager", self.field_manager, detail);
         }
     }
@@ -91,7 +99,11 @@ mod tests {
 
     #[test]
     fn invalid_options_are_rejected_with_upstream_messages() {
-        let options = WriteOptions { dry_run: vec!["yes"], field_validation: "strict", ..WriteOptions::default() };
+        let options = WriteOptions {
+            dry_run: vec!["yes"],
+            field_validation: "strict",
+            ..WriteOptions::default()
+        };
         insta::assert_snapshot!(rejection(Verb::Create, &options), @r#"CreateOptions.meta.k8s.io "" is invalid: [dryRun: Unsupported value: ["yes"]: supported values: "All", fieldValidation: Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"]"#);
         let options = WriteOptions { propagation: Some("Never"), ..WriteOptions::default() };
         insta::assert_snapshot!(rejection(Verb::Delete, &options), @r#"DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Never": supported values: "Foreground", "Background", "Orphan", "nil""#);

@@ -13,7 +13,8 @@ use serde::de::DeserializeOwned;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
 use podlab_classroom::protocol::{
-    JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, SeatAction, SeatId, TeacherAction, normalized,
+    JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, SeatAction, SeatId, TeacherAction,
+    normalized,
 };
 use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
@@ -58,9 +59,9 @@ impl Default for Limits {
 
 async fn read_body(body: Body, bytes_max: usize) -> Result<axum::body::Bytes, Refusal> {
     let bytes = tokio::time::timeout(BODY_TIME_MAX, to_bytes(body, bytes_max)).await;
-    bytes
-        .map_err(|_| Refusal::new(408, "The request took too long to arrive."))?
-        .map_err(|_| Refusal::new(413, format!("A request may have {} KiB at most.", bytes_max / 1024)))
+    bytes.map_err(|_| Refusal::new(408, "The request took too long to arrive."))?.map_err(|_| {
+        Refusal::new(413, format!("A request may have {} KiB at most.", bytes_max / 1024))
+    })
 }
 
 /// A client that is refused while it still writes sees a broken connection instead of the refusal.
@@ -68,7 +69,8 @@ async fn discard_body(mut body: Body) {
     let discard = async {
         let mut bytes = 0;
         while bytes <= REQUEST_BYTES_MAX
-            && let Some(Ok(frame)) = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await
+            && let Some(Ok(frame)) =
+                poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await
         {
             bytes += frame.data_ref().map_or(0, |data| data.len());
         }
@@ -77,8 +79,12 @@ async fn discard_body(mut body: Body) {
 }
 
 fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
-    serde_json::from_slice(bytes)
-        .map_err(|error| Refusal::new(400, format!("podlab {PODLAB_VERSION} does not understand the request: {error}")))
+    serde_json::from_slice(bytes).map_err(|error| {
+        Refusal::new(
+            400,
+            format!("podlab {PODLAB_VERSION} does not understand the request: {error}"),
+        )
+    })
 }
 
 fn json(value: &impl Serialize) -> String {
@@ -92,8 +98,11 @@ struct Stamped<V> {
     stamp: Stamp,
 }
 
-/// Every request of the protocol may be handled twice, as clients send it again when no answer comes.
-async fn with_retries<T, F: Future<Output = Result<T, Setback>>>(handle: impl Fn() -> F) -> Result<T, Refusal> {
+/// Every request of the protocol may be handled twice, as clients send it again when no answer
+/// comes.
+async fn with_retries<T, F: Future<Output = Result<T, Setback>>>(
+    handle: impl Fn() -> F,
+) -> Result<T, Refusal> {
     for _ in 0..TRIES_MAX {
         match handle().await {
             Ok(answer) => return Ok(answer),
@@ -114,7 +123,9 @@ impl Server {
         if request.podlab.is_some_and(|version| version != PODLAB_VERSION) {
             return Err(Refusal::new(
                 409,
-                format!("This class needs podlab {PODLAB_VERSION}. Its address also opens in a browser."),
+                format!(
+                    "This class needs podlab {PODLAB_VERSION}. Its address also opens in a browser."
+                ),
             ));
         }
         let code = normalized(&request.code);
@@ -123,18 +134,28 @@ impl Server {
             return Ok(json(&JoinResponse { secret: code }));
         }
         let cost = usize::from(!is_same(&code, &self.settings.code));
-        if !(self.limits.wrong_codes.charge(address, cost) && self.limits.all_wrong_codes.charge((), cost)) {
+        if !(self.limits.wrong_codes.charge(address, cost)
+            && self.limits.all_wrong_codes.charge((), cost))
+        {
             return Err(Refusal::new(429, "Too many wrong codes were tried. Wait a minute."));
         }
         if cost > 0 {
             return Err(Refusal::new(403, "This is not the code of the class."));
         }
         let name = request.name.split_whitespace().collect::<Vec<_>>().join(" ");
-        if !(1..=NAME_CHARACTERS_MAX).contains(&name.chars().count()) || name.contains(char::is_control) {
-            return Err(Refusal::new(400, format!("Give a name of 1 to {NAME_CHARACTERS_MAX} characters.")));
+        if !(1..=NAME_CHARACTERS_MAX).contains(&name.chars().count())
+            || name.contains(char::is_control)
+        {
+            return Err(Refusal::new(
+                400,
+                format!("Give a name of 1 to {NAME_CHARACTERS_MAX} characters."),
+            ));
         }
         if request.nonce.len() < SECRET_LENGTH {
-            return Err(Refusal::new(400, format!("`nonce` needs {SECRET_LENGTH} random characters.")));
+            return Err(Refusal::new(
+                400,
+                format!("`nonce` needs {SECRET_LENGTH} random characters."),
+            ));
         }
         with_retries(|| self.add_seat(&name, &request.nonce)).await
     }
@@ -144,7 +165,10 @@ impl Server {
         let seats_max = self.options.seats_max;
         let mark = self.replica.class().mark();
         self.replica
-            .commit(Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max }, mark)
+            .commit(
+                Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max },
+                mark,
+            )
             .await?;
 
         let class = self.replica.class();
@@ -161,8 +185,8 @@ impl Server {
         Ok(self.replica.class().seat_of(secret))
     }
 
-    /// Returns whether the class has lost what the client has seen, and the state in which that is so. The client may also have
-    /// heard from a server that is ahead of this one.
+    /// Returns whether the class has lost what the client has seen, and the state in which that is
+    /// so. The client may also have heard from a server that is ahead of this one.
     async fn compare(&self, known: &Known) -> Result<(bool, Mark), Refusal> {
         if has_lost(&self.replica.class(), known) {
             self.replica.catch_up().await?;
@@ -178,7 +202,11 @@ impl Server {
         }
     }
 
-    pub(super) async fn seat(self: &Arc<Self>, secret: &str, body: Body) -> Result<String, Refusal> {
+    pub(super) async fn seat(
+        self: &Arc<Self>,
+        secret: &str,
+        body: Body,
+    ) -> Result<String, Refusal> {
         let Some(seat) = self.seat_of(secret).await? else {
             if self.replica.class().has_removed(secret) {
                 return Err(no_such_seat());
@@ -204,7 +232,9 @@ impl Server {
         let (is_lost, mark) = self.compare(&known).await?;
         let receipt = is_lost.then(|| receipt::verified(&self.settings, secret, &known)).flatten();
         if let Some(receipt) = receipt {
-            self.replica.repair(Repair::Seat { secret: secret.to_owned(), receipt: receipt.clone() }).await?;
+            self.replica
+                .repair(Repair::Seat { secret: secret.to_owned(), receipt: receipt.clone() })
+                .await?;
         }
 
         let (seat, mark) = {
@@ -219,13 +249,15 @@ impl Server {
         let stamped = {
             let class = self.replica.class_after(mark)?;
             if let Some(have) = request.have.as_mut().filter(|_| is_lost) {
-                have.id = receipt.and_then(|receipt| class.attempt_of(seat, receipt)).unwrap_or(have.id);
+                have.id =
+                    receipt.and_then(|receipt| class.attempt_of(seat, receipt)).unwrap_or(have.id);
                 have.position.bytes = 0;
             }
             let view = class.seat_view(seat, &request, now()).ok_or_else(no_such_seat)?;
             let mut stamp = class.stamp(request.client, &known);
-            stamp.receipt =
-                class.receipt(view.attempt.id).map(|receipt| receipt::signed(&self.settings, secret, receipt));
+            stamp.receipt = class
+                .receipt(view.attempt.id)
+                .map(|receipt| receipt::signed(&self.settings, secret, receipt));
             Stamped { view, stamp }
         };
         self.check_claims(stamped.view.attempt.id);
@@ -234,7 +266,12 @@ impl Server {
         Ok(answer)
     }
 
-    async fn act_or_wait(&self, seat: SeatId, mark: Mark, request: &mut Request<SeatAction>) -> Result<(), Setback> {
+    async fn act_or_wait(
+        &self,
+        seat: SeatId,
+        mark: Mark,
+        request: &mut Request<SeatAction>,
+    ) -> Result<(), Setback> {
         let Request { client, since, .. } = *request;
         if let Some(action) = request.action.take() {
             return self.replica.commit(Event::Seat(seat, client, action), mark).await;
@@ -245,14 +282,20 @@ impl Server {
             self.replica.commit(Event::Seen(seat), mark).await?;
         }
         self.replica
-            .wait(POLL_TIME, move |class| class.seat_version(seat, client) > since || !class.has_passed(mark))
+            .wait(POLL_TIME, move |class| {
+                class.seat_version(seat, client) > since || !class.has_passed(mark)
+            })
             .await;
         Ok(())
     }
 
     pub(super) fn check_teacher(&self, secret: &str) -> Result<(), Refusal> {
         let is_teacher = is_same(&normalized(secret), &self.settings.teacher_secret);
-        if is_teacher { Ok(()) } else { Err(Refusal::new(401, "This is not the teacher's secret of the class.")) }
+        if is_teacher {
+            Ok(())
+        } else {
+            Err(Refusal::new(401, "This is not the teacher's secret of the class."))
+        }
     }
 
     pub(super) async fn teacher(&self, secret: &str, body: Body) -> Result<String, Refusal> {
@@ -279,14 +322,19 @@ impl Server {
             Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
             None => {
                 self.replica
-                    .wait(TEACHER_POLL_TIME, move |class| class.version > since || !class.has_passed(mark))
+                    .wait(TEACHER_POLL_TIME, move |class| {
+                        class.version > since || !class.has_passed(mark)
+                    })
                     .await
             }
         }
 
         let stamped = {
             let class = self.replica.class_after(mark)?;
-            Stamped { view: class.teacher_view(&request, now()), stamp: class.stamp(client, &known) }
+            Stamped {
+                view: class.teacher_view(&request, now()),
+                stamp: class.stamp(client, &known),
+            }
         };
         Ok(json(&stamped))
     }

@@ -27,7 +27,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const ANSWER_BYTES_MAX: usize = 64 << 20;
 const CALL_INTERVAL: Duration = Duration::from_millis(100);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
-/// Sent at once, the retry of a long poll could take another connection to the server that is just ending.
+/// Sent at once, the retry of a long poll could take another connection to the server that is just
+/// ending.
 const RETRY_DELAY_MIN: Duration = Duration::from_millis(300);
 
 /// The address of a class.
@@ -38,11 +39,14 @@ impl Address {
     /// Without a scheme it is `https`.
     pub fn parse(text: &str) -> Result<Self> {
         let bare = text.split('#').next().unwrap_or_default().trim().trim_end_matches('/');
-        let uri = format!("{}{bare}/", if bare.contains("://") { "" } else { "https://" }).parse::<Uri>().ok();
-        let is_http = |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && uri.query().is_none();
-        uri.filter(is_http)
-            .map(Self)
-            .with_context(|| format!("\"{bare}\" is no address; write it like https://192.168.1.5:7636"))
+        let uri = format!("{}{bare}/", if bare.contains("://") { "" } else { "https://" })
+            .parse::<Uri>()
+            .ok();
+        let is_http =
+            |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && uri.query().is_none();
+        uri.filter(is_http).map(Self).with_context(|| {
+            format!("\"{bare}\" is no address; write it like https://192.168.1.5:7636")
+        })
     }
 
     #[must_use]
@@ -50,18 +54,27 @@ impl Address {
         self.0.host().expect("a scheme comes with a host").trim_matches(['[', ']'])
     }
 
-    /// The fingerprint of the server's certificate, if no authority of the system vouches for it. Nothing is sent to the server.
+    /// The fingerprint of the server's certificate, if no authority of the system vouches for it.
+    /// Nothing is sent to the server.
     pub async fn unknown_fingerprint(&self) -> Result<Option<String>> {
         let handshake = async |trust: Trust| {
-            let stream = TcpStream::connect((self.host(), self.0.port_u16().unwrap_or(443))).await?;
+            let stream =
+                TcpStream::connect((self.host(), self.0.port_u16().unwrap_or(443))).await?;
             let connector = TlsConnector::from(Arc::new(tls::client_config(trust)?));
-            let stream = connector.connect(ServerName::try_from(self.host().to_owned())?, stream).await?;
+            let stream =
+                connector.connect(ServerName::try_from(self.host().to_owned())?, stream).await?;
             anyhow::Ok(
-                stream.get_ref().1.peer_certificates().and_then(<[_]>::first).map(|first| tls::fingerprint(first)),
+                stream
+                    .get_ref()
+                    .1
+                    .peer_certificates()
+                    .and_then(<[_]>::first)
+                    .map(|first| tls::fingerprint(first)),
             )
         };
         let found = async {
-            let needs_none = self.0.scheme_str() == Some("http") || handshake(Trust::System).await.is_ok();
+            let needs_none =
+                self.0.scheme_str() == Some("http") || handshake(Trust::System).await.is_ok();
             if needs_none { Ok(None) } else { handshake(Trust::Anybody).await }
         };
         timeout(CONNECT_TIMEOUT, found)
@@ -90,13 +103,21 @@ impl Client {
         tcp.enforce_http(false);
         tcp.set_nodelay(true);
         tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
-        let builder = HttpsConnectorBuilder::new().with_tls_config(tls::client_config(trust)?).https_or_http();
-        let http = legacy::Client::builder(TokioExecutor::new()).build(builder.enable_http1().wrap_connector(tcp));
+        let builder = HttpsConnectorBuilder::new()
+            .with_tls_config(tls::client_config(trust)?)
+            .https_or_http();
+        let http = legacy::Client::builder(TokioExecutor::new())
+            .build(builder.enable_http1().wrap_connector(tcp));
         Ok(Self { address, http })
     }
 
     /// A POST, or without a body a GET. Returns the status and the body of the answer.
-    pub async fn request(&self, path: &str, secret: &str, body: Option<String>) -> Result<(u16, String)> {
+    pub async fn request(
+        &self,
+        path: &str,
+        secret: &str,
+        body: Option<String>,
+    ) -> Result<(u16, String)> {
         let request = Request::builder()
             .method(if body.is_some() { Method::POST } else { Method::GET })
             .uri(format!("{}{path}", self.address))
@@ -115,23 +136,38 @@ impl Client {
     /// Like [`Client::request`]; a refusal is an error with the start of the server's message.
     pub async fn expect(&self, path: &str, secret: &str, body: Option<String>) -> Result<String> {
         let (status, text) = self.request(path, secret, body).await?;
-        ensure!(status == 200, "{}", text.chars().filter(|sign| !sign.is_control()).take(200).collect::<String>());
+        ensure!(
+            status == 200,
+            "{}",
+            text.chars().filter(|sign| !sign.is_control()).take(200).collect::<String>()
+        );
         Ok(text)
     }
 
     /// Returns the secret of the seat.
     pub async fn join(&self, code: &str, name: &str) -> Result<String> {
         let (nonce, podlab) = (random_code(SECRET_LENGTH), Some(PODLAB_VERSION.to_owned()));
-        let request =
-            serde_json::to_string(&JoinRequest { code: code.to_owned(), name: name.to_owned(), nonce, podlab })?;
-        let answer = serde_json::from_str::<JoinResponse>(&self.expect(JOIN_PATH, "", Some(request)).await?);
+        let request = serde_json::to_string(&JoinRequest {
+            code: code.to_owned(),
+            name: name.to_owned(),
+            nonce,
+            podlab,
+        })?;
+        let answer =
+            serde_json::from_str::<JoinResponse>(&self.expect(JOIN_PATH, "", Some(request)).await?);
         Ok(answer.with_context(|| format!("{} is no class of podlab", self.address))?.secret)
     }
 
     #[must_use]
     pub fn into_transport(self, runtime: Handle) -> Box<dyn Transport> {
         let (sender, receiver) = mpsc::channel();
-        Box::new(HttpTransport { client: self, runtime, sender, receiver, next_start: [Instant::now(); 2] })
+        Box::new(HttpTransport {
+            client: self,
+            runtime,
+            sender,
+            receiver,
+            next_start: [Instant::now(); 2],
+        })
     }
 }
 
@@ -151,7 +187,8 @@ impl Transport for HttpTransport {
         let (client, sender) = (self.client.clone(), self.sender.clone());
         self.runtime.spawn(async move {
             sleep_until(start).await;
-            let (status, body) = client.request(path, &secret, Some(body)).await.unwrap_or_default();
+            let (status, body) =
+                client.request(path, &secret, Some(body)).await.unwrap_or_default();
             // The app may have ended.
             drop(sender.send(Reply { channel, status, body }));
         });

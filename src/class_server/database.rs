@@ -1,4 +1,5 @@
-//! One table in SQLite or PostgreSQL, with the same statements for both. A row is a batch of events, or a snapshot.
+//! One table in SQLite or PostgreSQL, with the same statements for both. A row is a batch of
+//! events, or a snapshot.
 
 use std::fs::OpenOptions;
 use std::future::poll_fn;
@@ -28,11 +29,16 @@ pub enum Location {
 
 impl Location {
     /// # Errors
-    /// For an address that PostgreSQL would not take. The message leaves the address out, since it may hold a password.
+    /// For an address that PostgreSQL would not take. The message leaves the address out, since it
+    /// may hold a password.
     pub fn parse(text: &str) -> Result<Self> {
         match text.split_once("://") {
-            Some(("postgres" | "postgresql", _)) => Ok(Self::Postgres(Box::new(text.parse().context("--database")?))),
-            Some((scheme, _)) => anyhow::bail!("--database takes a file or postgres://…, not {scheme}://…"),
+            Some(("postgres" | "postgresql", _)) => {
+                Ok(Self::Postgres(Box::new(text.parse().context("--database")?)))
+            }
+            Some((scheme, _)) => {
+                anyhow::bail!("--database takes a file or postgres://…, not {scheme}://…")
+            }
             None => Ok(Self::File(text.into())),
         }
     }
@@ -47,15 +53,16 @@ enum Kind {
 }
 
 impl Target {
-    /// Takes a file, or an address of PostgreSQL in either form of libpq. `variable` reads the environment.
+    /// Takes a file, or an address of PostgreSQL in either form of libpq. `variable` reads the
+    /// environment.
     ///
     /// # Errors
     /// As [`Location::parse`].
     pub fn parse(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self> {
         match postgres::parameters(text).context("--database")? {
-            Some(parameters) => {
-                Ok(Self(Kind::Postgres(Box::new(Address::new(parameters, variable).context("--database")?))))
-            }
+            Some(parameters) => Ok(Self(Kind::Postgres(Box::new(
+                Address::new(parameters, variable).context("--database")?,
+            )))),
             None => Location::parse(text).map(Self::from),
         }
     }
@@ -85,7 +92,8 @@ use Parameter::{Number, Text};
 /// A row's number and body.
 pub(super) type Row = (i64, String);
 
-/// Tells a row from one with its number in another history of the class, since a body begins with its writer.
+/// Tells a row from one with its number in another history of the class, since a body begins with
+/// its writer.
 #[derive(Default)]
 pub(super) struct RowHead {
     pub number: i64,
@@ -111,10 +119,15 @@ impl Database {
     /// `changed` is notified when a server has appended a row.
     pub(super) async fn connect(target: &Target, changed: Arc<Notify>) -> Result<Self> {
         match &target.0 {
-            Kind::File(path) => block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string()),
+            Kind::File(path) => {
+                block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string())
+            }
             Kind::Postgres(address) => {
-                let connected = tokio::time::timeout(TIMEOUT, connect_postgres(address, changed)).await;
-                connected.with_context(|| format!("{address} does not answer"))?.with_context(|| address.to_string())
+                let connected =
+                    tokio::time::timeout(TIMEOUT, connect_postgres(address, changed)).await;
+                connected
+                    .with_context(|| format!("{address} does not answer"))?
+                    .with_context(|| address.to_string())
             }
         }
         .map(Self)
@@ -127,50 +140,87 @@ impl Database {
         self.query(sql, &[Text(class), Text(body), Number(delete_at.try_into()?)]).await.map(drop)
     }
 
-    /// Appends a row and returns its number; `None` if another server was faster, or the log no longer has the row `read`. A row
-    /// gets its number from the committed one before it, so a reader never sees a gap.
-    pub(super) async fn append(&mut self, class: &str, read: &RowHead, body: &str) -> Result<Option<i64>> {
-        let notify =
-            if matches!(self.0, Backend::Postgres(_)) { ", pg_notify('podlab_classes', '')::text" } else { "" };
+    /// Appends a row and returns its number; `None` if another server was faster, or the log no
+    /// longer has the row `read`. A row gets its number from the committed one before it, so a
+    /// reader never sees a gap.
+    pub(super) async fn append(
+        &mut self,
+        class: &str,
+        read: &RowHead,
+        body: &str,
+    ) -> Result<Option<i64>> {
+        let notify = if matches!(self.0, Backend::Postgres(_)) {
+            ", pg_notify('podlab_classes', '')::text"
+        } else {
+            ""
+        };
         let sql = format!(
             "INSERT INTO podlab_classes SELECT class, number + 1, $4, delete_at FROM podlab_classes \
              WHERE class = $1 AND {} ORDER BY number DESC LIMIT 1 ON CONFLICT DO NOTHING RETURNING number, class{notify}",
             has_row()
         );
-        let rows = self.query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(body)]).await?;
+        let rows = self
+            .query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(body)])
+            .await?;
         Ok(rows.first().map(|(number, _)| *number))
     }
 
     pub(super) async fn rows(&mut self, class: &str) -> Result<Vec<Row>> {
-        self.query("SELECT number, body FROM podlab_classes WHERE class = $1 ORDER BY number", &[Text(class)]).await
+        self.query(
+            "SELECT number, body FROM podlab_classes WHERE class = $1 ORDER BY number",
+            &[Text(class)],
+        )
+        .await
     }
 
-    /// `None` if the log no longer has the row `read`: it was compacted, or the database has fallen back to an older copy.
-    pub(super) async fn rows_after(&mut self, class: &str, read: &RowHead) -> Result<Option<Vec<Row>>> {
+    /// `None` if the log no longer has the row `read`: it was compacted, or the database has fallen
+    /// back to an older copy.
+    pub(super) async fn rows_after(
+        &mut self,
+        class: &str,
+        read: &RowHead,
+    ) -> Result<Option<Vec<Row>>> {
         let sql = format!(
             "SELECT number, CASE WHEN number = $2 THEN '' ELSE body END FROM podlab_classes \
              WHERE class = $1 AND number >= $2 AND {} ORDER BY number",
             has_row()
         );
-        let mut rows = self.query(&sql, &[Text(class), Number(read.number), Text(&read.start)]).await?.into_iter();
+        let mut rows = self
+            .query(&sql, &[Text(class), Number(read.number), Text(&read.start)])
+            .await?
+            .into_iter();
         Ok(rows.next().map(|_| rows.collect()))
     }
 
-    /// Puts the state after the row `read` in the place of that row and of all before it; `None` if the log no longer has it. The
-    /// numbers stay taken for a while, since an `append` that is under way may still try one.
-    pub(super) async fn compact(&mut self, class: &str, read: &RowHead, snapshot: &str) -> Result<Option<RowHead>> {
+    /// Puts the state after the row `read` in the place of that row and of all before it; `None` if
+    /// the log no longer has it. The numbers stay taken for a while, since an `append` that is
+    /// under way may still try one.
+    pub(super) async fn compact(
+        &mut self,
+        class: &str,
+        read: &RowHead,
+        snapshot: &str,
+    ) -> Result<Option<RowHead>> {
         let has_row = has_row();
         let sql = format!(
             "UPDATE podlab_classes SET body = $4 WHERE class = $1 AND number = $2 AND {has_row} RETURNING number, class"
         );
-        if self.query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(snapshot)]).await?.is_empty() {
+        if self
+            .query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(snapshot)])
+            .await?
+            .is_empty()
+        {
             return Ok(None);
         }
 
         let written = RowHead::of(read.number, snapshot);
         for sql in [
-            format!("DELETE FROM podlab_classes WHERE class = $1 AND number < $2 - 1000 AND {has_row}"),
-            format!("UPDATE podlab_classes SET body = '' WHERE class = $1 AND number < $2 AND {has_row}"),
+            format!(
+                "DELETE FROM podlab_classes WHERE class = $1 AND number < $2 - 1000 AND {has_row}"
+            ),
+            format!(
+                "UPDATE podlab_classes SET body = '' WHERE class = $1 AND number < $2 AND {has_row}"
+            ),
         ] {
             self.query(&sql, &[Text(class), Number(written.number), Text(&written.start)]).await?;
         }
@@ -179,7 +229,8 @@ impl Database {
 
     /// Deletes every class whose time is over, whichever server began it.
     pub(super) async fn delete_expired(&mut self, now: u64) -> Result<()> {
-        self.query("DELETE FROM podlab_classes WHERE delete_at <= $1", &[Number(now.try_into()?)]).await?;
+        self.query("DELETE FROM podlab_classes WHERE delete_at <= $1", &[Number(now.try_into()?)])
+            .await?;
         if let Backend::Sqlite(connection) = &self.0 {
             // The write-ahead log would keep the names.
             block_in_place(|| connection.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)"))?;
@@ -195,13 +246,15 @@ impl Database {
                     Number(number) => number.into(),
                 });
                 let mut statement = connection.prepare(&sql.replace('$', "?"))?;
-                let rows =
-                    statement.query_map(rusqlite::params_from_iter(values), |row| Ok((row.get(0)?, row.get(1)?)))?;
+                let rows = statement.query_map(rusqlite::params_from_iter(values), |row| {
+                    Ok((row.get(0)?, row.get(1)?))
+                })?;
                 Ok(rows.collect::<Result<_, _>>()?)
             }),
             Backend::Postgres(client) => {
                 let values: Vec<_> = parameters.iter().map(Parameter::for_postgres).collect();
-                let rows = tokio::time::timeout(TIMEOUT, client.query_typed(sql, &values)).await??;
+                let rows =
+                    tokio::time::timeout(TIMEOUT, client.query_typed(sql, &values)).await??;
                 rows.iter().map(|row| Ok((row.try_get(0)?, row.try_get(1)?))).collect()
             }
         }
@@ -225,7 +278,9 @@ fn open_sqlite(path: &std::path::Path) -> Result<Backend> {
     options.create(true).append(true).open(path)?;
     let connection = rusqlite::Connection::open(path)?;
     connection.busy_timeout(TIMEOUT)?;
-    connection.execute_batch("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON")?;
+    connection.execute_batch(
+        "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON",
+    )?;
     connection.execute_batch(SCHEMA)?;
     Ok(Backend::Sqlite(connection))
 }
@@ -239,15 +294,17 @@ async fn connect_postgres(address: &Address, changed: Arc<Notify>) -> Result<Bac
     });
 
     // `IF NOT EXISTS` asks for the right to create tables even if the table exists.
-    let found = client.query_typed("SELECT 1 WHERE to_regclass('podlab_classes') IS NOT NULL", &[]).await?;
+    let found =
+        client.query_typed("SELECT 1 WHERE to_regclass('podlab_classes') IS NOT NULL", &[]).await?;
     if found.is_empty() {
         // Without the lock, servers that start together would collide in the catalogue.
         let lock = "SELECT pg_advisory_xact_lock(hashtext('podlab_classes'))";
         match client.batch_execute(&format!("{lock}; {SCHEMA}")).await {
             Err(error) if error.code() == Some(&SqlState::INSUFFICIENT_PRIVILEGE) => {
                 let grant = "GRANT SELECT, INSERT, UPDATE, DELETE ON podlab_classes TO ROLE";
-                return Err(error)
-                    .context(format!("the role may not create its table; have an owner run `{SCHEMA}; {grant}`"));
+                return Err(error).context(format!(
+                    "the role may not create its table; have an owner run `{SCHEMA}; {grant}`"
+                ));
             }
             created => created?,
         }

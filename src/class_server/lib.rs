@@ -1,13 +1,16 @@
 //! A class over HTTPS, and the client that the terminal app reaches it with.
 //!
-//! The database holds a class as a log of events. Every server appends to it and keeps the result of all events in memory, so any
-//! number of servers can stand behind a balancer, and any of them may be killed.
+//! The database holds a class as a log of events. Every server appends to it and keeps the result
+//! of all events in memory, so any number of servers can stand behind a balancer, and any of them
+//! may be killed.
 //!
-//! **Invariants.** Nothing is acknowledged before it is committed. A seat's inputs are never simulated in this process: the
-//! [`Grader`](results::Grader) does that in one of its own. An event is appended only to a log that still has the state
-//! for which it was made; see [`podlab_classroom::recovery`].
+//! **Invariants.** Nothing is acknowledged before it is committed. A seat's inputs are never
+//! simulated in this process: the [`Grader`](results::Grader) does that in one of its own. An event
+//! is appended only to a log that still has the state for which it was made; see
+//! [`podlab_classroom::recovery`].
 //!
-//! Reading order: [`database`], `postgres`, [`replica`], [`server`], `api`, `receipt`, `rate_limit`, [`results`], [`pages`], [`tls`], [`secret`], [`client`].
+//! Reading order: [`database`], `postgres`, [`replica`], [`server`], `api`, `receipt`,
+//! `rate_limit`, [`results`], [`pages`], [`tls`], [`secret`], [`client`].
 
 mod api;
 pub mod client;

@@ -29,7 +29,8 @@ const COLUMNS: [Words; 6] = [
 ];
 
 fn escaped(text: &str) -> String {
-    // HTML has no use for control characters, and `podlab grade -o html` may print the page to a terminal.
+    // HTML has no use for control characters, and `podlab grade -o html` may print the page to a
+    // terminal.
     let text = text.replace(char::is_control, " ");
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
@@ -53,7 +54,9 @@ fn qr_code(url: &str, code: &str) -> Option<QrCode> {
 #[must_use]
 pub fn qr_text(url: &str, code: &str) -> String {
     let (dark, light) = (unicode::Dense1x2::Light, unicode::Dense1x2::Dark);
-    qr_code(url, code).map(|qr| qr.render().dark_color(dark).light_color(light).build()).unwrap_or_default()
+    qr_code(url, code)
+        .map(|qr| qr.render().dark_color(dark).light_color(light).build())
+        .unwrap_or_default()
 }
 
 /// Shows no names.
@@ -62,13 +65,25 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     let word = |words: Words| words[language as usize];
     let spec = class.lessons[class.lesson].scenario.spec();
     let mut counts = vec![0_usize; spec.steps.len() + 1];
-    for attempt in class.seats.values().map(|seat| seat.latest()).filter(|attempt| attempt.lesson == class.lesson) {
-        counts[if attempt.status.is_finished { spec.steps.len() } else { attempt.status.steps_done }] += 1;
+    for attempt in class
+        .seats
+        .values()
+        .map(|seat| seat.latest())
+        .filter(|attempt| attempt.lesson == class.lesson)
+    {
+        counts[if attempt.status.is_finished {
+            spec.steps.len()
+        } else {
+            attempt.status.steps_done
+        }] += 1;
     }
     let seats = class.seats.len();
     let bar = |(index, count): (usize, &usize)| {
-        let name =
-            if index == spec.steps.len() { word(FINISHED).to_owned() } else { format!("{} {}", word(STEP), index + 1) };
+        let name = if index == spec.steps.len() {
+            word(FINISHED).to_owned()
+        } else {
+            format!("{} {}", word(STEP), index + 1)
+        };
         format!(
             "<tr><th>{name}</th><td><div style=\"width:{}%\"></div></td><th>{count}</th></tr>",
             count * 100 / seats.max(1)
@@ -86,8 +101,11 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     };
     let code = &class.settings.code;
     let qr = qr_code(url, code).map(|qr| qr.render::<svg::Color<'_>>().build()).unwrap_or_default();
-    let certificate =
-        options.own_fingerprint.as_ref().map(|it| format!("{} {it}", word(CERTIFICATE))).unwrap_or_default();
+    let certificate = options
+        .own_fingerprint
+        .as_ref()
+        .map(|it| format!("{} {it}", word(CERTIFICATE)))
+        .unwrap_or_default();
     let body = format!(
         "<section><p>{}</p>{qr}<p>{} <strong>{code}</strong></p><small>{certificate}</small></section>\
          <section><h1>{}</h1><p><time>{clock}</time> · {} {seats} <em>{state}</em></p><table>{bars}</table></section>",
@@ -105,7 +123,10 @@ pub fn results(grades: &[Grade], language: Language) -> String {
     let mut grades: Vec<&Grade> = grades.iter().collect();
     grades.sort_by_key(|grade| (&grade.lesson, grade.person.to_lowercase()));
     let captions = COLUMNS.map(|words| format!("<th>{}</th>", words[language as usize])).concat();
-    let mut body = format!("<h1>{}</h1><nav><a href=\"results.csv\">results.csv</a></nav>", RESULTS[language as usize]);
+    let mut body = format!(
+        "<h1>{}</h1><nav><a href=\"results.csv\">results.csv</a></nav>",
+        RESULTS[language as usize]
+    );
     for lesson in grades.chunk_by(|one, other| one.lesson == other.lesson) {
         let rows: String = lesson.iter().copied().map(result_row).collect();
         body += &format!(
@@ -126,11 +147,16 @@ fn result_row(grade: &Grade) -> String {
         format!("<div><b>{result}</b> {}</div>", escaped(&goal.title))
     };
     let sum = |count: fn(&GoalGrade) -> usize| grade.goals.iter().map(count).sum::<usize>();
-    let wrong: Vec<&str> = grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
+    let wrong: Vec<&str> =
+        grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
     let cells = [
         format!("<a href=\"./{}\">{}</a>", escaped(&grade.file), escaped(&grade.person)),
         format!("{}/{}", grade.points, grade.points_max),
-        format!("{}<em>{}</em>", grade.goals.iter().map(goal).collect::<String>(), escaped(&grade.remarks())),
+        format!(
+            "{}<em>{}</em>",
+            grade.goals.iter().map(goal).collect::<String>(),
+            escaped(&grade.remarks())
+        ),
         format!("{}/{}", sum(|goal| goal.questions_right), sum(|goal| goal.questions)),
         sum(|goal| goal.hints).to_string(),
         escaped(&wrong.join(", ")),

@@ -18,7 +18,12 @@ pub(super) fn signed(settings: &Settings, seat_secret: &str, receipt: Receipt) -
 }
 
 /// The client's receipt, if this class has given it to this seat.
-pub(super) fn verified<'k>(settings: &Settings, seat_secret: &str, known: &'k Known) -> Option<&'k Receipt> {
+pub(super) fn verified<'k>(
+    settings: &Settings,
+    seat_secret: &str,
+    known: &'k Known,
+) -> Option<&'k Receipt> {
     let signed = known.receipt.as_ref()?;
-    is_same(&signed.signature, &signature(settings, seat_secret, &signed.receipt)).then_some(&signed.receipt)
+    is_same(&signed.signature, &signature(settings, seat_secret, &signed.receipt))
+        .then_some(&signed.receipt)
 }

@@ -1,4 +1,5 @@
-//! This server's copy of a class: appends events to the log in batches, applies those of all servers, and wakes who waits.
+//! This server's copy of a class: appends events to the log in batches, applies those of all
+//! servers, and wakes who waits.
 
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
@@ -25,7 +26,8 @@ const BATCH_EVENTS_MAX: usize = 500;
 const BATCH_INTERVAL: Duration = Duration::from_millis(10);
 /// The log is read this often even without a notification.
 const READ_INTERVAL: Duration = Duration::from_secs(1);
-/// A snapshot is written when the events since the last one are larger than this and than that snapshot.
+/// A snapshot is written when the events since the last one are larger than this and than that
+/// snapshot.
 const COMPACTION_BYTES_MIN: usize = 8 << 20;
 const APPEND_TRIES_MAX: usize = 100;
 
@@ -51,7 +53,8 @@ struct Batch {
 /// Why a submission has no result.
 pub(super) enum Setback {
     Refused(Refusal),
-    /// What it was made for is gone, or it is not known what became of it. The request has to be handled from its start.
+    /// What it was made for is gone, or it is not known what became of it. The request has to be
+    /// handled from its start.
     Again,
 }
 
@@ -114,7 +117,9 @@ fn encode(record: &Record<&Class, &Batch>) -> String {
 }
 
 fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
-    let Some(json) = body.strip_prefix(FORMAT) else { bail!("the class was written by a newer podlab") };
+    let Some(json) = body.strip_prefix(FORMAT) else {
+        bail!("the class was written by a newer podlab")
+    };
     serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
 }
 
@@ -125,7 +130,8 @@ pub(super) fn unavailable() -> Refusal {
 impl Batch {
     /// Returns the outcomes of the repairs, then those of the events.
     fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
-        let mut outcomes: Vec<_> = self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
+        let mut outcomes: Vec<_> =
+            self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
         outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
         class.end_batch(self.writer);
         outcomes
@@ -133,15 +139,25 @@ impl Batch {
 }
 
 fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
-    lessons.iter().filter(|lesson| !class.has_lesson(lesson)).cloned().map(Event::LessonAdded).collect()
+    lessons
+        .iter()
+        .filter(|lesson| !class.has_lesson(lesson))
+        .cloned()
+        .map(Event::LessonAdded)
+        .collect()
 }
 
 impl Replica {
-    /// Reads the class of that name, or begins it as `new`. Lessons of `new` that the stored class lacks are added to it.
+    /// Reads the class of that name, or begins it as `new`. Lessons of `new` that the stored class
+    /// lacks are added to it.
     ///
     /// # Errors
     /// When the database cannot be used.
-    pub async fn open(location: impl Into<Target>, name: &str, new: Class) -> Result<(Arc<Self>, LogWriter)> {
+    pub async fn open(
+        location: impl Into<Target>,
+        name: &str,
+        new: Class,
+    ) -> Result<(Arc<Self>, LogWriter)> {
         let target = location.into();
         let changed = Arc::new(Notify::new());
         let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
@@ -151,7 +167,11 @@ impl Replica {
 
         let lessons = new.lessons.clone();
         let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
-        let replica = Arc::new(Self { class: Mutex::new(new), waiters: Mutex::default(), submissions: sender });
+        let replica = Arc::new(Self {
+            class: Mutex::new(new),
+            waiters: Mutex::default(),
+            submissions: sender,
+        });
         let mut writer = LogWriter {
             replica: Arc::clone(&replica),
             submissions,
@@ -178,12 +198,14 @@ impl Replica {
         lock(&self.class)
     }
 
-    /// The class, unless it has lost the state in which a request began: a seat's number may be somebody else's then.
+    /// The class, unless it has lost the state in which a request began: a seat's number may be
+    /// somebody else's then.
     pub(super) fn class_after(&self, mark: Mark) -> Result<MutexGuard<'_, Class>, Setback> {
         Some(self.class()).filter(|class| class.has_passed(mark)).ok_or(Setback::Again)
     }
 
-    /// Returns once the event is committed and applied. It is committed only to a history that has the state `mark`.
+    /// Returns once the event is committed and applied. It is committed only to a history that has
+    /// the state `mark`.
     pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
         self.submit(Work::Event(event, mark)).await
     }
@@ -207,7 +229,11 @@ impl Replica {
         receiver.await.map_err(|_| unavailable())?
     }
 
-    pub(super) async fn wait(&self, limit: Duration, until: impl Fn(&Class) -> bool + Send + 'static) {
+    pub(super) async fn wait(
+        &self,
+        limit: Duration,
+        until: impl Fn(&Class) -> bool + Send + 'static,
+    ) {
         let (sender, receiver) = oneshot::channel();
         {
             let class = self.class();
@@ -221,7 +247,8 @@ impl Replica {
 }
 
 impl LogWriter {
-    /// Runs until the time of the class is over, and then deletes it. `report` is told when the database fails or loses rows.
+    /// Runs until the time of the class is over, and then deletes it. `report` is told when the
+    /// database fails or loses rows.
     ///
     /// # Errors
     /// When the class cannot be deleted, or another has taken its place.
@@ -242,14 +269,17 @@ impl LogWriter {
                 Err(_) => sleep(READ_INTERVAL).await,
             }
             if std::mem::take(&mut self.has_unreported_loss) {
-                report(&anyhow::anyhow!("it has fallen back to an older copy, with which the class goes on"));
+                report(&anyhow::anyhow!(
+                    "it has fallen back to an older copy, with which the class goes on"
+                ));
             }
             sleep(BATCH_INTERVAL).await;
         }
         self.take_database().await?.delete_expired(now()).await
     }
 
-    /// A sender that is dropped without an outcome tells its client that the database cannot be reached.
+    /// A sender that is dropped without an outcome tells its client that the database cannot be
+    /// reached.
     async fn handle(&mut self, submissions: Vec<Submission>) -> Result<()> {
         let mut batch = Batch::default();
         let mut of_repairs = Vec::new();
@@ -274,8 +304,9 @@ impl LogWriter {
         let writers = of_repairs.into_iter().chain(of_events);
 
         // The log must forget a removed seat too.
-        let is_removal =
-            |event: &Event| matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }));
+        let is_removal = |event: &Event| {
+            matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }))
+        };
         let has_removal = batch.events.iter().any(is_removal);
 
         let was_connected = self.database.is_some();
@@ -318,12 +349,14 @@ impl LogWriter {
         if let Some(database) = self.database.take() {
             return Ok(database);
         }
-        // The last append may have been committed, read by others, and lost, without this server ever seeing it.
+        // The last append may have been committed, read by others, and lost, without this server
+        // ever seeing it.
         self.id = random_number();
         Database::connect(&self.target, Arc::clone(&self.changed)).await
     }
 
-    /// Appends the batch and applies everything new. Returns its outcomes, or none if it is not known that the log has it.
+    /// Appends the batch and applies everything new. Returns its outcomes, or none if it is not
+    /// known that the log has it.
     async fn exchange(&mut self, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
         let mut database = self.take_database().await?;
         let outcomes = self.append_and_read(&mut database, batch).await?;
@@ -338,7 +371,11 @@ impl LogWriter {
         Ok(outcomes)
     }
 
-    async fn append_and_read(&mut self, database: &mut Database, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
+    async fn append_and_read(
+        &mut self,
+        database: &mut Database,
+        batch: Batch,
+    ) -> Result<Vec<Result<(), Refusal>>> {
         if batch.events.is_empty() && batch.repairs.is_empty() {
             return self.read(database, None).await;
         }
@@ -353,7 +390,8 @@ impl LogWriter {
                 // A snapshot has replaced the row, or it is lost already.
                 self.id = random_number();
             }
-            if own_row.is_some() || self.mending.is_some() || !self.replica.class().has_passed(mark) {
+            if own_row.is_some() || self.mending.is_some() || !self.replica.class().has_passed(mark)
+            {
                 return Ok(outcomes);
             }
         }
@@ -361,7 +399,11 @@ impl LogWriter {
     }
 
     /// Applies everything new. Returns the outcomes of the row with this number and body.
-    async fn read(&mut self, database: &mut Database, own: Option<(i64, &str)>) -> Result<Vec<Result<(), Refusal>>> {
+    async fn read(
+        &mut self,
+        database: &mut Database,
+        own: Option<(i64, &str)>,
+    ) -> Result<Vec<Result<(), Refusal>>> {
         let Some(rows) = database.rows_after(&self.name, &self.last_row).await? else {
             return self.reload(database).await.map(|()| Vec::new());
         };
@@ -424,7 +466,9 @@ impl LogWriter {
                 Class::new(class.settings.clone(), class.lessons.clone(), class.ends_at)
             };
             ensure!(now() < blank.settings.delete_at, "the class is no longer in the database");
-            database.create(&self.name, &encode(&Record::Snapshot(&blank)), blank.settings.delete_at).await?;
+            database
+                .create(&self.name, &encode(&Record::Snapshot(&blank)), blank.settings.delete_at)
+                .await?;
             rows = database.rows(&self.name).await?;
         }
 

@@ -1,4 +1,5 @@
-//! Grades by replay: for the teacher's results, and before a seat gets the texts that it claims to have earned.
+//! Grades by replay: for the teacher's results, and before a seat gets the texts that it claims to
+//! have earned.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -16,7 +17,8 @@ use podlab_session::grade::Grade;
 use super::lock;
 use super::server::Server;
 
-/// Grades the text of an attempt with this file name. It returns in bounded time, whatever the text.
+/// Grades the text of an attempt with this file name. It returns in bounded time, whatever the
+/// text.
 pub type Grader = fn(&str, &str, Language) -> Grade;
 
 /// A seat has one replay at a time, so it cannot hold up the others.
@@ -26,11 +28,13 @@ pub(super) struct Replays {
     permits: Semaphore,
     grades: Mutex<BTreeMap<AttemptId, Graded>>,
     busy_seats: Mutex<BTreeSet<SeatId>>,
-    /// A claim that a replay did not confirm is tried again only when more has changed than the time.
+    /// A claim that a replay did not confirm is tried again only when more has changed than the
+    /// time.
     checked: Mutex<BTreeMap<AttemptId, Claim>>,
 }
 
-/// After a loss in the database, the same number and revision may be another seat's; hence the marks.
+/// After a loss in the database, the same number and revision may be another seat's; hence the
+/// marks.
 struct Graded {
     mark: Mark,
     revision: u64,
@@ -46,7 +50,12 @@ struct Claim {
 impl Default for Replays {
     fn default() -> Self {
         let permits = Semaphore::new(REPLAYS_MAX);
-        Self { permits, grades: Mutex::default(), busy_seats: Mutex::default(), checked: Mutex::default() }
+        Self {
+            permits,
+            grades: Mutex::default(),
+            busy_seats: Mutex::default(),
+            checked: Mutex::default(),
+        }
     }
 }
 
@@ -58,7 +67,10 @@ pub fn file_name(id: AttemptId) -> String {
 
 pub(super) fn id_of_file(name: &str) -> Option<AttemptId> {
     let (seat, number) = name.strip_prefix("seat-")?.strip_suffix(".jsonl")?.split_once('-')?;
-    Some(AttemptId { seat: seat.parse().ok()?, number: number.parse::<usize>().ok()?.checked_sub(1)? })
+    Some(AttemptId {
+        seat: seat.parse().ok()?,
+        number: number.parse::<usize>().ok()?.checked_sub(1)?,
+    })
 }
 
 impl Server {
@@ -84,7 +96,9 @@ impl Server {
             (class.mark(), revision, class.attempt_text(id)?)
         };
         let (grader, language) = (self.options.grader, self.options.language);
-        let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language)).await.ok()?;
+        let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language))
+            .await
+            .ok()?;
         lock(&self.replays.grades).insert(id, Graded { mark, revision, grade: grade.clone() });
         Some(grade)
     }
@@ -107,10 +121,15 @@ impl Server {
     fn unchecked_claim(&self, id: AttemptId) -> Option<Claim> {
         let class = self.replica.class();
         let attempt = class.attempt(id).filter(|attempt| attempt.awaits_replay())?;
-        let claim =
-            Claim { mark: class.mark(), position: attempt.transcript.position(), status: attempt.status.clone() };
+        let claim = Claim {
+            mark: class.mark(),
+            position: attempt.transcript.position(),
+            status: attempt.status.clone(),
+        };
         let is_checked = lock(&self.replays.checked).get(&id).is_some_and(|checked| {
-            checked.position == claim.position && checked.status == claim.status && class.has_passed(checked.mark)
+            checked.position == claim.position
+                && checked.status == claim.status
+                && class.has_passed(checked.mark)
         });
         (!is_checked).then_some(claim)
     }
@@ -123,6 +142,9 @@ impl Server {
             let caught = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
             caught.filter_map(|name| wrong.iter().position(|wrong| wrong.name == *name)).collect()
         };
-        self.replica.commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark).await.ok()
+        self.replica
+            .commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark)
+            .await
+            .ok()
     }
 }

@@ -67,11 +67,18 @@ impl Server {
     /// Serves until it is dropped.
     pub async fn run(replica: Arc<Replica>, options: Options, listener: TcpListener) {
         let settings = replica.class().settings.clone();
-        let server =
-            Arc::new(Self { replica, settings, options, limits: Limits::default(), replays: Replays::default() });
+        let server = Arc::new(Self {
+            replica,
+            settings,
+            options,
+            limits: Limits::default(),
+            replays: Replays::default(),
+        });
         loop {
             match listener.accept().await {
-                Ok((stream, peer)) => drop(tokio::spawn(Arc::clone(&server).accept(stream, peer.ip()))),
+                Ok((stream, peer)) => {
+                    drop(tokio::spawn(Arc::clone(&server).accept(stream, peer.ip())))
+                }
                 // Out of descriptors, most likely.
                 Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
             }
@@ -104,13 +111,19 @@ impl Server {
             let server = Arc::clone(&self);
             async move {
                 if lacks_tls {
-                    return Ok::<_, Infallible>(Redirect::temporary(&server.options.url).into_response());
+                    return Ok::<_, Infallible>(
+                        Redirect::temporary(&server.options.url).into_response(),
+                    );
                 }
                 Ok(server.route(peer, request.map(Body::new)).await.unwrap_or_else(refused))
             }
         });
         let mut builder = auto::Builder::new(TokioExecutor::new());
-        builder.http1().timer(TokioTimer::new()).header_read_timeout(CLIENT_TIMEOUT).max_buf_size(HEADER_BYTES_MAX);
+        builder
+            .http1()
+            .timer(TokioTimer::new())
+            .header_read_timeout(CLIENT_TIMEOUT)
+            .max_buf_size(HEADER_BYTES_MAX);
         builder
             .http2()
             .timer(TokioTimer::new())
@@ -119,12 +132,20 @@ impl Server {
         drop(builder.serve_connection(TokioIo::new(stream), service).await);
     }
 
-    async fn route(self: &Arc<Self>, peer: IpAddr, request: Request<Body>) -> Result<Response, Refusal> {
+    async fn route(
+        self: &Arc<Self>,
+        peer: IpAddr,
+        request: Request<Body>,
+    ) -> Result<Response, Refusal> {
         let (parts, body) = request.into_parts();
         let path = parts.uri.path().trim_start_matches('/');
-        let secret = last_header(&parts.headers, "authorization").strip_prefix("Bearer ").unwrap_or_default();
+        let secret = last_header(&parts.headers, "authorization")
+            .strip_prefix("Bearer ")
+            .unwrap_or_default();
         let answer = match (parts.method, path) {
-            (Method::POST, JOIN_PATH) => self.join(self.address(peer, &parts.headers), body).await?,
+            (Method::POST, JOIN_PATH) => {
+                self.join(self.address(peer, &parts.headers), body).await?
+            }
             (Method::POST, SEAT_PATH) => self.seat(secret, body).await?,
             (Method::POST, TEACHER_PATH) => self.teacher(secret, body).await?,
             (Method::GET | Method::HEAD, _) => return self.get(path, secret).await,
@@ -137,13 +158,17 @@ impl Server {
         let (options, html) = (&self.options, "text/html; charset=utf-8");
         match *path.split('/').collect::<Vec<_>>() {
             ["healthz"] => Ok(private("text/plain", "ok\n".to_owned())),
-            ["readyz"] => self.replica.catch_up().await.map(|()| private("text/plain", "ok\n".to_owned())),
+            ["readyz"] => {
+                self.replica.catch_up().await.map(|()| private("text/plain", "ok\n".to_owned()))
+            }
             ["projector", key] if is_same(key, &self.settings.projector_secret) => {
                 Ok(private(html, pages::projector(&self.replica.class(), options, now())))
             }
             ["results", key, file] if is_same(key, &self.settings.results_secret) => match file {
                 "" => Ok(private(html, pages::results(&self.all_grades().await, options.language))),
-                "results.csv" => Ok(private("text/csv; charset=utf-8", grade::to_csv(&self.all_grades().await))),
+                "results.csv" => {
+                    Ok(private("text/csv; charset=utf-8", grade::to_csv(&self.all_grades().await)))
+                }
                 file => self.attempt_file(file),
             },
             ["api", "attempts"] => {
@@ -152,14 +177,21 @@ impl Server {
                 let ids: Vec<_> = self.replica.class().attempt_ids().collect();
                 Ok(private("application/json", serde_json::json!(ids).to_string()))
             }
-            ["api", "attempts", file] => self.check_teacher(secret).and_then(|()| self.attempt_file(file)),
+            ["api", "attempts", file] => {
+                self.check_teacher(secret).and_then(|()| self.attempt_file(file))
+            }
             // The file of the site says that there is no class.
-            ["class-mode.js"] => Ok(private("text/javascript", "export default true;\n".to_owned())),
+            ["class-mode.js"] => {
+                Ok(private("text/javascript", "export default true;\n".to_owned()))
+            }
             [_] => match &options.site {
                 Some(site) => Ok(site.respond(&format!("/{path}"))),
                 None => Err(Refusal::new(
                     404,
-                    format!("This class has no page. Join it with: podlab join {} CODE", options.url),
+                    format!(
+                        "This class has no page. Join it with: podlab join {} CODE",
+                        options.url
+                    ),
                 )),
             },
             _ => Err(not_found()),
@@ -173,14 +205,22 @@ impl Server {
 
     /// A proxy appends the address that it has seen; those before it are the client's own words.
     fn address(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
-        let forwarded =
-            last_header(headers, "x-forwarded-for").rsplit(',').next().and_then(|last| last.trim().parse().ok());
+        let forwarded = last_header(headers, "x-forwarded-for")
+            .rsplit(',')
+            .next()
+            .and_then(|last| last.trim().parse().ok());
         forwarded.filter(|_| self.options.is_behind_proxy).unwrap_or(peer)
     }
 }
 
 fn last_header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
-    headers.get_all(name).iter().next_back().map(HeaderValue::to_str).and_then(Result::ok).unwrap_or_default()
+    headers
+        .get_all(name)
+        .iter()
+        .next_back()
+        .map(HeaderValue::to_str)
+        .and_then(Result::ok)
+        .unwrap_or_default()
 }
 
 fn private(content_type: &'static str, body: String) -> Response {

@@ -5,11 +5,17 @@ use std::sync::Arc;
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 use tokio_rustls::TlsAcceptor;
-use tokio_rustls::rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
-use tokio_rustls::rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature};
+use tokio_rustls::rustls::client::danger::{
+    HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
+};
+use tokio_rustls::rustls::crypto::{
+    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature,
+};
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
-use tokio_rustls::rustls::{ClientConfig, DigitallySignedStruct, Error, RootCertStore, ServerConfig, SignatureScheme};
+use tokio_rustls::rustls::{
+    ClientConfig, DigitallySignedStruct, Error, RootCertStore, ServerConfig, SignatureScheme,
+};
 
 use podlab_classroom::protocol::{grouped, normalized};
 
@@ -26,7 +32,10 @@ pub enum Trust {
 
 /// A self-signed certificate and its key, as PEM.
 pub fn self_signed(host: &str) -> Result<String> {
-    let made = rcgen::generate_simple_self_signed([host.trim_matches(['[', ']']).to_owned(), "localhost".to_owned()])?;
+    let made = rcgen::generate_simple_self_signed([
+        host.trim_matches(['[', ']']).to_owned(),
+        "localhost".to_owned(),
+    ])?;
     Ok(made.cert.pem() + &made.signing_key.serialize_pem())
 }
 
@@ -50,7 +59,8 @@ pub fn acceptor(pem: &str) -> Result<(TlsAcceptor, String)> {
 pub(super) fn client_config(trust: Trust) -> Result<ClientConfig> {
     let provider = Arc::new(ring::default_provider());
     let algorithms = provider.signature_verification_algorithms;
-    let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+    let builder =
+        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
     let expected = match trust {
         Trust::System => {
             let mut roots = RootCertStore::empty();
@@ -81,9 +91,10 @@ impl ServerCertVerifier for FingerprintVerifier {
     ) -> Result<ServerCertVerified, Error> {
         let found = fingerprint(certificate);
         match &self.expected {
-            Some(expected) if *expected != normalized(&found) => {
-                Err(Error::General(format!("the server's fingerprint is {found}, not {}", grouped(expected))))
-            }
+            Some(expected) if *expected != normalized(&found) => Err(Error::General(format!(
+                "the server's fingerprint is {found}, not {}",
+                grouped(expected)
+            ))),
             _ => Ok(ServerCertVerified::assertion()),
         }
     }

@@ -1,4 +1,5 @@
-//! A client's copy of a seat's attempt. The client that may write records its session into it; any other follows by replay.
+//! A client's copy of a seat's attempt. The client that may write records its session into it; any
+//! other follows by replay.
 
 use std::sync::Arc;
 
@@ -9,7 +10,9 @@ use podlab_session::Session;
 use podlab_session::attempt::{Attempt, Recorder, Replay};
 
 use super::handout::Disclosed;
-use super::protocol::{AttemptCursor, AttemptId, AttemptView, ClientId, Instruction, Status, Upload};
+use super::protocol::{
+    AttemptCursor, AttemptId, AttemptView, ClientId, Instruction, Status, Upload,
+};
 use super::transcript::{Position, Transcript};
 use super::trial::{StartTrialProcess, Trial, Verdict};
 
@@ -114,13 +117,19 @@ impl AttemptCopy {
         }
     }
 
-    /// Takes a whole view of this attempt in another history of the class as what the server has. What is true here stays.
+    /// Takes a whole view of this attempt in another history of the class as what the server has.
+    /// What is true here stays.
     pub(super) fn rebase(&mut self, view: &AttemptView) {
         self.id = view.id;
         self.remote = view.delta.rest.clone();
 
         // New instructions take the places of lost ones.
-        let kept = self.instructions.iter().zip(&view.instructions).take_while(|(old, new)| old == new).count();
+        let kept = self
+            .instructions
+            .iter()
+            .zip(&view.instructions)
+            .take_while(|(old, new)| old == new)
+            .count();
         self.status.instructions_done = self.status.instructions_done.min(kept);
     }
 
@@ -146,7 +155,11 @@ impl AttemptCopy {
     }
 
     pub(super) fn cursor(&self) -> AttemptCursor {
-        AttemptCursor { id: self.id, position: self.remote.position(), disclosed: self.disclosed.clone() }
+        AttemptCursor {
+            id: self.id,
+            position: self.remote.position(),
+            disclosed: self.disclosed.clone(),
+        }
     }
 
     #[must_use]
@@ -171,18 +184,22 @@ impl AttemptCopy {
     }
 
     pub(super) fn upload(&self) -> Option<Upload> {
-        (self.is_writer && !(self.is_handed_in() && self.local.clock == self.remote.clock)).then(|| Upload {
-            number: self.id.number,
-            splice: self.remote.splice_to(&self.local.inputs, &self.local.clock),
-            status: self.status.clone(),
-        })
+        (self.is_writer && !(self.is_handed_in() && self.local.clock == self.remote.clock)).then(
+            || Upload {
+                number: self.id.number,
+                splice: self.remote.splice_to(&self.local.inputs, &self.local.clock),
+                status: self.status.clone(),
+            },
+        )
     }
 
-    /// Records what the learner has done, and with `is_clock_due` the passing of time too. Returns whether it has.
+    /// Records what the learner has done, and with `is_clock_due` the passing of time too. Returns
+    /// whether it has.
     pub fn record(&mut self, session: &Session, is_clock_due: bool) -> bool {
         let Phase::Playing(recorder) = &mut self.phase else { return false };
         let status = Status::of(session.present_lesson(), self.status.instructions_done);
-        if !(recorder.has_news(session) || status != self.status || is_clock_due && self.is_latest) {
+        if !(recorder.has_news(session) || status != self.status || is_clock_due && self.is_latest)
+        {
             return false;
         }
         let change = recorder.record(session);
@@ -196,7 +213,11 @@ impl AttemptCopy {
 
     /// The next thing that the teacher wants done to the session that is played.
     pub fn take_instruction(&mut self) -> Option<Instruction> {
-        let next = self.instructions.get(self.status.instructions_done).filter(|_| self.is_playing())?.clone();
+        let next = self
+            .instructions
+            .get(self.status.instructions_done)
+            .filter(|_| self.is_playing())?
+            .clone();
         self.status.instructions_done += 1;
         Some(next)
     }
@@ -217,7 +238,9 @@ impl AttemptCopy {
     }
 
     fn try_update(&mut self) -> Result<Option<Update>, String> {
-        let read = |text: &str| load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string());
+        let read = |text: &str| {
+            load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string())
+        };
         let verdict = match (&mut self.trial, &self.phase) {
             (Some(trial), Phase::Unopened | Phase::Following(_)) => {
                 trial.check(&self.scenario, self.seed, &self.local, self.is_writer)?
@@ -242,11 +265,14 @@ impl AttemptCopy {
 
         let has_new_texts = std::mem::take(&mut self.has_new_texts);
         let follower = match &mut self.phase {
-            Phase::Playing(_) if has_new_texts => return Ok(Some(Update::Texts(read(&self.scenario)?))),
+            Phase::Playing(_) if has_new_texts => {
+                return Ok(Some(Update::Texts(read(&self.scenario)?)));
+            }
             Phase::Playing(_) | Phase::Damaged => return Ok(None),
             Phase::Unopened => {
-                let replay =
-                    Attempt::new(read(&self.scenario)?, self.seed).replay().map_err(|error| error.to_string())?;
+                let replay = Attempt::new(read(&self.scenario)?, self.seed)
+                    .replay()
+                    .map_err(|error| error.to_string())?;
                 let position = Position { generation: transcript.generation, bytes: 0 };
                 let mut follower = Follower { replay, position, revision: None, is_shown: false };
                 follower.feed(transcript)?;
@@ -259,7 +285,9 @@ impl AttemptCopy {
             follower.replay.set_texts(read(&self.scenario)?);
             follower.is_shown = false;
         }
-        if follower.position.generation != transcript.generation || follower.feed(transcript).is_err() {
+        if follower.position.generation != transcript.generation
+            || follower.feed(transcript).is_err()
+        {
             // The writer has rewound.
             self.phase = Phase::Unopened;
             return Ok(Some(Update::Loading(0)));

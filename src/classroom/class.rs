@@ -21,7 +21,8 @@ pub struct Settings {
     /// The parts of the addresses of two pages that make them secret.
     pub projector_secret: String,
     pub results_secret: String,
-    /// The server's own certificate and key, as PEM. Browsers are asked to trust it once, not after each restart.
+    /// The server's own certificate and key, as PEM. Browsers are asked to trust it once, not after
+    /// each restart.
     pub certificate: String,
     pub seed: u64,
     pub started_at: u64,
@@ -34,7 +35,8 @@ pub struct Settings {
 pub struct Class {
     /// Counts the events.
     pub version: u64,
-    /// Of the last batch. It stands early, so that the start of a stored snapshot tells it from any other.
+    /// Of the last batch. It stands early, so that the start of a stored snapshot tells it from any
+    /// other.
     #[serde(default)]
     pub(super) writer: Option<WriterId>,
     #[serde(default)]
@@ -147,18 +149,24 @@ impl Class {
     }
 
     pub fn attempt_ids(&self) -> impl Iterator<Item = AttemptId> {
-        let of_seat =
-            |(&seat, state): (&SeatId, &Seat)| (0..state.attempts.len()).map(move |number| AttemptId { seat, number });
+        let of_seat = |(&seat, state): (&SeatId, &Seat)| {
+            (0..state.attempts.len()).map(move |number| AttemptId { seat, number })
+        };
         self.seats.iter().flat_map(of_seat)
     }
 
-    /// The file of an attempt. Its first line is the server's, so a seat has no say in scenario, seed and name.
+    /// The file of an attempt. Its first line is the server's, so a seat has no say in scenario,
+    /// seed and name.
     #[must_use]
     pub fn attempt_text(&self, id: AttemptId) -> Option<String> {
         let SeatAttempt { lesson, transcript, disclosed, .. } = self.attempt(id)?;
         let mut header = Header::new(&self.lessons[*lesson].scenario, self.settings.seed);
         let person = self.seats[&id.seat].name.clone();
-        header.class = Some(ClassRecord { person, hints: disclosed.hints.clone(), answers: disclosed.answers.clone() });
+        header.class = Some(ClassRecord {
+            person,
+            hints: disclosed.hints.clone(),
+            answers: disclosed.answers.clone(),
+        });
         Some(header.line() + transcript.complete_inputs() + &transcript.clock)
     }
 }
@@ -178,7 +186,9 @@ impl Seat {
         let attempt = self.attempts.last_mut().expect("a seat begins with an attempt");
         match (std::mem::replace(&mut self.is_paused, is_paused), is_paused) {
             (false, true) => self.paused_at = now,
-            (true, false) => attempt.progress_at += now.saturating_sub(self.paused_at.max(attempt.progress_at)),
+            (true, false) => {
+                attempt.progress_at += now.saturating_sub(self.paused_at.max(attempt.progress_at))
+            }
             _ => {}
         }
     }
@@ -192,7 +202,8 @@ impl SeatAttempt {
     /// Whether the seat claims to have earned texts that it has not got.
     #[must_use]
     pub fn awaits_replay(&self) -> bool {
-        self.status.is_finished && !self.disclosed.debrief || !self.status.mistakes.is_subset(&self.disclosed.mistakes)
+        self.status.is_finished && !self.disclosed.debrief
+            || !self.status.mistakes.is_subset(&self.disclosed.mistakes)
     }
 }
 

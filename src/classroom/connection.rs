@@ -1,4 +1,5 @@
-//! A client's two requests: one waits for news, the other carries actions. Both are plain POSTs, which every proxy passes.
+//! A client's two requests: one waits for news, the other carries actions. Both are plain POSTs,
+//! which every proxy passes.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -29,8 +30,9 @@ pub struct Reply {
     pub body: String,
 }
 
-/// HTTP, as the terminal or the browser has it. Each call gets one reply. The transport sets the pace: a call starts at least
-/// 100 ms after the one before on its channel, and a second after one that failed, but no sooner than 300 ms after the failure.
+/// HTTP, as the terminal or the browser has it. Each call gets one reply. The transport sets the
+/// pace: a call starts at least 100 ms after the one before on its channel, and a second after one
+/// that failed, but no sooner than 300 ms after the failure.
 pub trait Transport {
     fn send(&mut self, call: Call);
 
@@ -62,10 +64,11 @@ pub(super) struct Connection {
 pub(super) enum Outcome<V> {
     /// Without a stamp from a server that makes none.
     View(V, Option<Stamp>),
-    /// The class has lost something that the client has seen. The view is whole, and the action was not done.
+    /// The class has lost something that the client has seen. The view is whole, and the action was
+    /// not done.
     FellBack(V, Stamp),
-    /// The action was done, but the client has a view that this one does not follow. The answers of the two channels may overtake
-    /// each other.
+    /// The action was done, but the client has a view that this one does not follow. The answers of
+    /// the two channels may overtake each other.
     Overtaken,
     /// Sending it again would not help.
     Refused,
@@ -109,8 +112,8 @@ impl Connection {
 
     pub(super) fn send(&mut self, channel: Channel, request: &impl Serialize) {
         self.is_busy[channel as usize] = true;
-        let body =
-            serde_json::to_string(&WithKnown { request, known: &self.known }).expect("all keys are strings or numbers");
+        let body = serde_json::to_string(&WithKnown { request, known: &self.known })
+            .expect("all keys are strings or numbers");
         self.transport.send(Call { channel, path: self.path, secret: self.secret.clone(), body });
     }
 
@@ -134,7 +137,8 @@ impl Connection {
             // Also the pages of proxies and of hotel networks.
             _ => Outcome::Failed,
         };
-        self.failures = if matches!(outcome, Outcome::Failed) { self.failures.saturating_add(1) } else { 0 };
+        self.failures =
+            if matches!(outcome, Outcome::Failed) { self.failures.saturating_add(1) } else { 0 };
         Some((channel, outcome))
     }
 
@@ -152,7 +156,8 @@ impl Connection {
         Outcome::View(view, Some(stamp))
     }
 
-    /// After a failure a poll asks for the whole view, which comes at once and shows that the server is back.
+    /// After a failure a poll asks for the whole view, which comes at once and shows that the
+    /// server is back.
     pub(super) fn since(&self, version: u64) -> u64 {
         if self.failures > 0 { 0 } else { version }
     }

@@ -1,4 +1,5 @@
-//! What happens in a class, and how it changes the state. Rules are checked here, so that all servers decide a race alike.
+//! What happens in a class, and how it changes the state. Rules are checked here, so that all
+//! servers decide a race alike.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,7 +10,9 @@ use podlab_session::attempt::scenario_hash;
 
 use super::class::{Class, Seat};
 use super::handout::ClassLesson;
-use super::protocol::{AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload};
+use super::protocol::{
+    AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
+};
 
 /// All inputs of one seat. A lesson takes a few kilobytes, or some hundred with the real kubectl.
 const SEAT_BYTES_MAX: usize = 4 << 20;
@@ -54,7 +57,10 @@ impl Class {
         match event {
             Event::Joined { name, secret, nonce, seats_max } => {
                 self.check_open(now)?;
-                self.join(Seat { name, secret, nonce, seen_at: now, ..Seat::default() }, seats_max)?;
+                self.join(
+                    Seat { name, secret, nonce, seen_at: now, ..Seat::default() },
+                    seats_max,
+                )?;
             }
             Event::Seen(seat) => self.changed_seat(seat)?.seen_at = now,
             Event::Seat(seat, client, action) => {
@@ -64,7 +70,8 @@ impl Class {
             Event::Teacher(client, action) => self.teacher_action(now, client, action)?,
             Event::Replayed { id, is_finished, mistakes } => {
                 let attempts = &mut self.notified_seat(id.seat)?.attempts;
-                let disclosed = &mut attempts.get_mut(id.number).ok_or_else(no_such_attempt)?.disclosed;
+                let disclosed =
+                    &mut attempts.get_mut(id.number).ok_or_else(no_such_attempt)?.disclosed;
                 disclosed.debrief |= is_finished;
                 disclosed.mistakes.extend(mistakes);
             }
@@ -125,7 +132,13 @@ impl Class {
         id
     }
 
-    fn seat_action(&mut self, now: u64, id: SeatId, client: ClientId, action: SeatAction) -> Result<(), Refusal> {
+    fn seat_action(
+        &mut self,
+        now: u64,
+        id: SeatId,
+        client: ClientId,
+        action: SeatAction,
+    ) -> Result<(), Refusal> {
         match action {
             SeatAction::Claim => {
                 let seat = self.notified_seat(id)?;
@@ -141,16 +154,28 @@ impl Class {
     }
 
     /// An upload from a client that is out of date is no error: the answer brings it up to date.
-    fn upload(&mut self, now: u64, id: SeatId, client: ClientId, upload: Upload) -> Result<(), Refusal> {
+    fn upload(
+        &mut self,
+        now: u64,
+        id: SeatId,
+        client: ClientId,
+        upload: Upload,
+    ) -> Result<(), Refusal> {
         self.check_open(now)?;
         let Upload { number, splice, mut status } = upload;
         let attempt = self.attempt(AttemptId { seat: id, number }).ok_or_else(no_such_attempt)?;
         let lesson = Arc::clone(&self.lessons[attempt.lesson]);
         let dropped = attempt.transcript.inputs.len().saturating_sub(splice.keep);
         let seat = self.changed_seat(id)?;
-        let stored: usize = seat.attempts.iter().map(|attempt| attempt.transcript.inputs.len()).sum();
-        if stored - dropped + splice.text.len() > SEAT_BYTES_MAX || splice.clock.len() > CLOCK_BYTES_MAX {
-            return Err(Refusal::new(413, "This seat has sent 4 MB of inputs, the limit. Rewind to go on."));
+        let stored: usize =
+            seat.attempts.iter().map(|attempt| attempt.transcript.inputs.len()).sum();
+        if stored - dropped + splice.text.len() > SEAT_BYTES_MAX
+            || splice.clock.len() > CLOCK_BYTES_MAX
+        {
+            return Err(Refusal::new(
+                413,
+                "This seat has sent 4 MB of inputs, the limit. Rewind to go on.",
+            ));
         }
         let is_writer = seat.writer() == Some(client);
         let attempt = &mut seat.attempts[number];
@@ -159,11 +184,18 @@ impl Class {
         }
         let spec = lesson.scenario.spec();
         status.steps_done = status.steps_done.min(spec.steps.len());
-        status.hints.retain(|step, count| spec.steps.get(*step).is_some_and(|step| *count <= step.hints.len()));
+        status.hints.retain(|step, count| {
+            spec.steps.get(*step).is_some_and(|step| *count <= step.hints.len())
+        });
         status.answers.retain(|step, _| *step < spec.steps.len());
         status.mistakes.retain(|index| *index < spec.wrong.len());
         for (step, count) in &status.hints {
-            attempt.disclosed.hints.entry(*step).and_modify(|most| *most = *count.max(most)).or_insert(*count);
+            attempt
+                .disclosed
+                .hints
+                .entry(*step)
+                .and_modify(|most| *most = *count.max(most))
+                .or_insert(*count);
         }
         for (step, option) in &status.answers {
             attempt.disclosed.answers.entry(*step).or_insert(*option);
@@ -176,7 +208,12 @@ impl Class {
         Ok(())
     }
 
-    fn teacher_action(&mut self, now: u64, client: ClientId, action: TeacherAction) -> Result<(), Refusal> {
+    fn teacher_action(
+        &mut self,
+        now: u64,
+        client: ClientId,
+        action: TeacherAction,
+    ) -> Result<(), Refusal> {
         let teacher = self.teachers.entry(client).or_default();
         match action {
             TeacherAction::Order { serial, .. } if serial <= teacher.last_serial => {}
@@ -201,9 +238,13 @@ impl Class {
                     (seat.is_watched, seat.taken_over_by) = (Some(id) == watched, None);
                 }
             }
-            TeacherAction::Show(screen) => (self.screen, self.broadcast_version) = (screen, self.version),
+            TeacherAction::Show(screen) => {
+                (self.screen, self.broadcast_version) = (screen, self.version)
+            }
             TeacherAction::Upload(seat, upload) => self.upload(now, seat, client, upload)?,
-            TeacherAction::End => (self.ends_at, self.broadcast_version) = (self.ends_at.min(now), self.version),
+            TeacherAction::End => {
+                (self.ends_at, self.broadcast_version) = (self.ends_at.min(now), self.version)
+            }
         }
         Ok(())
     }
@@ -215,7 +256,11 @@ impl Class {
             Order::Message(text) => seat.message = Some((seat.version, text.clone())),
             Order::Pause(is_paused) => seat.set_paused(*is_paused, now),
             Order::Instruct(instruction) => {
-                seat.attempts.last_mut().expect("a seat begins with an attempt").instructions.push(instruction.clone());
+                seat.attempts
+                    .last_mut()
+                    .expect("a seat begins with an attempt")
+                    .instructions
+                    .push(instruction.clone());
             }
             Order::Lesson(lesson) => seat.begin(*lesson, now),
             Order::LowerHand => seat.hand_since = None,

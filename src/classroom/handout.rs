@@ -1,4 +1,5 @@
-//! A lesson without its answers. It builds the same cluster and has the same goals as the whole one.
+//! A lesson without its answers. It builds the same cluster and has the same goals as the whole
+//! one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,7 +38,8 @@ impl TryFrom<String> for ClassLesson {
 
     fn try_from(text: String) -> Result<Self, String> {
         let scenario = load_stored("lesson.yaml", &text).map_err(|error| error.to_string())?;
-        let document = yaml::read("lesson.yaml", &text).map_err(|error| error.message)?.swap_remove(0).value;
+        let document =
+            yaml::read("lesson.yaml", &text).map_err(|error| error.message)?.swap_remove(0).value;
         Ok(Self { scenario, document })
     }
 }
@@ -64,7 +66,9 @@ impl ClassLesson {
                 withhold(wrong, "because");
             }
         }
-        items(spec, "steps").enumerate().for_each(|(index, step)| withhold_in_step(step, index, disclosed));
+        items(spec, "steps")
+            .enumerate()
+            .for_each(|(index, step)| withhold_in_step(step, index, disclosed));
         format!("{document:#}")
     }
 }

@@ -1,13 +1,16 @@
-//! A class: every seat simulates its own cluster and sends only its inputs, so the teacher's app can become any seat by replaying
-//! them.
+//! A class: every seat simulates its own cluster and sends only its inputs, so the teacher's app
+//! can become any seat by replaying them.
 //!
-//! The state of a class is the result of its [`event`]s, in order. Seats and teachers see it through the views of the [`protocol`].
+//! The state of a class is the result of its [`event`]s, in order. Seats and teachers see it
+//! through the views of the [`protocol`].
 //!
-//! **Invariants.** The same events give the same [`Class`](class::Class) in every server. What a seat is sent holds nothing that
-//! it has not [asked for or earned](handout). No clock, disk or socket is used here, so the clients run in a browser too.
+//! **Invariants.** The same events give the same [`Class`](class::Class) in every server. What a
+//! seat is sent holds nothing that it has not [asked for or earned](handout). No clock, disk or
+//! socket is used here, so the clients run in a browser too.
 //!
-//! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `view`, [`handout`]; for the app
-//! [`connection`], [`attempt_copy`], [`trial`], [`seat_client`], [`teacher_client`]; for both [`recovery`].
+//! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `view`,
+//! [`handout`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
+//! [`teacher_client`]; for both [`recovery`].
 
 pub mod attempt_copy;
 pub mod class;

@@ -1,4 +1,5 @@
-//! The JSON bodies between the server and its clients. Instants are seconds since 1970 by the server's clock.
+//! The JSON bodies between the server and its clients. Instants are seconds since 1970 by the
+//! server's clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -104,7 +105,8 @@ pub enum Instruction {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum TeacherAction {
-    /// For these seats, or for all and those who join later. An order that is sent again has the same `serial` and is done once.
+    /// For these seats, or for all and those who join later. An order that is sent again has the
+    /// same `serial` and is done once.
     Order {
         serial: u64,
         seats: Option<Vec<SeatId>>,
@@ -230,12 +232,20 @@ impl Refusal {
 impl Status {
     #[must_use]
     pub fn of(lesson: &Lesson, instructions_done: usize) -> Self {
-        let (steps, wrong) = (|| lesson.steps().iter().enumerate(), &lesson.scenario().spec().wrong);
+        let (steps, wrong) =
+            (|| lesson.steps().iter().enumerate(), &lesson.scenario().spec().wrong);
         Self {
-            steps_done: steps().filter(|(_, step)| matches!(step.goal, GoalState::Reached { .. })).count(),
+            steps_done: steps()
+                .filter(|(_, step)| matches!(step.goal, GoalState::Reached { .. }))
+                .count(),
             is_finished: lesson.is_finished(),
-            hints: steps().map(|(index, step)| (index, step.hints.len())).filter(|(_, count)| *count > 0).collect(),
-            answers: steps().filter_map(|(index, step)| Some((index, step.answer?.option))).collect(),
+            hints: steps()
+                .map(|(index, step)| (index, step.hints.len()))
+                .filter(|(_, count)| *count > 0)
+                .collect(),
+            answers: steps()
+                .filter_map(|(index, step)| Some((index, step.answer?.option)))
+                .collect(),
             mistakes: lesson
                 .mistakes()
                 .filter_map(|(made, _)| wrong.iter().position(|it| it.name == made.name))
@@ -248,7 +258,10 @@ impl Status {
 /// A code as it is compared: people type it in any case, with or without dashes.
 #[must_use]
 pub fn normalized(code: &str) -> String {
-    code.chars().filter(|sign| sign.is_alphanumeric()).map(|sign| sign.to_ascii_uppercase()).collect()
+    code.chars()
+        .filter(|sign| sign.is_alphanumeric())
+        .map(|sign| sign.to_ascii_uppercase())
+        .collect()
 }
 
 /// A secret in groups of four, to be typed.

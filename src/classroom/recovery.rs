@@ -1,10 +1,12 @@
 //! What makes a class whole again after its database has fallen back to an older copy.
 //!
-//! Versions, revisions and the numbers of seats are given out a second time then, so none of them shows that something was lost.
-//! A [`Mark`] does. Every answer has a [`Stamp`], and every request the mark of the last answer. A server that does not find that
-//! mark in the class's history does not act on the request: it makes a [`Repair`] and answers with a whole view.
+//! Versions, revisions and the numbers of seats are given out a second time then, so none of them
+//! shows that something was lost. A [`Mark`] does. Every answer has a [`Stamp`], and every request
+//! the mark of the last answer. A server that does not find that mark in the class's history does
+//! not act on the request: it makes a [`Repair`] and answers with a whole view.
 //!
-//! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and servers without it do not look.
+//! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and
+//! servers without it do not look.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +18,8 @@ use super::class::{Class, Seat};
 use super::event::no_such_seat;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
 
-/// Random. A server takes a new one whenever something that it wrote may have been lost, so a history that holds a write of a
-/// writer holds all its earlier ones too.
+/// Random. A server takes a new one whenever something that it wrote may have been lost, so a
+/// history that holds a write of a writer holds all its earlier ones too.
 pub type WriterId = u32;
 
 /// A state of a class that no other history of it has.
@@ -73,7 +75,8 @@ pub struct Stamp {
     pub(super) mark: Mark,
     /// Those that have written since the mark of the request.
     writers: Writers,
-    /// Whether the mark of the request was lost. The view is whole then, and the action was not done.
+    /// Whether the mark of the request was lost. The view is whole then, and the action was not
+    /// done.
     pub(super) has_fallen_back: bool,
     /// For a seat.
     pub receipt: Option<SignedReceipt>,
@@ -85,7 +88,8 @@ pub struct Stamp {
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Repair {
-    /// The version and the seats' numbers that the lost state had used up. Clients that know no marks take only higher versions.
+    /// The version and the seats' numbers that the lost state had used up. Clients that know no
+    /// marks take only higher versions.
     Skip {
         version: u64,
         seat_numbers: usize,
@@ -185,15 +189,19 @@ impl Class {
         let attempts = &self.seats.get(&id)?.attempts;
         let lesson = self.lesson_of(receipt)?;
 
-        let restored = attempts.iter().rposition(|it| it.lesson == lesson && it.restores == Some(receipt.attempt));
-        let kept = attempts.get(receipt.attempt).filter(|it| it.lesson == lesson).map(|_| receipt.attempt);
+        let restored = attempts
+            .iter()
+            .rposition(|it| it.lesson == lesson && it.restores == Some(receipt.attempt));
+        let kept =
+            attempts.get(receipt.attempt).filter(|it| it.lesson == lesson).map(|_| receipt.attempt);
         Some(AttemptId { seat: id, number: restored.or(kept)? })
     }
 
     /// Lessons that were added to the programme may have come back in another order.
     fn lesson_of(&self, receipt: &Receipt) -> Option<usize> {
-        let has_name =
-            |index: &usize| self.lessons.get(*index).is_some_and(|it| it.scenario.name() == receipt.lesson_name);
+        let has_name = |index: &usize| {
+            self.lessons.get(*index).is_some_and(|it| it.scenario.name() == receipt.lesson_name)
+        };
         std::iter::once(receipt.lesson).chain(0..self.lessons.len()).find(has_name)
     }
 
@@ -228,13 +236,19 @@ impl Class {
             return Err(no_such_seat());
         }
         let Some(lesson) = self.lesson_of(receipt) else {
-            let message = format!("The class has lost {}. The teacher has to add it again.", receipt.lesson_name);
+            let message = format!(
+                "The class has lost {}. The teacher has to add it again.",
+                receipt.lesson_name
+            );
             return Err(Refusal::new(400, message));
         };
 
         // Who has had a seat gets it back, although others may have filled the class meanwhile.
         let id = self.seat_of(&secret).unwrap_or_else(|| {
-            self.add_seat(Seat { name: receipt.name.clone(), secret, seen_at: now, ..Seat::default() }, lesson)
+            self.add_seat(
+                Seat { name: receipt.name.clone(), secret, seen_at: now, ..Seat::default() },
+                lesson,
+            )
         });
 
         let kept = self.attempt_of(id, receipt).map(|attempt| attempt.number);
@@ -249,7 +263,8 @@ impl Class {
             number
         });
 
-        // A device that was away for long must not take the seat from the one that has been used since.
+        // A device that was away for long must not take the seat from the one that has been used
+        // since.
         if seat.attempts[number].written_at <= receipt.written_at {
             seat.client = receipt.client;
             seat.taken_over_by = None;

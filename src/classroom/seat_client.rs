@@ -13,7 +13,8 @@ const SAVED_VERSION: u32 = 1;
 
 pub struct SeatClient {
     connection: Connection,
-    /// The present id first; until its claim is confirmed, also those of earlier starts on this device.
+    /// The present id first; until its claim is confirmed, also those of earlier starts on this
+    /// device.
     ids: Vec<ClientId>,
     version: u64,
     wants_claim: bool,
@@ -38,14 +39,25 @@ pub struct SavedSeat {
 impl SavedSeat {
     #[must_use]
     pub fn new(secret: String) -> Self {
-        Self { version: SAVED_VERSION, secret, clients: Vec::new(), attempt: None, known: Known::default() }
+        Self {
+            version: SAVED_VERSION,
+            secret,
+            clients: Vec::new(),
+            attempt: None,
+            known: Known::default(),
+        }
     }
 
     /// # Errors
     /// A message for the user.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let saved: Self = serde_json::from_str(text).map_err(|error| format!("this is no saved seat ({error})"))?;
-        if saved.version == SAVED_VERSION { Ok(saved) } else { Err("the saved seat needs a newer podlab".to_owned()) }
+        let saved: Self = serde_json::from_str(text)
+            .map_err(|error| format!("this is no saved seat ({error})"))?;
+        if saved.version == SAVED_VERSION {
+            Ok(saved)
+        } else {
+            Err("the saved seat needs a newer podlab".to_owned())
+        }
     }
 }
 
@@ -143,14 +155,17 @@ impl SeatClient {
         (self.version, self.state) = (view.version, view.seat);
     }
 
-    /// The server has found the attempt of the seat's receipt, or made it again. What it lacks is then uploaded as usual.
+    /// The server has found the attempt of the seat's receipt, or made it again. What it lacks is
+    /// then uploaded as usual.
     fn recover(&mut self, view: &SeatView, receipt: Option<&SignedReceipt>) {
         // Before its first view a client knows nothing of its hand.
         if self.version > 0 {
             self.wanted_hand.get_or_insert(self.state.is_hand_up);
         }
 
-        if let (Some(attempt), Some(old), Some(new)) = (&mut self.attempt, &self.connection.known.receipt, receipt) {
+        if let (Some(attempt), Some(old), Some(new)) =
+            (&mut self.attempt, &self.connection.known.receipt, receipt)
+        {
             let is_own = view.attempt.author.is_some_and(|author| self.ids.contains(&author));
             attempt.rebase(&view.attempt);
             if !is_own && new.receipt.has_writes_after(&old.receipt) {
@@ -160,7 +175,8 @@ impl SeatClient {
     }
 
     pub fn send(&mut self) {
-        let upload = self.attempt.as_ref().and_then(AttemptCopy::upload).filter(|_| !self.state.has_ended);
+        let upload =
+            self.attempt.as_ref().and_then(AttemptCopy::upload).filter(|_| !self.state.has_ended);
         let is_refused = matches!(self.problem(), Some(Problem::Refused(_)));
         self.attempt.take_if(|attempt| !attempt.is_latest && (upload.is_none() || is_refused));
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
@@ -169,9 +185,13 @@ impl SeatClient {
         if self.connection.is_free(Channel::Poll) && !self.wants_claim && self.attempt.is_some() {
             self.connection.send(Channel::Poll, &request);
         }
-        let action = self.wants_claim.then_some(SeatAction::Claim).or(self.wanted_hand.map(SeatAction::Hand));
+        let action = self
+            .wants_claim
+            .then_some(SeatAction::Claim)
+            .or(self.wanted_hand.map(SeatAction::Hand));
         let action = action.or(upload.filter(|_| self.attempt.is_some()).map(SeatAction::Upload));
-        if self.connection.is_free(Channel::Action) && (action.is_some() || self.attempt.is_none()) {
+        if self.connection.is_free(Channel::Action) && (action.is_some() || self.attempt.is_none())
+        {
             self.connection.send(Channel::Action, &Request { action, ..request });
         }
     }

@@ -1,4 +1,5 @@
-//! The teacher's end of the connection: the list of seats, the watched attempt, and the orders on their way.
+//! The teacher's end of the connection: the list of seats, the watched attempt, and the orders on
+//! their way.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
@@ -9,14 +10,16 @@ use podlab_scenario::{Scenario, load_stored};
 use super::attempt_copy::AttemptCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
 use super::protocol::{
-    ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH, TeacherAction, TeacherView,
+    ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH,
+    TeacherAction, TeacherView,
 };
 use super::recovery::SentLesson;
 use super::trial::StartTrialProcess;
 
 /// A connected seat is heard of every 20 seconds.
 const AWAY_SECONDS: u64 = 60;
-/// A seat is stuck when it has made no progress for twice the median of the class, and for this long.
+/// A seat is stuck when it has made no progress for twice the median of the class, and for this
+/// long.
 const STUCK_SECONDS_MIN: u64 = 180;
 /// Stands for a watched seat that has not come back yet after a loss. Seats are numbered from 1.
 const ABSENT_SEAT: SeatId = 0;
@@ -93,7 +96,8 @@ impl TeacherClient {
         self
     }
 
-    /// Says once that the class's database has fallen back to an older copy: the new numbers of the seats that it still has.
+    /// Says once that the class's database has fallen back to an older copy: the new numbers of the
+    /// seats that it still has.
     pub fn take_renumbering(&mut self) -> Option<BTreeMap<SeatId, SeatId>> {
         self.renumbering.take()
     }
@@ -140,8 +144,10 @@ impl TeacherClient {
     }
 
     fn queue_upload(&mut self) {
-        let upload =
-            self.attempt.as_ref().and_then(|attempt| Some(TeacherAction::Upload(attempt.id.seat, attempt.upload()?)));
+        let upload = self
+            .attempt
+            .as_ref()
+            .and_then(|attempt| Some(TeacherAction::Upload(attempt.id.seat, attempt.upload()?)));
         self.queue.extend(upload);
     }
 
@@ -150,11 +156,15 @@ impl TeacherClient {
         let mut has_news = false;
         while let Some((channel, outcome)) = self.connection.receive::<TeacherView>() {
             has_news = true;
-            if channel == Channel::Action && !matches!(outcome, Outcome::Failed | Outcome::FellBack(..)) {
+            if channel == Channel::Action
+                && !matches!(outcome, Outcome::Failed | Outcome::FellBack(..))
+            {
                 self.acknowledge();
             }
             match outcome {
-                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => self.merge(view),
+                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
+                    self.merge(view)
+                }
                 Outcome::FellBack(view, stamp) => self.recover(view, stamp.last_serial),
                 _ => {}
             }
@@ -167,7 +177,8 @@ impl TeacherClient {
     }
 
     fn acknowledge(&mut self) {
-        if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) = self.queue.pop_front()
+        if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) =
+            self.queue.pop_front()
         {
             self.connection.known.sent_lesson = Some(SentLesson { serial, lesson });
         }
@@ -181,21 +192,28 @@ impl TeacherClient {
         self.attempt = None;
         self.lessons.clear();
         self.merge(view);
-        self.renumbering =
-            Some(old_seats.iter().filter_map(|(old, seat)| Some((*old, self.seat_of(&seat.secret)?))).collect());
+        self.renumbering = Some(
+            old_seats
+                .iter()
+                .filter_map(|(old, seat)| Some((*old, self.seat_of(&seat.secret)?)))
+                .collect(),
+        );
 
-        let lost: Vec<SentOrder> = self.orders.extract_if(.., |sent| sent.serial > last_serial).collect();
+        let lost: Vec<SentOrder> =
+            self.orders.extract_if(.., |sent| sent.serial > last_serial).collect();
         for SentOrder { serial, secrets, order } in lost {
-            let is_unsent =
-                unsent.iter().any(|it| matches!(it, TeacherAction::Order { serial: own, .. } if *own == serial));
-            // Seats have followed the others already, and would be broken, set back or begin anew a second time.
+            let is_unsent = unsent
+                .iter()
+                .any(|it| matches!(it, TeacherAction::Order { serial: own, .. } if *own == serial));
+            // Seats have followed the others already, and would be broken, set back or begin anew a
+            // second time.
             let may_repeat = matches!(order, Order::Message(_) | Order::Pause(_) | Order::Remove);
             match secrets {
                 _ if !is_unsent && !may_repeat => {}
                 None => self.order(None, order),
-                Some(secrets) => {
-                    self.held.extend(secrets.into_iter().map(|secret| (secret, Held::Order(order.clone()))))
-                }
+                Some(secrets) => self
+                    .held
+                    .extend(secrets.into_iter().map(|secret| (secret, Held::Order(order.clone())))),
             }
         }
 
@@ -226,7 +244,10 @@ impl TeacherClient {
     fn merge(&mut self, view: TeacherView) {
         (self.version, self.class) = (view.version, view.class);
         if let Some(texts) = view.lessons.filter(|texts| texts.len() != self.lessons.len()) {
-            self.lessons = texts.iter().map_while(|text| load_stored("lesson.yaml", text).ok().map(Arc::new)).collect();
+            self.lessons = texts
+                .iter()
+                .map_while(|text| load_stored("lesson.yaml", text).ok().map(Arc::new))
+                .collect();
         }
         for (id, row) in view.seats {
             match row {
@@ -234,7 +255,8 @@ impl TeacherClient {
                 None => self.seats.remove(&id),
             };
         }
-        if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched) {
+        if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched)
+        {
             AttemptCopy::receive(&mut self.attempt, attempt, &[self.id]);
         }
         if self.attempt.as_ref().is_some_and(|attempt| !attempt.is_latest) {
@@ -247,12 +269,18 @@ impl TeacherClient {
             self.queue_upload();
         }
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
-        let request = Request { client: self.id, since: self.connection.since(self.version), have, action: None };
+        let request = Request {
+            client: self.id,
+            since: self.connection.since(self.version),
+            have,
+            action: None,
+        };
         if self.connection.is_free(Channel::Poll) {
             self.connection.send(Channel::Poll, &request);
         }
         if self.connection.is_free(Channel::Action) && !self.queue.is_empty() {
-            self.connection.send(Channel::Action, &Request { action: self.queue.front(), ..request });
+            self.connection
+                .send(Channel::Action, &Request { action: self.queue.front(), ..request });
         }
     }
 
@@ -269,13 +297,14 @@ impl TeacherClient {
     #[must_use]
     pub fn median_seconds(&self) -> u64 {
         let working = self.seats.values().filter(|seat| !seat.is_finished && !self.is_away(seat));
-        let mut seconds: Vec<u64> = working.map(|seat| self.seconds_without_progress(seat)).collect();
+        let mut seconds: Vec<u64> =
+            working.map(|seat| self.seconds_without_progress(seat)).collect();
         seconds.sort_unstable();
         seconds.get(seconds.len().saturating_sub(1) / 2).copied().unwrap_or(0)
     }
 
-    /// Who needs help stands on top: hands in the order in which they went up, then by minutes without progress, to which each hint
-    /// adds one and each wrong answer two.
+    /// Who needs help stands on top: hands in the order in which they went up, then by minutes
+    /// without progress, to which each hint adds one and each wrong answer two.
     #[must_use]
     pub fn ranking(&self) -> Vec<(SeatId, Need)> {
         let stuck_seconds = STUCK_SECONDS_MIN.max(2 * self.median_seconds());
@@ -286,10 +315,12 @@ impl TeacherClient {
             () if self.seconds_without_progress(seat) >= stuck_seconds => Need::Stuck,
             () => Need::Working,
         };
-        let mut ranking: Vec<(SeatId, Need)> = self.seats.iter().map(|(id, seat)| (*id, need(seat))).collect();
+        let mut ranking: Vec<(SeatId, Need)> =
+            self.seats.iter().map(|(id, seat)| (*id, need(seat))).collect();
         ranking.sort_by_cached_key(|(id, need)| {
             let seat = &self.seats[id];
-            let trouble = self.seconds_without_progress(seat) + 60 * (seat.hints + 2 * seat.mistakes.len()) as u64;
+            let trouble = self.seconds_without_progress(seat)
+                + 60 * (seat.hints + 2 * seat.mistakes.len()) as u64;
             (*need, seat.hand_since, Reverse(trouble))
         });
         ranking

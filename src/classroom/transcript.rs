@@ -1,4 +1,5 @@
-//! The lines of a seat's attempt after the first, and how two copies of them are kept equal by sending only the difference.
+//! The lines of a seat's attempt after the first, and how two copies of them are kept equal by
+//! sending only the difference.
 
 use serde::{Deserialize, Serialize};
 
@@ -22,7 +23,8 @@ pub struct Position {
     pub bytes: usize,
 }
 
-/// A change that a client asks for. It applies to one revision only, so a request that comes twice or late does no harm.
+/// A change that a client asks for. It applies to one revision only, so a request that comes twice
+/// or late does no harm.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Splice {
     pub base: u64,
@@ -42,11 +44,17 @@ impl Transcript {
     /// What makes this transcript equal to `inputs` and `clock`, or the first piece of that.
     #[must_use]
     pub fn splice_to(&self, inputs: &str, clock: &str) -> Splice {
-        let common = self.inputs.bytes().zip(inputs.bytes()).take_while(|(old, new)| old == new).count();
+        let common =
+            self.inputs.bytes().zip(inputs.bytes()).take_while(|(old, new)| old == new).count();
         let keep = inputs.floor_char_boundary(common);
         let end = inputs.floor_char_boundary(keep + SPLICE_BYTES_MAX);
         let clock = if end == inputs.len() { clock } else { "" };
-        Splice { base: self.revision, keep, text: inputs[keep..end].to_owned(), clock: clock.to_owned() }
+        Splice {
+            base: self.revision,
+            keep,
+            text: inputs[keep..end].to_owned(),
+            clock: clock.to_owned(),
+        }
     }
 
     /// Returns whether the splice was made for this revision.
@@ -68,16 +76,25 @@ impl Transcript {
 
     #[must_use]
     pub fn delta(&self, have: Option<Position>) -> Delta {
-        let is_prefix =
-            |have: &Position| have.generation == self.generation && self.inputs.is_char_boundary(have.bytes);
+        let is_prefix = |have: &Position| {
+            have.generation == self.generation && self.inputs.is_char_boundary(have.bytes)
+        };
         let keep = have.filter(is_prefix).map_or(0, |have| have.bytes);
-        Delta { keep, rest: Self { inputs: self.inputs[keep..].to_owned(), clock: self.clock.clone(), ..*self } }
+        Delta {
+            keep,
+            rest: Self {
+                inputs: self.inputs[keep..].to_owned(),
+                clock: self.clock.clone(),
+                ..*self
+            },
+        }
     }
 
     pub fn update(&mut self, Delta { keep, rest }: Delta) {
         if self.inputs.is_char_boundary(keep) {
             self.inputs.replace_range(keep.., &rest.inputs);
-            (self.revision, self.generation, self.clock) = (rest.revision, rest.generation, rest.clock);
+            (self.revision, self.generation, self.clock) =
+                (rest.revision, rest.generation, rest.clock);
         }
     }
 

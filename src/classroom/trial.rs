@@ -1,4 +1,5 @@
-//! Inputs are replayed in another process before the app replays them, since a panic ends the process in which it happens.
+//! Inputs are replayed in another process before the app replays them, since a panic ends the
+//! process in which it happens.
 
 use std::sync::Arc;
 use std::task::Poll;
@@ -11,7 +12,8 @@ use podlab_session::attempt::{Attempt, Replay};
 
 use super::transcript::Transcript;
 
-/// The last input has only been submitted when a replay ends; it takes effect as soon as time passes.
+/// The last input has only been submitted when a replay ends; it takes effect as soon as time
+/// passes.
 const TIME_AHEAD: SimDuration = SimDuration::from_secs(1);
 /// For an attempt that is about to be played on.
 const PLAYED_TIME_AHEAD: SimDuration = SimDuration::from_secs(30);
@@ -61,7 +63,8 @@ impl TrialReplay {
         let mut replay = match continued {
             Some(replay) => replay,
             None => {
-                let scenario = load("lesson.yaml", &job.scenario).map_err(|error| error.to_string())?;
+                let scenario =
+                    load("lesson.yaml", &job.scenario).map_err(|error| error.to_string())?;
                 let replay = Attempt::new(Arc::new(scenario), job.seed).replay();
                 let mut replay = replay.map_err(|error| error.to_string())?.without_checkpoints();
                 replay.extend(&format!("{inputs}{clock}"))?;
@@ -70,7 +73,11 @@ impl TrialReplay {
         };
         while replay.advance() {}
 
-        replay.session().clone().run_for(if job.will_be_played { PLAYED_TIME_AHEAD } else { TIME_AHEAD });
+        replay.session().clone().run_for(if job.will_be_played {
+            PLAYED_TIME_AHEAD
+        } else {
+            TIME_AHEAD
+        });
         self.0 = Some((replay, job.transcript));
         Ok(())
     }
@@ -111,7 +118,8 @@ impl Trial {
         *self = Self::new(self.start_process);
     }
 
-    /// Takes the result of the running job, if it has one, and starts the next job. Call it until the verdict is final.
+    /// Takes the result of the running job, if it has one, and starts the next job. Call it until
+    /// the verdict is final.
     pub(super) fn check(
         &mut self,
         scenario: &str,
@@ -127,15 +135,23 @@ impl Trial {
         {
             match result {
                 Ok(()) if run.crash.is_none() => self.passed = Some(run),
-                Ok(()) if will_be_played && without_last_input(transcript).inputs == run.transcript.inputs => {
-                    return Ok(Verdict::WithoutLastInput(self.passed.insert(run).transcript.clone()));
+                Ok(())
+                    if will_be_played
+                        && without_last_input(transcript).inputs == run.transcript.inputs =>
+                {
+                    return Ok(Verdict::WithoutLastInput(
+                        self.passed.insert(run).transcript.clone(),
+                    ));
                 }
                 // The attempt has changed meanwhile.
                 Ok(()) => {}
                 Err(TrialFailure::Crashed(message)) if will_be_played && run.crash.is_none() => {
                     self.stop();
-                    next =
-                        Some(Run { transcript: without_last_input(transcript), will_be_played, crash: Some(message) });
+                    next = Some(Run {
+                        transcript: without_last_input(transcript),
+                        will_be_played,
+                        crash: Some(message),
+                    });
                 }
                 Err(TrialFailure::Crashed(message) | TrialFailure::Other(message)) => {
                     self.stop();
@@ -146,7 +162,8 @@ impl Trial {
 
         // A rewind drops inputs, and with them what has passed.
         self.passed.take_if(|run| {
-            run.transcript.generation != transcript.generation || !transcript.inputs.starts_with(&run.transcript.inputs)
+            run.transcript.generation != transcript.generation
+                || !transcript.inputs.starts_with(&run.transcript.inputs)
         });
         let has_passed = self.passed.as_ref().is_some_and(|run| {
             run.transcript.inputs.len() == transcript.inputs.len()
@@ -158,7 +175,11 @@ impl Trial {
         }
 
         if self.running.is_none() {
-            let run = next.unwrap_or_else(|| Run { transcript: transcript.clone(), will_be_played, crash: None });
+            let run = next.unwrap_or_else(|| Run {
+                transcript: transcript.clone(),
+                will_be_played,
+                crash: None,
+            });
             self.start(scenario, seed, run)?;
         }
         Ok(self.passed.as_ref().map_or(Verdict::Pending, |run| Verdict::Partly(&run.transcript)))
@@ -171,7 +192,12 @@ impl Trial {
         };
 
         let transcript = run.transcript.clone();
-        process.start(TrialJob { scenario: scenario.to_owned(), seed, transcript, will_be_played: run.will_be_played });
+        process.start(TrialJob {
+            scenario: scenario.to_owned(),
+            seed,
+            transcript,
+            will_be_played: run.will_be_played,
+        });
         self.running = Some(run);
         Ok(())
     }
@@ -179,5 +205,9 @@ impl Trial {
 
 fn without_last_input(transcript: &Transcript) -> Transcript {
     let before_last = transcript.complete_inputs().trim_end().rfind('\n').map_or(0, |end| end + 1);
-    Transcript { inputs: transcript.inputs[..before_last].to_owned(), clock: String::new(), ..*transcript }
+    Transcript {
+        inputs: transcript.inputs[..before_last].to_owned(),
+        clock: String::new(),
+        ..*transcript
+    }
 }

@@ -2,20 +2,27 @@
 
 use super::class::{Class, Seat};
 use super::protocol::{
-    AttemptCursor, AttemptId, AttemptView, ClassState, ClientId, Request, SeatAction, SeatId, SeatRow, SeatState,
-    SeatView, TeacherAction, TeacherView,
+    AttemptCursor, AttemptId, AttemptView, ClassState, ClientId, Request, SeatAction, SeatId,
+    SeatRow, SeatState, SeatView, TeacherAction, TeacherView,
 };
 
 impl Class {
     /// The version at which the view of a seat's client changed last.
     #[must_use]
     pub fn seat_version(&self, id: SeatId, client: ClientId) -> u64 {
-        let own = |seat: &Seat| if seat.writer() == Some(client) { seat.writer_version } else { seat.version };
+        let own = |seat: &Seat| {
+            if seat.writer() == Some(client) { seat.writer_version } else { seat.version }
+        };
         self.seats.get(&id).map_or(self.version, own).max(self.broadcast_version)
     }
 
     #[must_use]
-    pub fn seat_view(&self, id: SeatId, request: &Request<SeatAction>, now: u64) -> Option<SeatView> {
+    pub fn seat_view(
+        &self,
+        id: SeatId,
+        request: &Request<SeatAction>,
+        now: u64,
+    ) -> Option<SeatView> {
         let (seat, has_ended) = (self.seats.get(&id)?, now >= self.ends_at);
         let state = SeatState {
             name: seat.name.clone(),
@@ -27,7 +34,11 @@ impl Class {
             message: seat.message.clone(),
             screen: self.screen.clone().filter(|_| !has_ended),
         };
-        Some(SeatView { version: self.version, seat: state, attempt: self.attempt_view(id, request.have.as_ref())? })
+        Some(SeatView {
+            version: self.version,
+            seat: state,
+            attempt: self.attempt_view(id, request.have.as_ref())?,
+        })
     }
 
     #[must_use]
@@ -48,12 +59,16 @@ impl Class {
                 is_screen_shared: self.screen.is_some(),
             },
             lessons: (self.lessons_version > request.since).then(texts),
-            seats: changed.map(|(id, seat)| (*id, Some(row(seat)))).chain(removed.map(|(id, _)| (*id, None))).collect(),
+            seats: changed
+                .map(|(id, seat)| (*id, Some(row(seat))))
+                .chain(removed.map(|(id, _)| (*id, None)))
+                .collect(),
             attempt: watched.and_then(|seat| self.attempt_view(seat, request.have.as_ref())),
         }
     }
 
-    /// The attempt that the client has, so that it can finish its uploads; for a client without one, the latest.
+    /// The attempt that the client has, so that it can finish its uploads; for a client without
+    /// one, the latest.
     fn attempt_view(&self, seat_id: SeatId, have: Option<&AttemptCursor>) -> Option<AttemptView> {
         let seat = self.seats.get(&seat_id)?;
         let latest = seat.attempts.len() - 1;
@@ -65,7 +80,8 @@ impl Class {
             id: AttemptId { seat: seat_id, number },
             is_latest: number == latest,
             seed: self.settings.seed,
-            scenario: (!has_scenario).then(|| self.lessons[attempt.lesson].handout(&attempt.disclosed)),
+            scenario: (!has_scenario)
+                .then(|| self.lessons[attempt.lesson].handout(&attempt.disclosed)),
             disclosed: attempt.disclosed.clone(),
             delta: attempt.transcript.delta(have.map(|have| have.position)),
             status: attempt.status.clone(),

@@ -49,7 +49,8 @@ pub enum Command {
     Teach(super::class::teach::Teach),
     /// Take a seat in a class
     Join(super::class::join::Join),
-    /// Run a scenario without the app: one line per event; exit code 0 only when every goal is reached
+    /// Run a scenario without the app: one line per event; exit code 0 only when every goal is
+    /// reached
     Run(Run),
     /// List the scenarios that come with podlab
     List(List),
@@ -61,7 +62,8 @@ pub enum Command {
     Record(super::record::Record),
     /// Check scenario files: format, expressions, manifests, texts
     Lint(Paths),
-    /// Prove that scenarios work: unsolved at the start, solved by every solution, wrong answers caught
+    /// Prove that scenarios work: unsolved at the start, solved by every solution, wrong answers
+    /// caught
     Test(super::test::Test),
     /// Print the JSON Schema of the scenario format, for editors
     Schema,
@@ -77,7 +79,8 @@ pub enum Command {
     Proxies(Proxies),
     /// Answer the Kubernetes API, so that the real kubectl can be used
     Serve(Serve),
-    /// Run a script in one simulated container: what it prints, which signals reach whom, how it ends, and when
+    /// Run a script in one simulated container: what it prints, which signals reach whom, how it
+    /// ends, and when
     Sh(Sh),
     /// Save a screen of the app as a picture or text
     Shot(Shot),
@@ -101,13 +104,15 @@ pub enum Command {
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub struct Play {
-    /// A scenario that comes with podlab, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N) or an on-call night (night-N).
+    /// A scenario that comes with podlab, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N) or
+    /// an on-call night (night-N).
     #[arg(required_unless_present = "plain")]
     pub scenario: Option<String>,
     /// Begin anew, although there is an unfinished attempt.
     #[arg(long)]
     pub restart: bool,
-    /// Lines of text instead of screens, for screen readers. Without a scenario it begins with the list of lessons.
+    /// Lines of text instead of screens, for screen readers. Without a scenario it begins with the
+    /// list of lessons.
     #[arg(long)]
     pub plain: bool,
     /// The seed of everything random.
@@ -160,10 +165,12 @@ pub struct Run {
 /// Arguments of `sh`.
 #[derive(Debug, Args)]
 pub struct Sh {
-    /// The shell: that of Debian, of busybox and Alpine, or bash [default: what the script's first line says, else dash].
+    /// The shell: that of Debian, of busybox and Alpine, or bash [default: what the script's first
+    /// line says, else dash].
     #[arg(long, value_enum)]
     pub dialect: Option<Dialect>,
-    /// Send a signal to the script, PID 1 of its container, after a time; may be given several times.
+    /// Send a signal to the script, PID 1 of its container, after a time; may be given several
+    /// times.
     #[arg(long, value_name = "NAME@TIME", value_parser = timed_signal)]
     pub signal: Vec<(SimDuration, Signal)>,
     /// Stop looking after this much simulated time.
@@ -287,7 +294,8 @@ pub struct Shot {
     /// Simulated time that passes before the keys are typed.
     #[arg(long, default_value = "0s", value_parser = duration)]
     pub at: SimDuration,
-    /// Keys to type, separated by spaces: letters, enter, esc, tab, up, down, ctrl-d, f1, `wait:5s`, and "text in quotes".
+    /// Keys to type, separated by spaces: letters, enter, esc, tab, up, down, ctrl-d, f1,
+    /// `wait:5s`, and "text in quotes".
     #[arg(long, default_value = "")]
     pub keys: String,
     /// Columns and rows.
@@ -330,13 +338,16 @@ pub struct Serve {
     /// What to install beside Kubernetes. Can be given more than once.
     #[arg(long = "addon", value_name = "NAME", value_parser = addon_parser(), conflicts_with = "scenario")]
     pub addons: Vec<Addon>,
-    /// A kubeconfig, such as ~/.kube/config, to add the cluster to while it is served; a temporary file when absent.
+    /// A kubeconfig, such as ~/.kube/config, to add the cluster to while it is served; a temporary
+    /// file when absent.
     #[arg(long, value_name = "PATH")]
     pub kubeconfig: Option<PathBuf>,
-    /// Where to listen; a free port on loopback when absent. Every request needs the token or certificate of the kubeconfig.
+    /// Where to listen; a free port on loopback when absent. Every request needs the token or
+    /// certificate of the kubeconfig.
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub listen: Option<SocketAddr>,
-    /// How fast time runs: 1 is real time; `max` runs as fast as requests arrive, and stands still between them.
+    /// How fast time runs: 1 is real time; `max` runs as fast as requests arrive, and stands still
+    /// between them.
     #[arg(long, default_value = "1", value_parser = Speed::parse)]
     pub speed: Speed,
     /// The seed of everything random.
@@ -379,7 +390,8 @@ pub enum Format {
 /// The cluster that `serve` begins with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Like {
-    /// Ready for tutorials: CoreDNS, a default StorageClass, enforced NetworkPolicies, stand-ins for unknown images.
+    /// Ready for tutorials: CoreDNS, a default StorageClass, enforced NetworkPolicies, stand-ins
+    /// for unknown images.
     Kind,
     /// None of these.
     Kubeadm,

@@ -20,21 +20,30 @@ pub fn read(path: &Path) -> Result<String> {
     Ok(complete_lines(&text).to_owned())
 }
 
-/// The attempt in a file, or the learner's latest at the lesson of that name, or without a name the latest of all.
+/// The attempt in a file, or the learner's latest at the lesson of that name, or without a name the
+/// latest of all.
 pub fn find(name: Option<&str>) -> Result<Attempt> {
     parse(&locate(name, AttemptFolder::latest_path)?)
 }
 
-/// The file of that name, or what `choose` takes of the learner's attempts at the lesson of that name or at the last lesson.
-pub(crate) fn locate(name: Option<&str>, choose: fn(&AttemptFolder, &str) -> Option<PathBuf>) -> Result<PathBuf> {
+/// The file of that name, or what `choose` takes of the learner's attempts at the lesson of that
+/// name or at the last lesson.
+pub(crate) fn locate(
+    name: Option<&str>,
+    choose: fn(&AttemptFolder, &str) -> Option<PathBuf>,
+) -> Result<PathBuf> {
     let kept = || {
         let folder = AttemptFolder::in_data_folder(&environment::data_folder()?);
         choose(&folder, &name.map(str::to_owned).or_else(|| folder.lessons().into_iter().next())?)
     };
-    name.map(PathBuf::from).filter(|path| path.is_file()).or_else(kept).with_context(|| match name {
-        Some(name) => format!("{name}: no such file, and no lesson of that name was played here"),
-        None => "nothing was played here yet; name the file of an attempt".to_owned(),
-    })
+    name.map(PathBuf::from).filter(|path| path.is_file()).or_else(kept).with_context(
+        || match name {
+            Some(name) => {
+                format!("{name}: no such file, and no lesson of that name was played here")
+            }
+            None => "nothing was played here yet; name the file of an attempt".to_owned(),
+        },
+    )
 }
 
 pub(crate) fn parse(path: &Path) -> Result<Attempt> {

@@ -1,4 +1,5 @@
-//! The learner's attempts on disk: `LESSON-NUMBER.jsonl`, of which the highest number is the latest.
+//! The learner's attempts on disk: `LESSON-NUMBER.jsonl`, of which the highest number is the
+//! latest.
 
 use std::cmp::Reverse;
 use std::fs;
@@ -17,7 +18,8 @@ use super::held_file::HeldFile;
 /// A scenario file may call itself anything.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 
-/// An attempt that is continued gets a new number, so that two running apps never write the same file.
+/// An attempt that is continued gets a new number, so that two running apps never write the same
+/// file.
 pub struct AttemptFolder {
     folder: PathBuf,
     notes: Option<CrashNotes>,
@@ -53,7 +55,16 @@ impl AttemptFolder {
     #[must_use]
     pub fn new(folder: PathBuf) -> Self {
         let lesson = String::new();
-        Self { folder, notes: None, lesson, replayed: None, continued: None, path: None, file: None, watch: None }
+        Self {
+            folder,
+            notes: None,
+            lesson,
+            replayed: None,
+            continued: None,
+            path: None,
+            file: None,
+            watch: None,
+        }
     }
 
     /// The folder `attempts`, with notes about crashes beside it.
@@ -82,19 +93,29 @@ impl AttemptFolder {
         self.latest_file(lesson).map(|file| file.path)
     }
 
-    /// The latest attempt, unless it has crashed or is the first after a crash: then the one that shows the bug.
+    /// The latest attempt, unless it has crashed or is the first after a crash: then the one that
+    /// shows the bug.
     pub(crate) fn path_to_report(&self, lesson: &str) -> Option<PathBuf> {
         let latest = self.latest_file(lesson)?;
         let before = self.path_of(lesson, latest.number.saturating_sub(1).into());
-        let crashed = |notes: &CrashNotes| notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before));
-        Some(self.notes.as_ref().and_then(crashed).filter(|path| path.is_file()).unwrap_or(latest.path))
+        let crashed = |notes: &CrashNotes| {
+            notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before))
+        };
+        Some(
+            self.notes
+                .as_ref()
+                .and_then(crashed)
+                .filter(|path| path.is_file())
+                .unwrap_or(latest.path),
+        )
     }
 
     fn path_of(&self, lesson: &str, number: u64) -> PathBuf {
         self.folder.join(format!("{}-{number}.jsonl", utf8_percent_encode(lesson, ESCAPED)))
     }
 
-    /// Holds the latest attempt, so that no other app goes on with it too. `None` if another app holds it.
+    /// Holds the latest attempt, so that no other app goes on with it too. `None` if another app
+    /// holds it.
     fn hold_latest(&self, lesson: &str) -> io::Result<Option<Continued>> {
         let path = self.latest_path(lesson).ok_or(ErrorKind::NotFound)?;
         Ok(HeldFile::open(&path)?.map(|file| Continued { path, file }))
@@ -114,12 +135,15 @@ impl AttemptFolder {
         };
         self.file = HeldFile::open(self.path.insert(path))?;
         if self.file.is_none() {
-            // Another app was quicker to take it for a closed attempt. The next write begins a new file.
+            // Another app was quicker to take it for a closed attempt. The next write begins a new
+            // file.
             self.path = None;
             return Err(io::Error::other("another podlab has opened the attempt"));
         }
 
-        if let Some(Continued { path, file }) = self.continued.take().filter(|continued| continued.file.is_exclusive) {
+        if let Some(Continued { path, file }) =
+            self.continued.take().filter(|continued| continued.file.is_exclusive)
+        {
             drop(file);
             // If it stays, it is one more old attempt.
             drop(fs::remove_file(path));
@@ -134,7 +158,9 @@ impl AttemptFolder {
             let path = self.path_of(&self.lesson, number);
             match temporary.persist_noclobber(&path) {
                 Ok(_) => return Ok(path),
-                Err(taken) if taken.error.kind() == ErrorKind::AlreadyExists => temporary = taken.file,
+                Err(taken) if taken.error.kind() == ErrorKind::AlreadyExists => {
+                    temporary = taken.file
+                }
                 Err(failed) => return Err(failed.error),
             }
         }
@@ -159,12 +185,16 @@ impl AttemptStore for AttemptFolder {
         let mut files: Vec<AttemptFile> = self.files().collect();
         files.sort_by(|one, other| (&one.lesson, other.number).cmp(&(&other.lesson, one.number)));
         files.dedup_by(|later, first| later.lesson == first.lesson);
-        files.sort_by_cached_key(|file| Reverse(file.path.metadata().and_then(|metadata| metadata.modified()).ok()));
+        files.sort_by_cached_key(|file| {
+            Reverse(file.path.metadata().and_then(|metadata| metadata.modified()).ok())
+        });
         files.into_iter().map(|file| file.lesson).collect()
     }
 
     fn latest(&self, lesson: &str) -> Result<Option<String>, String> {
-        self.latest_path(lesson).map(|path| attempt_file::read(&path).map_err(|error| format!("{error:#}"))).transpose()
+        self.latest_path(lesson)
+            .map(|path| attempt_file::read(&path).map_err(|error| format!("{error:#}")))
+            .transpose()
     }
 
     fn begin(&mut self, lesson: &str, is_continued: bool) {
@@ -177,7 +207,8 @@ impl AttemptStore for AttemptFolder {
         };
         self.continued = continued.filter(|_| is_continued);
 
-        let earlier_crash = replay_watch.inspect(|watch| watch.end()).and_then(|watch| watch.earlier);
+        let earlier_crash =
+            replay_watch.inspect(|watch| watch.end()).and_then(|watch| watch.earlier);
         self.watch = self.notes.as_ref().map(|notes| notes.watch_playing(lesson, earlier_crash));
     }
 
@@ -188,8 +219,11 @@ impl AttemptStore for AttemptFolder {
     }
 
     fn append(&mut self, lines: &str) -> Result<(), String> {
-        let (path, held) = self.path.as_ref().zip(self.file.as_mut()).expect("`replace` comes first");
-        held.file.write_all(lines.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))?;
+        let (path, held) =
+            self.path.as_ref().zip(self.file.as_mut()).expect("`replace` comes first");
+        held.file
+            .write_all(lines.as_bytes())
+            .map_err(|error| format!("{}: {error}", path.display()))?;
         self.note_saved();
         Ok(())
     }
@@ -209,7 +243,8 @@ impl AttemptStore for AttemptFolder {
 
         let (ending, replayed) = match self.hold_latest(lesson) {
             Ok(Some(held)) if is_unchanged(&held.path) => {
-                let (ending, watch) = self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
+                let (ending, watch) =
+                    self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
                 let ending = ending.unwrap_or(Ending::Closed);
                 let continued = Some(held).filter(|_| !matches!(ending, Ending::Crashed(_)));
                 (ending, Replayed { continued, watch })
@@ -232,7 +267,8 @@ impl AttemptStore for AttemptFolder {
     }
 
     fn witness(&self) -> Option<Arc<dyn Witness>> {
-        let watch = self.replayed.as_ref().map_or(&self.watch, |replayed| &replayed.watch).clone()?;
+        let watch =
+            self.replayed.as_ref().map_or(&self.watch, |replayed| &replayed.watch).clone()?;
         Some(watch)
     }
 }

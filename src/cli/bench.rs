@@ -45,7 +45,8 @@ struct Measurement {
 /// When no such cluster can be built, or the Pods never all run.
 pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
     if args.pods > PODS_MAX {
-        let message = format!("--pods: {} Pods fit no cluster; ask for at most {PODS_MAX}", args.pods);
+        let message =
+            format!("--pods: {} Pods fit no cluster; ask for at most {PODS_MAX}", args.pods);
         return Err(Failure::input(message));
     }
     // The smallest first, since the peak of a process never falls.
@@ -53,8 +54,11 @@ pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut smaller = None;
     for divisor in divisors {
         let measure = if args.app { measure_app } else { measure_cluster };
-        let mut measurement =
-            measure(args.nodes.div_ceil(*divisor), args.control_planes, args.pods.div_ceil(*divisor))?;
+        let mut measurement = measure(
+            args.nodes.div_ceil(*divisor),
+            args.control_planes,
+            args.pods.div_ceil(*divisor),
+        )?;
         let peak = peak_memory_kib();
         measurement.json["peakKiB"] = json!(peak);
         measurement.lines.extend(peak.map(|peak| format!("peak       {} MiB", peak / 1_024)));
@@ -90,14 +94,17 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
     let booted = start.elapsed().as_secs_f64();
     let needed = pods.div_ceil(PODS_PER_NODE);
     if needed > nodes {
-        let message = format!("{pods} Pods cannot all run: a node holds {PODS_PER_NODE}; use --nodes {needed} or more");
+        let message = format!(
+            "{pods} Pods cannot all run: a node holds {PODS_PER_NODE}; use --nodes {needed} or more"
+        );
         return Err(Failure::NotMet(message));
     }
     let steps = bench.cluster().steps();
     let start = now();
     bench.apply(pods);
     let Some(simulated) = bench.run() else {
-        let message = format!("only {} of {pods} Pods run after an hour of simulated time", bench.running());
+        let message =
+            format!("only {} of {pods} Pods run after an hour of simulated time", bench.running());
         return Err(Failure::NotMet(message));
     };
     let ran = start.elapsed().as_secs_f64();
@@ -123,7 +130,9 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
     let mut app = play::app(Some(scenario.into()), options)?;
     draw_after(&mut app, Some(Event::Resize(SCREEN.width, SCREEN.height)));
     let (open, open_peak) = (start.elapsed().as_secs_f64(), peak_memory_kib());
-    let running = app.session_mut().map_or(0, |session| session.cluster().count::<Pod>(|pod| pod.phase() == "Running"));
+    let running = app
+        .session_mut()
+        .map_or(0, |session| session.cluster().count::<Pod>(|pod| pod.phase() == "Running"));
     let minute = simulate(&mut app, SimDuration::from_secs(60)).as_secs_f64();
     let [frame, key] = [None, Some(Event::Key(KeyCode::Down.into()))].map(|event| {
         let times = (0..FRAMES).map(|_| {

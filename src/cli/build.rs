@@ -1,11 +1,15 @@
-//! Puts the site that `PODLAB_BUILT_IN_SITE` names into the program, as a list of names and contents for `web.rs`.
+//! Puts the site that `PODLAB_BUILT_IN_SITE` names into the program, as a list of names and
+//! contents for `web.rs`.
 
 use std::io;
 use std::path::{Path, PathBuf};
 
 const VARIABLE: &str = "PODLAB_BUILT_IN_SITE";
 
-#[expect(clippy::disallowed_methods, reason = "cargo talks to a build script through the environment")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "cargo talks to a build script through the environment"
+)]
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-env-changed={VARIABLE}");
     let entries = match std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty()) {

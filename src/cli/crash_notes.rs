@@ -1,7 +1,8 @@
 //! The folder `crashes`: how the app ended that played an attempt, unless it closed it.
 //!
-//! `LESSON-NUMBER.json` is the note about the attempt of that name. It is written beforehand and removed when all went well,
-//! since a stack overflow or a lack of memory leaves no time to write. `LESSON-NUMBER.jsonl` is the attempt up to a panic.
+//! `LESSON-NUMBER.json` is the note about the attempt of that name. It is written beforehand and
+//! removed when all went well, since a stack overflow or a lack of memory leaves no time to write.
+//! `LESSON-NUMBER.jsonl` is the attempt up to a panic.
 
 use std::cell::RefCell;
 use std::fs::{self, File};
@@ -30,9 +31,11 @@ thread_local! {
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum Note {
-    /// It is open. If no app has it, that app was cut off, which may well have been the user's doing.
+    /// It is open. If no app has it, that app was cut off, which may well have been the user's
+    /// doing.
     Open,
-    /// It is being replayed after an app was cut off, and has come so far. If this is cut off too, the attempt is to blame.
+    /// It is being replayed after an app was cut off, and has come so far. If this is cut off too,
+    /// the attempt is to blame.
     Replayed(Position),
     Crashed(Crash),
 }
@@ -73,7 +76,12 @@ impl CrashNotes {
     /// For an attempt that is about to be played. `earlier` is the crash before which it goes on.
     pub(crate) fn watch_playing(&self, lesson: &str, earlier: Option<Crash>) -> Arc<CrashWatch> {
         let notes = Self { folder: self.folder.clone() };
-        let watch = Arc::new(CrashWatch { notes, lesson: lesson.to_owned(), earlier, state: Mutex::default() });
+        let watch = Arc::new(CrashWatch {
+            notes,
+            lesson: lesson.to_owned(),
+            earlier,
+            state: Mutex::default(),
+        });
         watch.take_blame();
         watch
     }
@@ -91,7 +99,8 @@ impl CrashNotes {
             // The note stays, whatever becomes of this replay.
             Some(crash) => Ending::Crashed(crash),
             None => {
-                let note = if was_cut_off { Note::Replayed(Position::default()) } else { Note::Open };
+                let note =
+                    if was_cut_off { Note::Replayed(Position::default()) } else { Note::Open };
                 state.note = self.write(attempt, note).ok();
                 state.notes_positions = was_cut_off;
                 if was_cut_off { Ending::CutOff } else { Ending::Closed }
@@ -104,7 +113,11 @@ impl CrashNotes {
     fn write(&self, attempt: &Path, note: Note) -> io::Result<File> {
         fs::create_dir_all(&self.folder)?;
         // Not truncated: the space of an earlier note is there even if the disk is full.
-        let mut file = File::options().write(true).create(true).truncate(false).open(self.note_path(attempt))?;
+        let mut file = File::options()
+            .write(true)
+            .create(true)
+            .truncate(false)
+            .open(self.note_path(attempt))?;
         overwrite(&mut file, note)?;
         Ok(file)
     }
@@ -115,7 +128,8 @@ fn overwrite(file: &mut File, note: Note) -> io::Result<()> {
     file.write_all(format!("{:NOTE_BYTES$}\n", serde_json::to_string(&note)?).as_bytes())
 }
 
-/// Follows the session of one attempt. A note that cannot be written costs only the help after a crash, so nobody is told.
+/// Follows the session of one attempt. A note that cannot be written costs only the help after a
+/// crash, so nobody is told.
 pub(crate) struct CrashWatch {
     notes: CrashNotes,
     lesson: String,
@@ -176,10 +190,14 @@ impl CrashWatch {
 
     fn note_panic(&self, attempt: &Path, state: WatchState) -> anyhow::Result<NotedCrash> {
         let position = state.position;
-        let is_close = |at: SimDuration| at.as_micros().abs_diff(position.at.as_micros()) <= SAME_CRASH.as_micros();
-        // Who types the same command again, before time has moved, does not show that an earlier input is to blame.
+        let is_close = |at: SimDuration| {
+            at.as_micros().abs_diff(position.at.as_micros()) <= SAME_CRASH.as_micros()
+        };
+        // Who types the same command again, before time has moved, does not show that an earlier
+        // input is to blame.
         let follows_input = state.last_input_at.is_some_and(is_close);
-        let repeated = self.earlier.filter(|earlier| is_close(earlier.position.at) && !follows_input);
+        let repeated =
+            self.earlier.filter(|earlier| is_close(earlier.position.at) && !follows_input);
         let repeats = repeated.map_or(0, |earlier| earlier.repeats.saturating_add(1));
 
         let note = self.notes.note_path(attempt);
@@ -188,7 +206,10 @@ impl CrashWatch {
 
         let up_to_panic = note.with_extension("jsonl");
         let written = attempt_file::read(attempt).and_then(|saved| {
-            Ok(files::write_atomically(&up_to_panic, text_up_to_crash(&saved, state.unsaved, position.at).as_bytes())?)
+            Ok(files::write_atomically(
+                &up_to_panic,
+                text_up_to_crash(&saved, state.unsaved, position.at).as_bytes(),
+            )?)
         });
         // The attempt itself lacks at most its last input and moments.
         let report = if written.is_ok() { up_to_panic } else { attempt.to_owned() };
@@ -201,7 +222,8 @@ impl Witness for CrashWatch {
         let mut state = self.state();
         let before = std::mem::replace(&mut state.position, position);
 
-        let has_moved = before.inputs != position.inputs || before.at.as_secs() != position.at.as_secs();
+        let has_moved =
+            before.inputs != position.inputs || before.at.as_secs() != position.at.as_secs();
         if state.notes_positions
             && has_moved
             && let Some(note) = &mut state.note

@@ -13,7 +13,9 @@ pub fn variable(name: &str) -> Option<String> {
 }
 
 fn locale() -> Option<String> {
-    ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(|name| variable(name).filter(|tag| !tag.is_empty()))
+    ["LC_ALL", "LC_MESSAGES", "LANG"]
+        .into_iter()
+        .find_map(|name| variable(name).filter(|tag| !tag.is_empty()))
 }
 
 /// The language that the locale variables ask for.
@@ -34,9 +36,11 @@ pub fn is_chinese() -> bool {
     language() != Language::English
 }
 
-/// For files that last as long as podlab runs: the user's runtime folder, else the folder for temporary files.
+/// For files that last as long as podlab runs: the user's runtime folder, else the folder for
+/// temporary files.
 pub(crate) fn runtime_folder() -> PathBuf {
-    let runtime = variable("XDG_RUNTIME_DIR").filter(|folder| !folder.is_empty()).map(PathBuf::from);
+    let runtime =
+        variable("XDG_RUNTIME_DIR").filter(|folder| !folder.is_empty()).map(PathBuf::from);
     runtime.unwrap_or_else(std::env::temp_dir)
 }
 
@@ -52,7 +56,11 @@ pub fn data_folder() -> Option<PathBuf> {
     if let Some(folder) = variable("PODLAB_DATA").filter(|folder| !folder.is_empty()) {
         return Some(PathBuf::from(folder));
     }
-    let names = AppStrategyArgs { top_level_domain: "dev".into(), author: "podlab".into(), app_name: "podlab".into() };
+    let names = AppStrategyArgs {
+        top_level_domain: "dev".into(),
+        author: "podlab".into(),
+        app_name: "podlab".into(),
+    };
     choose_app_strategy(names).ok().map(|folders| folders.data_dir())
 }
 
@@ -66,6 +74,9 @@ pub fn shell() -> String {
 /// The user's editor with its arguments, chosen as kubectl does.
 #[must_use]
 pub fn editor() -> String {
-    let chosen = ["KUBE_EDITOR", "EDITOR"].into_iter().filter_map(variable).find(|editor| !editor.trim().is_empty());
+    let chosen = ["KUBE_EDITOR", "EDITOR"]
+        .into_iter()
+        .filter_map(variable)
+        .find(|editor| !editor.trim().is_empty());
     chosen.unwrap_or_else(|| if cfg!(windows) { "notepad" } else { "vi" }.to_owned())
 }

@@ -1,12 +1,14 @@
-//! Makes control characters visible, so that the text of a stranger's scenario or attempt cannot command the terminal.
+//! Makes control characters visible, so that the text of a stranger's scenario or attempt cannot
+//! command the terminal.
 
 use std::io::{self, Write};
 
 /// The first byte of the C1 controls U+0080 to U+009F in UTF-8.
 const C1_LEAD: u8 = 0xc2;
 
-/// Passes on everything but control characters other than tab and line end. Escape and carriage return look as in kubectl's tables
-/// (`^[`, `\r`), the others as in JSON (`\u0007`), so that JSON keeps its meaning.
+/// Passes on everything but control characters other than tab and line end. Escape and carriage
+/// return look as in kubectl's tables (`^[`, `\r`), the others as in JSON (`\u0007`), so that JSON
+/// keeps its meaning.
 pub(super) struct EscapingWriter<'w>(pub &'w mut dyn Write);
 
 impl Write for EscapingWriter<'_> {

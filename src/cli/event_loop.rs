@@ -1,4 +1,5 @@
-//! The event loop: waits for an event or the next frame, updates the app, draws. While time is paused it only waits for events.
+//! The event loop: waits for an event or the next frame, updates the app, draws. While time is
+//! paused it only waits for events.
 
 use std::collections::VecDeque;
 use std::io;
@@ -15,7 +16,8 @@ use super::{signals, terminal};
 
 /// Time between two frames while the simulation runs: thirty a second.
 const FRAME: Duration = Duration::from_millis(33);
-/// The longest wall time that one frame simulates. On a slow machine the simulation falls behind, and keys still work.
+/// The longest wall time that one frame simulates. On a slow machine the simulation falls behind,
+/// and keys still work.
 const FRAME_TIME_MAX_MICROS: u64 = 100_000;
 
 /// How often the API server is polled while nothing else happens.
@@ -37,8 +39,8 @@ pub trait InputSource {
     /// Waits for an event, at most as long as `timeout`; without one, forever.
     fn next(&mut self, timeout: Option<Duration>) -> io::Result<Next>;
 
-    /// An event that has already arrived. All of them are handled before the next frame, so that fast typing does not wait for
-    /// frames.
+    /// An event that has already arrived. All of them are handled before the next frame, so that
+    /// fast typing does not wait for frames.
     fn pending_event(&mut self) -> io::Result<Option<Event>> {
         Ok(None)
     }
@@ -80,7 +82,10 @@ impl Default for Keyboard {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the pace of frames is the one thing here that follows real time")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the pace of frames is the one thing here that follows real time"
+)]
 fn now() -> Instant {
     Instant::now()
 }
@@ -128,7 +133,11 @@ impl InputSource for Keyboard {
 ///
 /// # Errors
 /// When the terminal is gone.
-pub fn run<B: Backend>(app: &mut App, terminal: &mut Terminal<B>, input: &mut impl InputSource) -> io::Result<()>
+pub fn run<B: Backend>(
+    app: &mut App,
+    terminal: &mut Terminal<B>,
+    input: &mut impl InputSource,
+) -> io::Result<()>
 where
     B::Error: Send + Sync + 'static,
 {
@@ -169,7 +178,11 @@ where
 }
 
 /// Runs the user's shell in the terminal. The cluster runs on meanwhile.
-fn lend_terminal<B: Backend>(app: &mut App, terminal: &mut Terminal<B>, input: &mut impl InputSource) -> io::Result<()>
+fn lend_terminal<B: Backend>(
+    app: &mut App,
+    terminal: &mut Terminal<B>,
+    input: &mut impl InputSource,
+) -> io::Result<()>
 where
     B::Error: Send + Sync + 'static,
 {
@@ -183,7 +196,8 @@ where
     }
     input.reclaim_terminal()?;
 
-    // This clears the screen. `clear` would ask the terminal for its cursor and wait, for ever if it has gone away meanwhile.
+    // This clears the screen. `clear` would ask the terminal for its cursor and wait, for ever if
+    // it has gone away meanwhile.
     terminal.size().and_then(|size| terminal.resize(size.into())).map_err(io::Error::other)
 }
 

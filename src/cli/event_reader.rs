@@ -1,6 +1,7 @@
 //! Reads the terminal's events on a thread of its own.
 //!
-//! crossterm never returns from reading a terminal that is gone, so the app must not be the one that waits in it.
+//! crossterm never returns from reading a terminal that is gone, so the app must not be the one
+//! that waits in it.
 
 use std::io::{self, IsTerminal};
 use std::sync::atomic::Ordering;
@@ -30,12 +31,14 @@ impl EventReader {
     pub(crate) fn start() -> io::Result<Self> {
         let (timeouts, asked) = mpsc::channel();
         let (answers, bursts) = mpsc::channel();
-        let answer = move || asked.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
+        let answer =
+            move || asked.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
         std::thread::Builder::new().name("podlab-keys".to_owned()).spawn(answer)?;
         Ok(Self { timeouts, bursts })
     }
 
-    /// The events that arrive together, or none if `timeout` passes first. `None` when the app has to end.
+    /// The events that arrive together, or none if `timeout` passes first. `None` when the app has
+    /// to end.
     pub(crate) fn read(&self, timeout: Option<Duration>) -> io::Result<Option<Vec<Event>>> {
         if signals::is_ending() {
             return Ok(None);
@@ -53,7 +56,8 @@ impl EventReader {
     }
 }
 
-/// Whether a signal has asked podlab to end, or the terminal that it had is gone. That counts as such a signal.
+/// Whether a signal has asked podlab to end, or the terminal that it had is gone. That counts as
+/// such a signal.
 pub(crate) fn has_to_end() -> bool {
     if !io::stdin().is_terminal() {
         signals::end_flag().store(true, Ordering::Relaxed);

@@ -60,8 +60,12 @@ pub fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
             ("\nObjects have the fields of their YAML, and these:", reference::fields()),
         ],
         Topic::Faults => vec![(FAULTS, reference::faults())],
-        Topic::Addons => vec![("In a scenario:  cluster: {addons: [metrics-server]}", reference::addons())],
-        Topic::Commands => vec![("The entries of `run` in solutions and wrong answers:", reference::commands())],
+        Topic::Addons => {
+            vec![("In a scenario:  cluster: {addons: [metrics-server]}", reference::addons())]
+        }
+        Topic::Commands => {
+            vec![("The entries of `run` in solutions and wrong answers:", reference::commands())]
+        }
     };
     for (introduction, entries) in sections {
         if args.output == Format::Json {

@@ -18,7 +18,8 @@ pub fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
             let row = |row: podlab_model::fidelity::Row| {
                 [row.kind, row.part, row.level.text(), row.note].map(str::to_owned).to_vec()
             };
-            let table: Vec<Vec<String>> = std::iter::once(header).chain(rows().into_iter().map(row)).collect();
+            let table: Vec<Vec<String>> =
+                std::iter::once(header).chain(rows().into_iter().map(row)).collect();
             write!(out, "{}", TableWriter::new().rows(&table))?;
         }
     }

@@ -48,12 +48,15 @@ fn read_bounded(source: impl Read) -> io::Result<Vec<u8>> {
 }
 
 pub(super) fn too_large() -> io::Error {
-    let message =
-        format!("too large for podlab, which reads {} MiB at most; check the name, or split it", DOCUMENT_BYTES >> 20);
+    let message = format!(
+        "too large for podlab, which reads {} MiB at most; check the name, or split it",
+        DOCUMENT_BYTES >> 20
+    );
     io::Error::new(io::ErrorKind::FileTooLarge, message)
 }
 
-/// Writes atomically a file that the user edits or passes on: it keeps its permissions, and a link to it stays a link.
+/// Writes atomically a file that the user edits or passes on: it keeps its permissions, and a link
+/// to it stays a link.
 pub fn write_shared(path: &Path, text: &str) -> anyhow::Result<()> {
     write_shared_bytes(path, text.as_bytes())
 }
@@ -90,7 +93,8 @@ fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     Ok(())
 }
 
-/// Under `sudo` the user's file would become root's. Others may not give files away, and then it is theirs.
+/// Under `sudo` the user's file would become root's. Others may not give files away, and then it is
+/// theirs.
 #[cfg(unix)]
 fn keep_owner(file: &File, existing: &std::fs::Metadata) {
     use std::os::unix::fs::{MetadataExt, fchown};
@@ -115,11 +119,13 @@ pub(crate) fn link_target(path: &Path) -> PathBuf {
 pub(crate) fn free_name(path: &Path, may_replace: impl Fn(&str) -> bool) -> PathBuf {
     let stem = path.file_stem().unwrap_or_default().display();
     let extension = path.extension().unwrap_or_default();
-    let numbered =
-        (2_u64..).map(|number| path.with_file_name(format!("{stem}-{number}")).with_added_extension(extension));
+    let numbered = (2_u64..).map(|number| {
+        path.with_file_name(format!("{stem}-{number}")).with_added_extension(extension)
+    });
 
     let is_free = |path: &PathBuf| {
-        path.symlink_metadata().is_err() || std::fs::read_to_string(path).is_ok_and(|text| may_replace(&text))
+        path.symlink_metadata().is_err()
+            || std::fs::read_to_string(path).is_ok_and(|text| may_replace(&text))
     };
     std::iter::once(path.to_owned()).chain(numbered).find(is_free).expect("numbers do not end")
 }
@@ -129,7 +135,8 @@ pub fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
-/// Writes a temporary file and renames it, so that a reader never sees half of the contents. Only its owner may read the file.
+/// Writes a temporary file and renames it, so that a reader never sees half of the contents. Only
+/// its owner may read the file.
 pub fn write_atomically(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let path = link_target(path);
     let mut file = tempfile::NamedTempFile::new_in(folder_of(&path))?;

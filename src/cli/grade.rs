@@ -22,7 +22,8 @@ pub struct GradeArgs {
     /// Files of attempts, or folders with them [default: your own attempts].
     #[arg(value_name = "FILE|FOLDER")]
     pub paths: Vec<PathBuf>,
-    /// Your own lessons. An attempt at one of them is graded by your file, not by the copy in the attempt.
+    /// Your own lessons. An attempt at one of them is graded by your file, not by the copy in the
+    /// attempt.
     #[arg(long, value_name = "FILE|FOLDER")]
     pub lessons: Vec<PathBuf>,
     /// How long the replay of one attempt may take.
@@ -45,30 +46,49 @@ pub enum Format {
     Html,
 }
 
-pub fn grade(args: &GradeArgs, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
-    let own = environment::data_folder().filter(|_| args.paths.is_empty()).map(|data| data.join("attempts"));
+pub fn grade(
+    args: &GradeArgs,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let own = environment::data_folder()
+        .filter(|_| args.paths.is_empty())
+        .map(|data| data.join("attempts"));
     let mut files = Vec::new();
     for given in args.paths.iter().chain(&own) {
         for path in sources::files_ending_in(std::slice::from_ref(given), &["jsonl"])? {
-            let name =
-                if given.is_dir() && args.paths.len() <= 1 { path.strip_prefix(given).unwrap_or(&path) } else { &path };
+            let name = if given.is_dir() && args.paths.len() <= 1 {
+                path.strip_prefix(given).unwrap_or(&path)
+            } else {
+                &path
+            };
             files.push((name.display().to_string(), person_of(given, &path), path.clone()));
         }
     }
-    let lessons =
-        sources::files(&args.lessons)?.iter().map(|path| sources::from_file(path)).collect::<Result<_, _>>()?;
+    let lessons = sources::files(&args.lessons)?
+        .iter()
+        .map(|path| sources::from_file(path))
+        .collect::<Result<_, _>>()?;
     let language = language.unwrap_or_default();
-    let grader = Grader { lessons, language, timeout: Duration::from_micros(args.timeout.as_micros()) };
+    let grader =
+        Grader { lessons, language, timeout: Duration::from_micros(args.timeout.as_micros()) };
     let grades = in_parallel(&files, |(name, person, path)| {
-        let graded =
-            attempt_file::read(path).map_err(|error| format!("{error:#}")).and_then(|text| grader.grade(name, &text));
-        let grade = graded.unwrap_or_else(|error| Grade { file: name.clone(), error: Some(error), ..Grade::default() });
+        let graded = attempt_file::read(path)
+            .map_err(|error| format!("{error:#}"))
+            .and_then(|text| grader.grade(name, &text));
+        let grade = graded.unwrap_or_else(|error| Grade {
+            file: name.clone(),
+            error: Some(error),
+            ..Grade::default()
+        });
         if grade.person.is_empty() { Grade { person: person.clone(), ..grade } } else { grade }
     });
     let text = match args.output {
         Format::Text => table(&grades),
         Format::Csv => to_csv(&grades),
-        Format::Json => grades.iter().map(|grade| format!("{}\n", serde_json::json!(grade))).collect(),
+        Format::Json => {
+            grades.iter().map(|grade| format!("{}\n", serde_json::json!(grade))).collect()
+        }
         Format::Html => podlab_class_server::pages::results(&grades, language),
     };
     out.write_all(text.as_bytes())?;
@@ -77,7 +97,8 @@ pub fn grade(args: &GradeArgs, language: Option<Language>, out: &mut dyn Write) 
 
 /// The subfolder that a file was handed in in, or else its name.
 fn person_of(given: &Path, path: &Path) -> String {
-    let subfolder = path.strip_prefix(given).ok().and_then(Path::parent).and_then(|below| below.iter().next());
+    let subfolder =
+        path.strip_prefix(given).ok().and_then(Path::parent).and_then(|below| below.iter().next());
     subfolder.or(path.file_stem()).unwrap_or_default().display().to_string()
 }
 
@@ -89,8 +110,13 @@ pub(super) struct Grader {
 
 impl Grader {
     pub(super) fn grade(&self, file: &str, text: &str) -> Result<Grade, String> {
-        let lessons = self.lessons.iter().map(|lesson| (lesson.name().to_owned(), lesson.text.to_string())).collect();
-        Job { file: file.to_owned(), text: text.to_owned(), lessons, language: self.language }.run(self.timeout)
+        let lessons = self
+            .lessons
+            .iter()
+            .map(|lesson| (lesson.name().to_owned(), lesson.text.to_string()))
+            .collect();
+        Job { file: file.to_owned(), text: text.to_owned(), lessons, language: self.language }
+            .run(self.timeout)
     }
 }
 
@@ -113,13 +139,18 @@ fn table(grades: &[Grade]) -> String {
     let header = ["PERSON", "LESSON", "POINTS", "LAST GOAL", "HINTS", "WRONG", "COMMANDS", "NOTES"];
     let mut rows = vec![header.map(str::to_owned)];
     for grade in grades {
-        let sum = |count: fn(&GoalGrade) -> usize| grade.goals.iter().map(count).sum::<usize>().to_string();
+        let sum = |count: fn(&GoalGrade) -> usize| {
+            grade.goals.iter().map(count).sum::<usize>().to_string()
+        };
         let last = grade.goals.iter().filter_map(|goal| goal.reached_seconds).max();
         let cells = [
             grade.person.clone(),
             grade.lesson.clone(),
             format!("{}/{}", grade.points, grade.points_max),
-            last.map_or_else(|| "-".to_owned(), |seconds| SimDuration::from_secs(seconds).to_string()),
+            last.map_or_else(
+                || "-".to_owned(),
+                |seconds| SimDuration::from_secs(seconds).to_string(),
+            ),
             sum(|goal| goal.hints),
             sum(|goal| goal.wrong_answers.len()),
             sum(|goal| goal.commands.len()),
@@ -139,7 +170,10 @@ fn align<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
 
     let mut text = String::new();
     for row in rows {
-        let padded = row.iter().zip(widths).map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width()));
+        let padded = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width()));
         text += padded.collect::<String>().trim_end();
         text.push('\n');
     }

@@ -1,4 +1,5 @@
-//! Grades one attempt in a process of its own. Somebody else's scenario and inputs may take any time and memory, or meet a bug.
+//! Grades one attempt in a process of its own. Somebody else's scenario and inputs may take any
+//! time and memory, or meet a bug.
 
 use std::io::{self, Write};
 use std::process::{Command, Stdio};
@@ -31,14 +32,23 @@ impl Job {
     pub(super) fn run(&self, timeout: Duration) -> Result<Grade, String> {
         let run = || {
             let mut command = Command::new(std::env::current_exe()?);
-            let mut child =
-                command.arg("grade-one").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-            child.stdin.take().expect("it is piped").write_all(&serde_json::to_vec(&(self, timeout))?)?;
+            let mut child = command
+                .arg("grade-one")
+                .stdin(Stdio::piped())
+                .stdout(Stdio::piped())
+                .stderr(Stdio::null())
+                .spawn()?;
+            child
+                .stdin
+                .take()
+                .expect("it is piped")
+                .write_all(&serde_json::to_vec(&(self, timeout))?)?;
             child.wait_with_output()
         };
         let output = run().map_err(|error| format!("the replay could not be started: {error}"))?;
 
-        let mut answers = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Result<Grade, String>>();
+        let mut answers = serde_json::Deserializer::from_slice(&output.stdout)
+            .into_iter::<Result<Grade, String>>();
         let mut next = || {
             answers.next().and_then(Result::ok).unwrap_or_else(|| match output.status.code() {
                 Some(TIMED_OUT) => {
@@ -49,7 +59,9 @@ impl Job {
         };
         let heading = next()?;
         Ok(match next() {
-            Ok(grade) => Grade { file: heading.file, notes: [grade.notes, heading.notes].concat(), ..grade },
+            Ok(grade) => {
+                Grade { file: heading.file, notes: [grade.notes, heading.notes].concat(), ..grade }
+            }
             Err(error) => Grade { error: Some(error), ..heading },
         })
     }
@@ -58,19 +70,30 @@ impl Job {
         self.lessons.iter().find(|(name, _)| name == scenario.name()).map(|(_, text)| text.as_str())
     }
 
-    /// What the first line tells. An attempt brings its scenario, so the grade says if that is not the known one.
+    /// What the first line tells. An attempt brings its scenario, so the grade says if that is not
+    /// the known one.
     fn heading(&self) -> Result<Grade, String> {
-        let first_line = self.text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
+        let first_line = self
+            .text
+            .trim_start_matches('\u{feff}')
+            .trim_start()
+            .lines()
+            .next()
+            .unwrap_or_default();
         let Attempt { header, scenario, .. } = Attempt::parse(&self.file, first_line)?;
 
         let differs = |known: &str| scenario_hash(known) != scenario_hash(&scenario.text);
         let note = match self.own_lesson(&scenario) {
-            Some(given) => differs(given).then_some("played with another text of the lesson; graded by yours"),
+            Some(given) => {
+                differs(given).then_some("played with another text of the lesson; graded by yours")
+            }
             None if catalog::FILES.iter().any(|(_, text)| **text == *scenario.text) => None,
             None => match catalog::find(scenario.name()).map_err(|error| error.to_string())? {
-                Some(known) => differs(&known.text)
-                    .then_some("graded by its own copy of the lesson, which differs from this podlab's"),
-                None => (!self.lessons.is_empty()).then_some("not one of your lessons; graded by its own copy"),
+                Some(known) => differs(&known.text).then_some(
+                    "graded by its own copy of the lesson, which differs from this podlab's",
+                ),
+                None => (!self.lessons.is_empty())
+                    .then_some("not one of your lessons; graded by its own copy"),
             },
         };
 

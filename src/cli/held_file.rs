@@ -1,10 +1,12 @@
-//! A file that one running podlab has for itself. Others may read it. The hold ends with the process, however that ends.
+//! A file that one running podlab has for itself. Others may read it. The hold ends with the
+//! process, however that ends.
 
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::Path;
 
-/// `FILE_SHARE_READ`: nobody else may write, rename or delete. A lock would keep readers out on Windows.
+/// `FILE_SHARE_READ`: nobody else may write, rename or delete. A lock would keep readers out on
+/// Windows.
 #[cfg(windows)]
 const SHARE_READ: u32 = 1;
 /// `ERROR_SHARING_VIOLATION`.
@@ -25,7 +27,9 @@ impl HeldFile {
         std::os::windows::fs::OpenOptionsExt::share_mode(&mut options, SHARE_READ);
 
         let file = match options.append(true).open(path) {
-            Err(error) if cfg!(windows) && error.raw_os_error() == Some(HELD_ON_WINDOWS) => return Ok(None),
+            Err(error) if cfg!(windows) && error.raw_os_error() == Some(HELD_ON_WINDOWS) => {
+                return Ok(None);
+            }
             opened => opened?,
         };
         let locked = if cfg!(windows) { Ok(()) } else { file.try_lock() };
@@ -38,7 +42,8 @@ impl HeldFile {
 
 impl Drop for HeldFile {
     fn drop(&mut self) {
-        // Closing is not enough while a child process that is just being started has a copy of the descriptor.
+        // Closing is not enough while a child process that is just being started has a copy of the
+        // descriptor.
         drop(self.file.unlock());
     }
 }

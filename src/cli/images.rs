@@ -29,14 +29,26 @@ pub struct Images {
 /// # Errors
 /// When the scenario does not load, or no image matches.
 pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
-    let scenario =
-        args.scenario.as_deref().map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = args
+        .scenario
+        .as_deref()
+        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let catalogue = scenario.catalogue().map_err(Failure::input)?;
-    let word = args.word.as_deref().and_then(|word| word.split(':').next()).unwrap_or_default().to_lowercase();
-    let mut specs: BTreeMap<_, _> =
-        catalogue.iter().map(|image| ((&image.spec.name, &image.spec.tags), &*image.spec)).collect();
+    let word = args
+        .word
+        .as_deref()
+        .and_then(|word| word.split(':').next())
+        .unwrap_or_default()
+        .to_lowercase();
+    let mut specs: BTreeMap<_, _> = catalogue
+        .iter()
+        .map(|image| ((&image.spec.name, &image.spec.tags), &*image.spec))
+        .collect();
     specs.retain(|_, spec| {
-        [&spec.name, &spec.about].into_iter().chain(&spec.aliases).any(|text| text.to_lowercase().contains(&word))
+        [&spec.name, &spec.about]
+            .into_iter()
+            .chain(&spec.aliases)
+            .any(|text| text.to_lowercase().contains(&word))
     });
     if specs.is_empty() {
         return Err(Failure::NotMet(format!(
@@ -60,7 +72,10 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
             .iter()
             .filter(|(_, list)| !list.is_empty())
             .map(|(name, list)| format!("{name}: {}", list.join(", ")));
-        for text in [&spec.about, &facts.collect::<Vec<_>>().join("; ")].into_iter().filter(|text| !text.is_empty()) {
+        for text in [&spec.about, &facts.collect::<Vec<_>>().join("; ")]
+            .into_iter()
+            .filter(|text| !text.is_empty())
+        {
             writeln!(out, "    {}", wrap(text, DESCRIPTION_WIDTH).join("\n    "))?;
         }
     }

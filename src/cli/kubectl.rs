@@ -24,7 +24,8 @@ pub use super::compat::kubectl;
 /// A command that goes on for ever (`get -w`, `logs -f`) is ended after this much simulated time.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 
-/// Whether the command prints stored data, not text for people, into a file or a pipe. Such output has to stay as it is.
+/// Whether the command prints stored data, not text for people, into a file or a pipe. Such output
+/// has to stay as it is.
 pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
     let asks_for_data = |word: &String| {
         matches!(word.as_str(), "exec" | "logs" | "attach")
@@ -34,24 +35,41 @@ pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
 }
 
 /// Runs one command; its exit code is the command's.
-pub(super) fn run(args: &args::Kubectl, out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
-    let scenario =
-        args.scenario.as_deref().map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+pub(super) fn run(
+    args: &args::Kubectl,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let scenario = args
+        .scenario
+        .as_deref()
+        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     session.run_for(args.at);
     let line = args.line.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
     let paths = workspace::named_paths(&line);
     let stdin = if paths.iter().any(|(path, _)| path == "-") { stdin()? } else { None };
-    let lesson_files = if args.scenario.is_some() { session.files().clone() } else { BTreeMap::new() };
+    let lesson_files =
+        if args.scenario.is_some() { session.files().clone() } else { BTreeMap::new() };
     let invocation = 1;
-    session.submit(Input::Kubectl { invocation, line, files: with_disk_files(lesson_files, paths)?.into(), stdin });
+    session.submit(Input::Kubectl {
+        invocation,
+        line,
+        files: with_disk_files(lesson_files, paths)?.into(),
+        stdin,
+    });
     let files_before = session.files().clone();
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
     for exceeded in session.cluster().exceeded_limits() {
         writeln!(err, "warning: {exceeded}")?;
     }
-    for (name, _) in session.files().iter().filter(|(name, text)| files_before.get(*name) != Some(text)) {
-        writeln!(err, "warning: {name:?} is not written: `podlab kubectl` changes no files of yours")?;
+    for (name, _) in
+        session.files().iter().filter(|(name, text)| files_before.get(*name) != Some(text))
+    {
+        writeln!(
+            err,
+            "warning: {name:?} is not written: `podlab kubectl` changes no files of yours"
+        )?;
     }
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));
@@ -70,17 +88,22 @@ pub(super) fn run(args: &args::Kubectl, out: &mut dyn Write, err: &mut dyn Write
         return Err(Failure::input("`edit` needs the app: podlab play"));
     }
     if !ended {
-        return Err(Failure::NotMet(format!("still running after {COMMAND_TIME_MAX} of simulated time")));
+        return Err(Failure::NotMet(format!(
+            "still running after {COMMAND_TIME_MAX} of simulated time"
+        )));
     }
     Ok(running.exit_code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1))
 }
 
-/// Adds what the command names from the disk. A folder that the lesson has is not mixed with one on the disk.
+/// Adds what the command names from the disk. A folder that the lesson has is not mixed with one on
+/// the disk.
 fn with_disk_files(
     mut files: BTreeMap<String, String>,
     mut paths: Vec<(String, Reading)>,
 ) -> anyhow::Result<BTreeMap<String, String>> {
-    paths.retain(|(path, _)| !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/"))));
+    paths.retain(|(path, _)| {
+        !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/")))
+    });
     let mut seen = BTreeSet::new();
     let mut total_bytes = 0;
     while let Some((name, reading)) = paths.pop() {
@@ -92,7 +115,8 @@ fn with_disk_files(
             let bytes = read_bytes(path)?;
             total_bytes += bytes.len();
             if total_bytes > DOCUMENT_BYTES {
-                return Err(too_large()).with_context(|| format!("{name} and the other files of the command"));
+                return Err(too_large())
+                    .with_context(|| format!("{name} and the other files of the command"));
             }
 
             let held = workspace::hold(bytes);

@@ -1,11 +1,12 @@
 //! Arguments and exit codes: 0 done or goals reached, 1 not reached, 2 bad input.
 //!
-//! Output for people by default, `-o json` for programs. What is wrong with the input goes to standard error, with what to
-//! do about it.
+//! Output for people by default, `-o json` for programs. What is wrong with the input goes to
+//! standard error, with what to do about it.
 //!
-//! Reading order: [`args`], [`failure`], [`sources`], then one file per command. What the app needs of a computer is here
-//! too: [`event_loop`], [`terminal`], [`progress_file`], [`attempt_folder`], [`local_host`]. However podlab ends,
-//! nothing is lost: `signals`, [`panic_hook`], `crash_notes`, `cleanup`.
+//! Reading order: [`args`], [`failure`], [`sources`], then one file per command. What the app needs
+//! of a computer is here too: [`event_loop`], [`terminal`], [`progress_file`], [`attempt_folder`],
+//! [`local_host`]. However podlab ends, nothing is lost: `signals`, [`panic_hook`], `crash_notes`,
+//! `cleanup`.
 
 pub mod args;
 pub mod attempt_file;
@@ -77,11 +78,16 @@ pub const NOT_MET: u8 = 1;
 pub const BAD_INPUT: u8 = 2;
 
 /// Runs the program; returns its exit code.
-pub fn main(arguments: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
+pub fn main(
+    arguments: impl IntoIterator<Item = OsString>,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> u8 {
     let err = &mut EscapingWriter(err);
     let words: Vec<OsString> = arguments.into_iter().collect();
     if words.get(1).is_some_and(|word| word == class::trial_process::COMMAND) {
-        return class::trial_process::trial_replay(out).unwrap_or_else(|failure| failure.exit_code());
+        return class::trial_process::trial_replay(out)
+            .unwrap_or_else(|failure| failure.exit_code());
     }
 
     let parsed = match parse(&words) {
@@ -104,7 +110,9 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>, out: &mut dyn Write, 
 fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
     let lenient = Arguments::command().ignore_errors(true).try_get_matches_from(words).ok();
     if lenient.is_some_and(|found| {
-        found.get_one::<PathBuf>("folder").is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
+        found
+            .get_one::<PathBuf>("folder")
+            .is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
     }) {
         Arguments::command()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
@@ -123,7 +131,11 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> 
     0
 }
 
-fn dispatch(arguments: Arguments, raw_out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
+fn dispatch(
+    arguments: Arguments,
+    raw_out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<u8, Failure> {
     let out = &mut EscapingWriter(raw_out);
     let language = arguments.lang;
     match arguments.command {
@@ -150,7 +162,9 @@ fn dispatch(arguments: Arguments, raw_out: &mut dyn Write, err: &mut dyn Write) 
             out.write_all(podlab_scenario::schema::schema().as_bytes())?;
             Ok(0)
         }
-        Some(Command::Kubectl(args)) if kubectl::redirects_data(&args) => kubectl::run(&args, raw_out, err),
+        Some(Command::Kubectl(args)) if kubectl::redirects_data(&args) => {
+            kubectl::run(&args, raw_out, err)
+        }
         Some(Command::Kubectl(args)) => kubectl::run(&args, out, err),
         Some(Command::Trace(args)) => trace::trace(&args, out),
         Some(Command::Proxies(args)) => proxies::proxies(&args, out),

@@ -27,7 +27,8 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
         print(finding, args.output, out)?;
     }
     if args.output == Format::Text {
-        let files = if texts.len() == 1 { "1 file".to_owned() } else { format!("{} files", texts.len()) };
+        let files =
+            if texts.len() == 1 { "1 file".to_owned() } else { format!("{} files", texts.len()) };
         match findings.len() {
             0 => writeln!(out, "{files}, nothing wrong")?,
             1 => writeln!(out, "{files}, 1 finding")?,
@@ -40,7 +41,10 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
 /// The texts of these files, or of the scenarios that come with podlab.
 pub(super) fn texts(paths: &[PathBuf]) -> Result<Vec<(String, String)>, Failure> {
     if paths.is_empty() {
-        return Ok(catalog::FILES.iter().map(|(file, text)| ((*file).to_owned(), (*text).to_owned())).collect());
+        return Ok(catalog::FILES
+            .iter()
+            .map(|(file, text)| ((*file).to_owned(), (*text).to_owned()))
+            .collect());
     }
     let read = |path: PathBuf| {
         let text = read_text(&path)?;

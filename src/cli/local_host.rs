@@ -35,10 +35,11 @@ impl HostServices for LocalHost {
         let address = SocketAddr::from(([127, 0, 0, 1], 0));
         let identity = Identity::new(address.ip()).map_err(|error| error.to_string())?;
         let (sender, receiver) = session_channel::open();
-        let server = Server::start(address, &identity, sender).map_err(|error| format!("cannot listen: {error}"))?;
+        let server = Server::start(address, &identity, sender)
+            .map_err(|error| format!("cannot listen: {error}"))?;
         let url = format!("https://{}", server.address());
-        let kubeconfig =
-            Kubeconfig::temporary(&kubeconfig::text(&identity, &url)).map_err(|error| format!("{error:#}"))?;
+        let kubeconfig = Kubeconfig::temporary(&kubeconfig::text(&identity, &url))
+            .map_err(|error| format!("{error:#}"))?;
         let path = kubeconfig.path.clone();
         self.server = Some(EmbeddedApiServer { receiver, kubeconfig, _server: server });
         Ok(path)
@@ -76,7 +77,10 @@ impl HostServices for LocalHost {
     }
 }
 
-#[expect(clippy::print_stdout, reason = "the terminal belongs to the shell by now, and this is its first line")]
+#[expect(
+    clippy::print_stdout,
+    reason = "the terminal belongs to the shell by now, and this is its first line"
+)]
 fn println_to_terminal(text: &str) {
     println!("{text}");
 }

@@ -26,11 +26,15 @@ pub struct New {
 /// # Errors
 /// When the name is invalid, or the file exists or cannot be written.
 pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
-    let has_extension = args.name.extension().is_some_and(|extension| extension == "yaml" || extension == "yml");
-    let path = if has_extension { args.name.clone() } else { args.name.with_added_extension("yaml") };
+    let has_extension =
+        args.name.extension().is_some_and(|extension| extension == "yaml" || extension == "yml");
+    let path =
+        if has_extension { args.name.clone() } else { args.name.with_added_extension("yaml") };
     let name = path.file_stem().unwrap_or_default().to_string_lossy();
     if !podlab_scenario::lint::is_valid_name(&name) {
-        return Err(Failure::input(format!("\"{name}\" cannot name a lesson; use lower case letters, digits and '-'")));
+        return Err(Failure::input(format!(
+            "\"{name}\" cannot name a lesson; use lower case letters, digits and '-'"
+        )));
     }
     let file = quoted(&path.display().to_string());
     if path.symlink_metadata().is_ok() {
@@ -39,11 +43,15 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
     let folder = folder_of(&path);
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
 
-    // The schema of an earlier podlab is brought up to date. Any other file of that name is the user's.
+    // The schema of an earlier podlab is brought up to date. Any other file of that name is the
+    // user's.
     let schema_path = free_name(&folder.join(SCHEMA_FILE), is_schema_of_podlab);
     let schema_file = schema_path.file_name().unwrap_or_default().to_string_lossy();
     write_shared(&schema_path, &podlab_scenario::schema())?;
-    write_shared(&path, &TEMPLATE.replacen("NAME", &name, 1).replacen(SCHEMA_FILE, &schema_file, 1))?;
+    write_shared(
+        &path,
+        &TEMPLATE.replacen("NAME", &name, 1).replacen(SCHEMA_FILE, &schema_file, 1),
+    )?;
 
     writeln!(out, "Wrote {file}, and {schema_file} for your editor. Next:\n")?;
     writeln!(out, "  podlab watch {file}    # play it while you edit it")?;
@@ -53,5 +61,6 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
 }
 
 fn is_schema_of_podlab(text: &str) -> bool {
-    serde_json::from_str::<serde_json::Value>(text).is_ok_and(|schema| schema["title"] == "ScenarioFile")
+    serde_json::from_str::<serde_json::Value>(text)
+        .is_ok_and(|schema| schema["title"] == "ScenarioFile")
 }

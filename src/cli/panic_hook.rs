@@ -9,7 +9,8 @@ use podlab_session::quoted;
 use super::crash_notes::{self, NotedCrash};
 use super::{cleanup, terminal};
 
-/// From now on a panic restores the terminal, notes where the open attempt stood, and says how to report it.
+/// From now on a panic restores the terminal, notes where the open attempt stood, and says how to
+/// report it.
 pub fn install() {
     static HAS_PANICKED: AtomicBool = AtomicBool::new(false);
 
@@ -31,13 +32,16 @@ pub fn install() {
 }
 
 fn advice(noted: Option<anyhow::Result<NotedCrash>>) -> String {
-    let apology = format!("This is a bug in podlab {}, not a mistake of yours.", env!("CARGO_PKG_VERSION"));
+    let apology =
+        format!("This is a bug in podlab {}, not a mistake of yours.", env!("CARGO_PKG_VERSION"));
     let request = "Please report it with the lines above, your command, and the files and input that it read.\n\
                    If you were playing a lesson, `podlab report` writes your attempt into a file to attach.";
 
     match noted {
         None => format!("{apology}\n{request}"),
-        Some(Err(error)) => format!("{apology}\nWhere it happened could not be saved: {error:#}\n{request}"),
+        Some(Err(error)) => {
+            format!("{apology}\nWhere it happened could not be saved: {error:#}\n{request}")
+        }
         Some(Ok(NotedCrash { lesson, report })) => format!(
             "{apology}\n\
              The next start of {} goes on from just before the input that led to it.\n\

@@ -47,12 +47,15 @@ impl LinePlayer<'_> {
         while !self.app.is_over() {
             // A thread for each line, so that none reads the terminal while an editor has it.
             let (sender, receiver) = mpsc::channel();
-            std::thread::Builder::new().spawn(move || io::stdin().lines().next().map(|line| sender.send(line)))?;
+            std::thread::Builder::new()
+                .spawn(move || io::stdin().lines().next().map(|line| sender.send(line)))?;
             let line = loop {
                 match receiver.recv_timeout(Duration::from_micros(TICK_MICROS)) {
                     Ok(line) => break line?,
                     Err(RecvTimeoutError::Timeout) if has_to_end() => return Ok(()),
-                    Err(RecvTimeoutError::Timeout) => self.tick(clock.elapsed().min(2 * TICK_MICROS))?,
+                    Err(RecvTimeoutError::Timeout) => {
+                        self.tick(clock.elapsed().min(2 * TICK_MICROS))?
+                    }
                     Err(RecvTimeoutError::Disconnected) => return Ok(()),
                 }
             };
@@ -111,14 +114,17 @@ impl LinePlayer<'_> {
 
 /// Lets the user change a text in their own editor.
 fn edit(text: &str) -> anyhow::Result<String> {
-    let path = tempfile::Builder::new().prefix("podlab-").suffix(".yaml").tempfile()?.into_temp_path();
+    let path =
+        tempfile::Builder::new().prefix("podlab-").suffix(".yaml").tempfile()?.into_temp_path();
     std::fs::write(&path, text)?;
     let editor = environment::editor();
     let mut words = editor.split_whitespace();
     signals::set_terminal_lent(true);
-    let status = Command::new(words.next().expect("the name is not blank")).args(words).arg(&path).status();
+    let status =
+        Command::new(words.next().expect("the name is not blank")).args(words).arg(&path).status();
     signals::set_terminal_lent(false);
-    let status = status.with_context(|| format!("cannot start {editor}; set EDITOR to another editor"))?;
+    let status =
+        status.with_context(|| format!("cannot start {editor}; set EDITOR to another editor"))?;
 
     let failure = match files::read_text(&path) {
         Ok(edited) if status.success() => return Ok(edited),

@@ -48,7 +48,11 @@ pub fn home(folders: &[PathBuf], language: Option<Language>) -> Result<u8, Failu
 ///
 /// # Errors
 /// When there is no terminal or no such scenario.
-pub fn play(args: &args::Play, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn play(
+    args: &args::Play,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
@@ -58,7 +62,8 @@ pub fn play(args: &args::Play, language: Option<Language>, out: &mut dyn Write) 
     }
     let options = options(args.seed, args.speed, language);
     // A script always prints the same, so it has no earlier attempts.
-    let mut app = if io::stdin().is_terminal() { learners_app(options, &[])? } else { app(None, options)? };
+    let mut app =
+        if io::stdin().is_terminal() { learners_app(options, &[])? } else { app(None, options)? };
     match scenario {
         Some(scenario) if args.restart => app.open(scenario).map_err(io::Error::other)?,
         Some(scenario) => app.play(scenario).map_err(io::Error::other)?,
@@ -89,7 +94,8 @@ pub(super) fn save_at_end(app: &mut App) {
     }
 }
 
-/// The app at home, with the user's attempts, and with the lessons of `folders` and of the data folder.
+/// The app at home, with the user's attempts, and with the lessons of `folders` and of the data
+/// folder.
 pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App, Failure> {
     let mut app = app(None, options)?;
     let mut lessons = Vec::new();
@@ -114,10 +120,16 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
 pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
     let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
     let lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
-    let language = options.language.or(lesson_list.language()).or_else(environment::system_language);
+    let language =
+        options.language.or(lesson_list.language()).or_else(environment::system_language);
     let locale = Locale::new(language.unwrap_or_default());
-    let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed })
-        .with_host(Box::<LocalHost>::default());
+    let mut app = App::new(
+        lesson_list,
+        options.theme,
+        locale,
+        Start { seed: options.seed, speed: options.speed },
+    )
+    .with_host(Box::<LocalHost>::default());
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;
         app.settle();
@@ -140,5 +152,7 @@ pub(super) fn needs_terminal() -> Result<(), Failure> {
     if std::io::stdout().is_terminal() && std::io::stdin().is_terminal() {
         return Ok(());
     }
-    Err(Failure::input("the app needs a terminal; `podlab run NAME` works without one, `podlab list` shows the names"))
+    Err(Failure::input(
+        "the app needs a terminal; `podlab run NAME` works without one, `podlab list` shows the names",
+    ))
 }

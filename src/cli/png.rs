@@ -1,4 +1,5 @@
-//! A screen as PNG. What draws it brings 35 packages, so it is the feature `png`; every package that can be downloaded has it.
+//! A screen as PNG. What draws it brings 35 packages, so it is the feature `png`; every package
+//! that can be downloaded has it.
 
 use super::failure::Failure;
 
@@ -27,7 +28,9 @@ pub fn png(svg: &str) -> Result<Vec<u8>, Failure> {
 /// Always.
 #[cfg(not(feature = "png"))]
 pub fn png(_svg: &str) -> Result<Vec<u8>, Failure> {
-    Err(Failure::input("this build draws no PNG: save the screen as .svg, or build podlab with `--features png`"))
+    Err(Failure::input(
+        "this build draws no PNG: save the screen as .svg, or build podlab with `--features png`",
+    ))
 }
 
 #[cfg(test)]

@@ -12,10 +12,15 @@ use super::files;
 pub struct ProgressFile(pub PathBuf);
 
 impl ProgressFile {
-    /// Waits until no other podlab is saving. The file itself cannot carry the lock, since it is replaced.
+    /// Waits until no other podlab is saving. The file itself cannot carry the lock, since it is
+    /// replaced.
     fn lock(&self) -> io::Result<File> {
         fs::create_dir_all(files::folder_of(&self.0))?;
-        let lock = File::options().write(true).create(true).truncate(false).open(self.0.with_extension("lock"))?;
+        let lock = File::options()
+            .write(true)
+            .create(true)
+            .truncate(false)
+            .open(self.0.with_extension("lock"))?;
         // On a file system without locks it is better to merge without one than not to save.
         drop(lock.lock());
         Ok(lock)
@@ -41,9 +46,8 @@ impl ProgressStore for ProgressFile {
     fn load(&self) -> Result<Progress, String> {
         let path = self.0.display();
         match self.read() {
-            Ok(text) => {
-                Progress::from_json(&text).map_err(|error| format!("{path}: {error}; move it away to begin anew"))
-            }
+            Ok(text) => Progress::from_json(&text)
+                .map_err(|error| format!("{path}: {error}; move it away to begin anew")),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(Progress::default()),
             Err(error) => Err(format!("{path}: {error}")),
         }

@@ -1,4 +1,5 @@
-//! `podlab proxies`: what it costs to lead connections to the endpoints of Services, by the mode of kube-proxy and by size.
+//! `podlab proxies`: what it costs to lead connections to the endpoints of Services, by the mode of
+//! kube-proxy and by size.
 
 use std::io::Write;
 
@@ -18,7 +19,10 @@ use super::failure::Failure;
 /// When it cannot be written.
 pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure> {
     let hop = SimDuration::from_micros(Delays::default().network);
-    let sizes = args.services.iter().map(|services| (*services, compare_proxies(*services, args.endpoints, hop)));
+    let sizes = args
+        .services
+        .iter()
+        .map(|services| (*services, compare_proxies(*services, args.endpoints, hop)));
     if args.output == Format::Json {
         let row = |services: u64, cost: &ProxyCost| {
             json!({
@@ -27,16 +31,27 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
             })
         };
         let rows: Vec<_> = sizes
-            .flat_map(|(services, costs)| costs.iter().map(|cost| row(services, cost)).collect::<Vec<_>>())
+            .flat_map(|(services, costs)| {
+                costs.iter().map(|cost| row(services, cost)).collect::<Vec<_>>()
+            })
             .collect();
         writeln!(out, "{}", json!(rows))?;
         return Ok(0);
     }
-    let mut table = vec![["SERVICES", "WAY", "RECORDS", "ONE CHANGE", "FIRST PACKET"].map(str::to_owned).to_vec()];
+    let mut table = vec![
+        ["SERVICES", "WAY", "RECORDS", "ONE CHANGE", "FIRST PACKET"].map(str::to_owned).to_vec(),
+    ];
     for (services, costs) in sizes {
         table.extend(costs.iter().map(|cost| {
-            let (change, first) = (format_duration(cost.sync_time), format_duration(cost.first_packet_latency));
-            vec![services.to_string(), cost.method.to_owned(), cost.rule_count.to_string(), change, format!("+{first}")]
+            let (change, first) =
+                (format_duration(cost.sync_time), format_duration(cost.first_packet_latency));
+            vec![
+                services.to_string(),
+                cost.method.to_owned(),
+                cost.rule_count.to_string(),
+                change,
+                format!("+{first}"),
+            ]
         }));
     }
     write!(out, "{}", TableWriter::new().rows(&table))?;

@@ -25,16 +25,30 @@ pub struct Record {
 
 /// # Errors
 /// When the app cannot start, or nothing was added to the file.
-pub fn record(args: &Record, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn record(
+    args: &Record,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let app = play_file(&args.lesson, AuthorMode::Record, language)?;
-    save(app.session().expect("the author's session stays open"), &args.name, &args.lesson.file, out)
+    save(
+        app.session().expect("the author's session stays open"),
+        &args.name,
+        &args.lesson.file,
+        out,
+    )
 }
 
 /// Prints the commands of a session, and adds them to the file if they solve the lesson.
 ///
 /// # Errors
 /// When nothing was added.
-pub fn save(session: &Session, name: &str, path: &Path, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn save(
+    session: &Session,
+    name: &str,
+    path: &Path,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let unchanged = |why: &str| Failure::NotMet(format!("{} is unchanged: {why}", path.display()));
     let recording = session.recording().map_err(Failure::input)?;
     for omitted in &recording.omitted {
@@ -43,15 +57,22 @@ pub fn save(session: &Session, name: &str, path: &Path, out: &mut dyn Write) -> 
     if recording.commands.is_empty() {
         return Err(unchanged("no command changed anything"));
     }
-    let is_free = |name: &String| session.scenario().spec().solutions.iter().all(|known| known.name != *name);
-    let mut names = std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{name}-{number}")));
-    let solution = Solution { name: names.find(is_free).expect("numbers do not end"), run: recording.commands };
+    let is_free =
+        |name: &String| session.scenario().spec().solutions.iter().all(|known| known.name != *name);
+    let mut names =
+        std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{name}-{number}")));
+    let solution = Solution {
+        name: names.find(is_free).expect("numbers do not end"),
+        run: recording.commands,
+    };
     writeln!(out, "{}", solution.to_yaml())?;
     let solved = recording.outcome.map_err(|why| unchanged(&why))?;
 
     let bytes = read_bytes(path)?;
     let text = decode(&path.display().to_string(), &bytes)?;
-    let text = solution.added_to(&text).ok_or_else(|| unchanged("copy the lines above below `solutions:`"))?;
+    let text = solution
+        .added_to(&text)
+        .ok_or_else(|| unchanged("copy the lines above below `solutions:`"))?;
 
     // Windows PowerShell reads a file without a byte order mark in the local code page.
     let (encoding, after_mark) = Encoding::split_mark(&bytes);

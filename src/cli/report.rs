@@ -24,19 +24,34 @@ pub fn report(args: &Report, out: &mut dyn Write) -> Result<u8, Failure> {
     let source = attempt_file::locate(args.attempt.as_deref(), AttemptFolder::path_to_report)?;
     let attempt = attempt_file::parse(&source)?;
     let name = attempt.scenario.name().escape_debug();
-    let summary = format!("{name}, seed {}, {} s", attempt.header.seed, attempt.duration().as_secs());
+    let summary =
+        format!("{name}, seed {}, {} s", attempt.header.seed, attempt.duration().as_secs());
     let text = attempt.into_anonymous_text();
 
     let is_default = args.output == Path::new(DEFAULT_OUTPUT);
-    let output = if is_default { files::free_name(&args.output, |other| other == text) } else { args.output.clone() };
+    let output = if is_default {
+        files::free_name(&args.output, |other| other == text)
+    } else {
+        args.output.clone()
+    };
     let path = output.display();
-    if !is_default && output.canonicalize().is_ok_and(|output| source.canonicalize().is_ok_and(|it| it == output)) {
+    if !is_default
+        && output
+            .canonicalize()
+            .is_ok_and(|output| source.canonicalize().is_ok_and(|it| it == output))
+    {
         return Err(Failure::input(format!("{path} is the attempt itself; give -o another name")));
     }
     files::write_shared(&output, &text)?;
 
     writeln!(out, "{path}: {summary}")?;
-    writeln!(out, "It holds the scenario and all that you typed or applied in it, and nothing else of your computer.")?;
-    writeln!(out, "Attach it to your report. `podlab replay {path}` shows what its reader will see.")?;
+    writeln!(
+        out,
+        "It holds the scenario and all that you typed or applied in it, and nothing else of your computer."
+    )?;
+    writeln!(
+        out,
+        "Attach it to your report. `podlab replay {path}` shows what its reader will see."
+    )?;
     Ok(0)
 }

@@ -44,11 +44,15 @@ pub fn run(args: &args::Run, out: &mut dyn Write) -> Result<u8, Failure> {
     Ok(if run.lesson().is_solved() { 0 } else { NOT_MET })
 }
 
-fn commands(args: &args::Run, scenario: &podlab_scenario::Scenario) -> Result<Vec<Command>, Failure> {
+fn commands(
+    args: &args::Run,
+    scenario: &podlab_scenario::Scenario,
+) -> Result<Vec<Command>, Failure> {
     if let Some(path) = &args.script {
         let text = read_text(path)?;
-        return Command::parse_script(&text)
-            .map_err(|error| Failure::input(format!("{}:{}: {error}", path.display(), error.line)));
+        return Command::parse_script(&text).map_err(|error| {
+            Failure::input(format!("{}:{}: {error}", path.display(), error.line))
+        });
     }
     let Some(name) = &args.solution else { return Ok(Vec::new()) };
     let spec = scenario.spec();
@@ -57,7 +61,8 @@ fn commands(args: &args::Run, scenario: &podlab_scenario::Scenario) -> Result<Ve
     let all: Vec<_> = solutions.chain(wrong).collect();
     let Some((_, lines)) = all.iter().find(|(known, _)| name.is_empty() || *known == name) else {
         let known: Vec<&str> = all.iter().map(|(name, _)| name.as_str()).collect();
-        let message = format!("{} has no solution \"{name}\"; it has {}", scenario.name(), known.join(", "));
+        let message =
+            format!("{} has no solution \"{name}\"; it has {}", scenario.name(), known.join(", "));
         return Err(Failure::input(message));
     };
     lines.iter().map(|line| Command::parse(line).map_err(Failure::input)).collect()
@@ -86,9 +91,19 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
         writeln!(out, "  {sign}  {}", goal.title.get(Language::English))?;
     }
     for (answer, _) in lesson.mistakes() {
-        writeln!(out, "  caught       {}: {}", answer.name, answer.because.get(Language::English).trim_end())?;
+        writeln!(
+            out,
+            "  caught       {}: {}",
+            answer.name,
+            answer.because.get(Language::English).trim_end()
+        )?;
     }
     let verdict = if lesson.is_solved() { "solved" } else { "not solved" };
-    writeln!(out, "{verdict}: {reached} of {} goals reached at {}", goals.len(), run.cluster().now())?;
+    writeln!(
+        out,
+        "{verdict}: {reached} of {} goals reached at {}",
+        goals.len(),
+        run.cluster().now()
+    )?;
     Ok(())
 }

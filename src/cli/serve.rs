@@ -23,28 +23,36 @@ use super::text_lines::TextLines;
 use super::{files, signals, sources};
 use podlab_session::quoted;
 
-/// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
+/// The clock of a served cluster starts this long before the real time, so that the two agree once
+/// it has booted.
 const BOOT_SECONDS: i64 = 25;
 /// By then the network plugin and CoreDNS are ready.
 const ADDON_SECONDS: u32 = 45;
-/// A larger cluster is not for tutorials, and a Pod of the network plugin on each node delays its start by many seconds.
+/// A larger cluster is not for tutorials, and a Pod of the network plugin on each node delays its
+/// start by many seconds.
 const KIND_NODES_MAX: u32 = 100;
 
 /// Serves until SIGTERM or Ctrl-C.
 ///
 /// # Errors
-/// When there is no such scenario, the cluster cannot be built, the address cannot be had or the kubeconfig not be written.
+/// When there is no such scenario, the cluster cannot be built, the address cannot be had or the
+/// kubeconfig not be written.
 pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut scenario = scenario(args)?;
-    Arc::make_mut(&mut Arc::make_mut(&mut scenario).file).spec.cluster.signing_key = Some(token_key::generate()?);
-    let mut session = Session::open(scenario, args.seed).map_err(|error: SessionError| Failure::input(error))?;
-    // There is no screen here on which to look back, and what old checkpoints hold grows with every write.
+    Arc::make_mut(&mut Arc::make_mut(&mut scenario).file).spec.cluster.signing_key =
+        Some(token_key::generate()?);
+    let mut session =
+        Session::open(scenario, args.seed).map_err(|error: SessionError| Failure::input(error))?;
+    // There is no screen here on which to look back, and what old checkpoints hold grows with every
+    // write.
     session.disable_history();
     let address = args.listen.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0)));
     let identity = Identity::new(address.ip()).map_err(Failure::input)?;
     let (sender, mut receiver) = session_channel::open();
     let server = Server::start(address, &identity, sender.clone()).map_err(|error| {
-        Failure::input(format!("cannot listen at {address}: {error}; give another address with --listen"))
+        Failure::input(format!(
+            "cannot listen at {address}: {error}; give another address with --listen"
+        ))
     })?;
 
     // Before the kubeconfig is changed, so that no signal can come between that and its undoing.
@@ -54,17 +62,22 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
         Some(path) => Kubeconfig::merged(path, &text),
         None => Kubeconfig::temporary(&text),
     };
-    let kubeconfig =
-        written.map_err(|error| Failure::input(format!("{error:#}; give another path with --kubeconfig")))?;
+    let kubeconfig = written.map_err(|error| {
+        Failure::input(format!("{error:#}; give another path with --kubeconfig"))
+    })?;
 
     // `ready` comes first: whoever waits for that line may read no further.
     writeln!(out, "ready")?;
     writeln!(out, "{}", export_command(&kubeconfig.path))?;
     out.flush()?;
     read_faults(sender);
-    serving::serve_and_report(&mut session, &mut receiver, args.speed, signals::end_flag(), &mut |exceeded| {
-        warn(exceeded)
-    });
+    serving::serve_and_report(
+        &mut session,
+        &mut receiver,
+        args.speed,
+        signals::end_flag(),
+        &mut |exceeded| warn(exceeded),
+    );
 
     kubeconfig.remove().map_err(|error| Failure::NotMet(format!("{error:#}")))?;
     Ok(0)
@@ -84,21 +97,23 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     };
     if let Some(path) = &args.cluster {
         let name = path.display().to_string();
-        let bytes = files::read_bytes(path).map_err(|error| Failure::input(format!("cannot read {error:#}")))?;
+        let bytes = files::read_bytes(path)
+            .map_err(|error| Failure::input(format!("cannot read {error:#}")))?;
         let text = files::decode(&name, &bytes)?;
         let (nodes, addons) = bare::read(&name, &text).map_err(Failure::input)?;
         spec.nodes = nodes;
         spec.addons.extend(addons);
     }
-    let is_like_kind =
-        args.cluster.is_none() && args.like.map_or(args.nodes <= KIND_NODES_MAX, |like| like == Like::Kind);
+    let is_like_kind = args.cluster.is_none()
+        && args.like.map_or(args.nodes <= KIND_NODES_MAX, |like| like == Like::Kind);
     if is_like_kind {
         equip_like_kind(&mut spec);
     }
     spec.check().map_err(Failure::input)?;
     let mut scenario = bare::scenario(&spec).map_err(Failure::input)?;
     if is_like_kind {
-        Arc::make_mut(&mut scenario.file).spec.settle.0 = SimDuration::from_secs(ADDON_SECONDS.into());
+        Arc::make_mut(&mut scenario.file).spec.settle.0 =
+            SimDuration::from_secs(ADDON_SECONDS.into());
     }
     Ok(Arc::new(scenario))
 }
@@ -133,7 +148,9 @@ fn pool(args: &args::Serve) -> NodePool {
     let images = bare::DEFAULT_IMAGES.map(str::to_owned).to_vec();
     let mut pool = NodePool { count: args.nodes, images, ..NodePool::default() };
     // One node of a bare cluster is node-1 too.
-    for (resource, amount) in [("cpu", &args.node_cpu), ("memory", &args.node_memory), ("pods", &args.node_pods)] {
+    for (resource, amount) in
+        [("cpu", &args.node_cpu), ("memory", &args.node_memory), ("pods", &args.node_pods)]
+    {
         pool.allocatable.insert(resource.to_owned(), amount.clone());
     }
     pool
@@ -151,8 +168,11 @@ fn start_time(settle_seconds: u32) -> String {
 
 /// The address as a client on this machine reaches it.
 pub(super) fn reachable(address: SocketAddr) -> SocketAddr {
-    let loopback =
-        if address.is_ipv4() { IpAddr::from([127, 0, 0, 1]) } else { IpAddr::from(std::net::Ipv6Addr::LOCALHOST) };
+    let loopback = if address.is_ipv4() {
+        IpAddr::from([127, 0, 0, 1])
+    } else {
+        IpAddr::from(std::net::Ipv6Addr::LOCALHOST)
+    };
     if address.ip().is_unspecified() { SocketAddr::new(loopback, address.port()) } else { address }
 }
 
@@ -191,7 +211,10 @@ fn read_faults(sender: SessionSender) {
     drop(spawn("podlab-faults", read));
 }
 
-#[expect(clippy::print_stderr, reason = "a line that cannot be carried out is answered where errors go")]
+#[expect(
+    clippy::print_stderr,
+    reason = "a line that cannot be carried out is answered where errors go"
+)]
 fn inject_fault(session: &mut Session, line: &str) {
     // On standard input `node-down` stops only the kubelet; `NodeDown` powers the machine off.
     let fault = line.split_once(' ').map_or_else(
@@ -202,10 +225,11 @@ fn inject_fault(session: &mut Session, line: &str) {
             _ => line.to_owned(),
         },
     );
-    let outcome = ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
-        ScriptCommand::Fault(fault) => session.fault(fault).map_err(|error| error.to_string()),
-        _ => Err("not a fault".to_owned()),
-    });
+    let outcome =
+        ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
+            ScriptCommand::Fault(fault) => session.fault(fault).map_err(|error| error.to_string()),
+            _ => Err("not a fault".to_owned()),
+        });
     if let Err(error) = outcome {
         eprintln!("error: {line}: {error}");
     }
@@ -224,7 +248,9 @@ mod tests {
     use super::*;
 
     fn served(flags: &str) -> Cluster {
-        let arguments = args::Arguments::parse_from(format!("podlab serve --nodes 1 {flags}").split_whitespace());
+        let arguments = args::Arguments::parse_from(
+            format!("podlab serve --nodes 1 {flags}").split_whitespace(),
+        );
         let Some(args::Command::Serve(serve)) = arguments.command else { panic!("{flags}") };
         Session::open(scenario(&serve).unwrap(), 1).unwrap().cluster().clone()
     }
@@ -232,7 +258,12 @@ mod tests {
     /// The output after 10 s.
     fn kubectl(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> String {
         let (invocation, stdin) = (cluster.steps() + 1, stdin.map(str::to_owned));
-        cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files: Arc::default(), stdin });
+        cluster.submit(Input::Kubectl {
+            invocation,
+            line: line.to_owned(),
+            files: Arc::default(),
+            stdin,
+        });
         cluster.run_until(cluster.now() + SimDuration::from_secs(10));
         cluster.outcome_of(invocation).unwrap().1.to_owned()
     }
@@ -256,7 +287,8 @@ mod tests {
 
     #[test]
     fn metrics_server_can_verify_the_kubelets_of_a_bare_cluster() {
-        let manifest = include_str!("../../assets/addons/metrics-server.yaml").replace("- --kubelet-insecure-tls", "");
+        let manifest = include_str!("../../assets/addons/metrics-server.yaml")
+            .replace("- --kubelet-insecure-tls", "");
         let cluster = &mut served("");
         kubectl(cluster, "apply -f -", Some(&manifest));
         cluster.run_until(cluster.now() + SimDuration::from_secs(45));

@@ -22,7 +22,10 @@ pub fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
         print(event, args.output, out)?;
     }
     let Some(TimedScriptEvent { what: ScriptEvent::Exit(code, _), .. }) = events.last() else {
-        let text = format!("it still runs after {}; --until takes a longer time, --signal KILL@30s an end", args.until);
+        let text = format!(
+            "it still runs after {}; --until takes a longer time, --signal KILL@30s an end",
+            args.until
+        );
         return Err(Failure::NotMet(text));
     };
     Ok(u8::try_from(*code).unwrap_or(NOT_MET))
@@ -33,10 +36,16 @@ fn script(args: &args::Sh) -> Result<Script, Failure> {
         (Some(text), _) => (text.clone(), None, args.words.clone()),
         (None, Some((file, arguments))) => {
             let text = read_text(file.as_ref())?;
-            let name = std::path::Path::new(file).file_name().unwrap_or_default().to_string_lossy().into_owned();
+            let name = std::path::Path::new(file)
+                .file_name()
+                .unwrap_or_default()
+                .to_string_lossy()
+                .into_owned();
             (text, Some(name), arguments.to_vec())
         }
-        (None, None) => return Err(Failure::input("no script; podlab sh FILE or podlab sh -c 'echo hello'")),
+        (None, None) => {
+            return Err(Failure::input("no script; podlab sh FILE or podlab sh -c 'echo hello'"));
+        }
     };
     let dialect = args.dialect.map(args::Dialect::to_shell_dialect);
     Ok(Script { text, file, arguments, dialect, signals: args.signal.clone(), timeout: args.until })
@@ -51,7 +60,11 @@ fn print(event: &TimedScriptEvent, format: Format, out: &mut dyn Write) -> std::
         ScriptEvent::Exit(code, reason) => ("exit", format!("{code} {reason}")),
     };
     if format == Format::Json {
-        return writeln!(out, "{}", json!({"seconds": event.at.as_micros() as f64 / 1e6, "kind": kind, "text": text}));
+        return writeln!(
+            out,
+            "{}",
+            json!({"seconds": event.at.as_micros() as f64 / 1e6, "kind": kind, "text": text})
+        );
     }
     writeln!(out, "{:<9} {kind:<7} {text}", event.at.to_string())
 }

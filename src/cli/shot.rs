@@ -15,8 +15,13 @@ use super::{environment, files, sources};
 /// Saves a screen.
 ///
 /// # Errors
-/// When there is no such scenario or key, the file's ending is unknown, or the file cannot be written.
-pub fn shot(args: &args::Shot, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+/// When there is no such scenario or key, the file's ending is unknown, or the file cannot be
+/// written.
+pub fn shot(
+    args: &args::Shot,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let kind = args.output.extension().and_then(|ending| ending.to_str()).unwrap_or_default();
     if !matches!(kind, "svg" | "png" | "txt") {
         let file = args.output.display();

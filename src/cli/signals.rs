@@ -1,4 +1,5 @@
-//! Turns ctrl-c, SIGTERM and a closed window into a request to end, so that podlab can save and clean up first.
+//! Turns ctrl-c, SIGTERM and a closed window into a request to end, so that podlab can save and
+//! clean up first.
 
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -22,7 +23,8 @@ pub(crate) fn is_ending() -> bool {
     IS_ENDING.load(Ordering::Relaxed)
 }
 
-/// While a shell or an editor has the terminal, ctrl-c is meant for it. Windows sends it to every process of the console.
+/// While a shell or an editor has the terminal, ctrl-c is meant for it. Windows sends it to every
+/// process of the console.
 pub(crate) fn set_terminal_lent(is_lent: bool) {
     IS_TERMINAL_LENT.store(is_lent, Ordering::SeqCst);
 }
@@ -31,7 +33,9 @@ pub(crate) fn set_terminal_lent(is_lent: bool) {
 pub(crate) fn catch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let listeners = runtime.block_on(async { Listeners::new() })?;
-    std::thread::Builder::new().name("podlab-signals".to_owned()).spawn(move || runtime.block_on(listeners.run()))?;
+    std::thread::Builder::new()
+        .name("podlab-signals".to_owned())
+        .spawn(move || runtime.block_on(listeners.run()))?;
     Ok(())
 }
 
@@ -55,10 +59,15 @@ impl Listeners {
         use std::io::IsTerminal;
         use tokio::signal::unix::{SignalKind, signal};
 
-        // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would undo.
+        // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would
+        // undo.
         let has_terminal = io::stdout().is_terminal() || io::stderr().is_terminal();
         let hangup = has_terminal.then(|| signal(SignalKind::hangup())).transpose()?;
-        Ok(Self { interrupt: signal(SignalKind::interrupt())?, terminate: signal(SignalKind::terminate())?, hangup })
+        Ok(Self {
+            interrupt: signal(SignalKind::interrupt())?,
+            terminate: signal(SignalKind::terminate())?,
+            hangup,
+        })
     }
 
     #[cfg(windows)]

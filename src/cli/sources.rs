@@ -33,8 +33,10 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
         return Err(Failure::input(format!("{name}: no such file")));
     }
     let all = catalog::all().map_err(Failure::input)?;
-    let hint = suggest::closest(name, all.iter().map(|scenario| scenario.name()))
-        .map_or_else(|| "`podlab list` shows them all".to_owned(), |close| format!("did you mean {close}?"));
+    let hint = suggest::closest(name, all.iter().map(|scenario| scenario.name())).map_or_else(
+        || "`podlab list` shows them all".to_owned(),
+        |close| format!("did you mean {close}?"),
+    );
     Err(Failure::input(format!("there is no scenario \"{name}\"; {hint}")))
 }
 
@@ -52,7 +54,8 @@ pub fn from_file(path: &Path) -> Result<Arc<Scenario>, Failure> {
     load(&path.display().to_string(), &text).map(Arc::new).map_err(Failure::input)
 }
 
-/// The scenario files at these paths; folders are searched for `.yaml` and `.yml`, in the order of their names.
+/// The scenario files at these paths; folders are searched for `.yaml` and `.yml`, in the order of
+/// their names.
 ///
 /// # Errors
 /// When a path does not exist or a folder holds no scenario.
@@ -60,16 +63,22 @@ pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     files_ending_in(paths, &["yaml", "yml"])
 }
 
-/// The lessons of a folder by their label `order`, then by file name. Manifests and other YAML beside them are left out.
+/// The lessons of a folder by their label `order`, then by file name. Manifests and other YAML
+/// beside them are left out.
 ///
 /// # Errors
 /// When there is none.
 pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
     let is_other = |path: &PathBuf| {
-        folder.is_dir() && read_text(path).is_ok_and(|text| !text.contains("podlab.dev/") && !text.contains("Scenario"))
+        folder.is_dir()
+            && read_text(path)
+                .is_ok_and(|text| !text.contains("podlab.dev/") && !text.contains("Scenario"))
     };
-    let mut lessons: Vec<_> =
-        files(&[folder.to_owned()])?.iter().filter(|path| !is_other(path)).map(|path| from_file(path)).collect();
+    let mut lessons: Vec<_> = files(&[folder.to_owned()])?
+        .iter()
+        .filter(|path| !is_other(path))
+        .map(|path| from_file(path))
+        .collect();
     if lessons.is_empty() {
         return Err(Failure::input(format!(
             "{}: there is no lesson in it; `podlab new NAME` writes one",
@@ -84,17 +93,26 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
 /// Those in `lessons` of the data folder, which need not exist.
 #[must_use]
 pub fn own_lessons() -> Vec<Result<Arc<Scenario>, Failure>> {
-    environment::data_folder().and_then(|data| lessons_in(&data.join("lessons")).ok()).unwrap_or_default()
+    environment::data_folder()
+        .and_then(|data| lessons_in(&data.join("lessons")).ok())
+        .unwrap_or_default()
 }
 
-pub(super) fn files_ending_in(paths: &[PathBuf], extensions: &[&str]) -> Result<Vec<PathBuf>, Failure> {
+pub(super) fn files_ending_in(
+    paths: &[PathBuf],
+    extensions: &[&str],
+) -> Result<Vec<PathBuf>, Failure> {
     let mut found = Vec::new();
     for path in paths {
         if path.is_dir() {
             let before = found.len();
             search(path, extensions, &mut found)?;
             if found.len() == before {
-                return Err(Failure::input(format!("{}: there is no .{} file in it", path.display(), extensions[0])));
+                return Err(Failure::input(format!(
+                    "{}: there is no .{} file in it",
+                    path.display(),
+                    extensions[0]
+                )));
             }
         } else if is_readable(path) {
             found.push(path.clone());
@@ -106,15 +124,21 @@ pub(super) fn files_ending_in(paths: &[PathBuf], extensions: &[&str]) -> Result<
 }
 
 fn search(folder: &Path, extensions: &[&str], found: &mut Vec<PathBuf>) -> Result<(), Failure> {
-    let mut entries =
-        fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>, std::io::Error>>()?;
+    let mut entries = fs::read_dir(folder)?
+        .map(|entry| Ok(entry?.path()))
+        .collect::<Result<Vec<_>, std::io::Error>>()?;
     // macOS puts such a file beside each one in an archive.
-    entries.retain(|path| !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._")));
+    entries.retain(|path| {
+        !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
+    });
     entries.sort();
     for path in entries {
         if path.is_dir() {
             search(&path, extensions, found)?;
-        } else if path.extension().is_some_and(|extension| extensions.iter().any(|wanted| extension == *wanted)) {
+        } else if path
+            .extension()
+            .is_some_and(|extension| extensions.iter().any(|wanted| extension == *wanted))
+        {
             found.push(path);
         }
     }

@@ -23,7 +23,8 @@ pub struct Test {
     /// How many seeds to try: each gives Pods other names, nodes and timings.
     #[arg(long, value_name = "COUNT", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=1_000))]
     pub seeds: u64,
-    /// Also look for weak goals: commands that a solution does not need, and goals that hold when their step begins.
+    /// Also look for weak goals: commands that a solution does not need, and goals that hold when
+    /// their step begins.
     #[arg(long)]
     pub mutate: bool,
 }
@@ -41,7 +42,10 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
         // Other seeds would mostly repeat the failures of the first.
         let goes_on = report.is_passed();
         if goes_on {
-            report.checks.extend((1..args.seeds).flat_map(|more| other_seed(&scenario, args.seed.wrapping_add(more))));
+            report.checks.extend(
+                (1..args.seeds)
+                    .flat_map(|more| other_seed(&scenario, args.seed.wrapping_add(more))),
+            );
         }
         all_passed &= report.is_passed();
         print(&report, format, out)?;
@@ -60,21 +64,31 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
 fn other_seed(scenario: &Arc<Scenario>, seed: u64) -> Vec<Check> {
     let report = test_scenario(scenario, seed);
     if report.is_passed() {
-        return vec![Check { name: format!("seed {seed}"), outcome: Ok("every check passes".to_owned()) }];
+        return vec![Check {
+            name: format!("seed {seed}"),
+            outcome: Ok("every check passes".to_owned()),
+        }];
     }
     let failed = report.checks.into_iter().filter(|check| check.outcome.is_err());
     failed.map(|check| Check { name: format!("seed {seed}: {}", check.name), ..check }).collect()
 }
 
-fn print_weaknesses(scenario: &Arc<Scenario>, args: &Test, out: &mut dyn Write) -> Result<(), Failure> {
+fn print_weaknesses(
+    scenario: &Arc<Scenario>,
+    args: &Test,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
     let weak = mutation::weaknesses(scenario, args.seed).map_err(Failure::input)?;
-    let detail = if weak.is_empty() { "every command is needed, no goal holds early" } else { "there are weak goals" };
+    let detail = if weak.is_empty() {
+        "every command is needed, no goal holds early"
+    } else {
+        "there are weak goals"
+    };
     match args.files.output {
         Format::Text if weak.is_empty() => writeln!(out, "  ok    mutate  {detail}")?,
         Format::Text => weak.iter().try_for_each(|line| writeln!(out, "  weak  {line}"))?,
         Format::Json => {
-            let line =
-                json!({"scenario": scenario.name(), "check": "mutate", "passed": true, "detail": detail, "weak": weak});
+            let line = json!({"scenario": scenario.name(), "check": "mutate", "passed": true, "detail": detail, "weak": weak});
             writeln!(out, "{line}")?;
         }
     }
@@ -93,7 +107,12 @@ fn print(report: &Report, format: Format, out: &mut dyn Write) -> Result<(), Fai
         match format {
             Format::Text => {
                 let sign = if passed { "ok  " } else { "FAIL" };
-                writeln!(out, "  {sign}  {}  {}", check.name, detail.trim_end().replace('\n', "\n        "))?;
+                writeln!(
+                    out,
+                    "  {sign}  {}  {}",
+                    check.name,
+                    detail.trim_end().replace('\n', "\n        ")
+                )?;
             }
             Format::Json => writeln!(
                 out,

@@ -1,4 +1,5 @@
-//! Reads a stream line by line as it arrives, in the encodings of [`podlab_model::text`] and with any line ends.
+//! Reads a stream line by line as it arrives, in the encodings of [`podlab_model::text`] and with
+//! any line ends.
 
 use std::io::{self, BufRead, Bytes};
 
@@ -14,7 +15,8 @@ pub(super) struct TextLines<R> {
     encoding: Encoding,
     /// Of the line that is being read, from 1.
     number: usize,
-    /// A line is given out at its CR, since the writer may wait for an answer. An LF that follows belongs to it.
+    /// A line is given out at its CR, since the writer may wait for an answer. An LF that follows
+    /// belongs to it.
     follows_carriage_return: bool,
     is_over: bool,
 }
@@ -41,7 +43,12 @@ impl<R: BufRead> TextLines<R> {
         while let Some(byte) = self.bytes.next().transpose()? {
             line.push(byte);
             if line.len() > DOCUMENT_BYTES {
-                return Err(io::Error::other(format!("{}:{}: {}", self.name, self.number, too_large())));
+                return Err(io::Error::other(format!(
+                    "{}:{}: {}",
+                    self.name,
+                    self.number,
+                    too_large()
+                )));
             }
 
             if may_be_mark && let (encoding, []) = Encoding::split_mark(&line) {

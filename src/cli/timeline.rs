@@ -1,4 +1,5 @@
-//! The timeline of a headless run: one line per event of the cluster, one per command of the script, in the order of time.
+//! The timeline of a headless run: one line per event of the cluster, one per command of the
+//! script, in the order of time.
 
 use std::io::{self, Write};
 
@@ -35,7 +36,8 @@ impl Timeline {
         let (revision, events) = run.cluster().events_after(self.revision);
         self.revision = revision;
         let events = events.into_iter().filter(|(at, event)| self.is_relevant(*at, event));
-        let mut lines: Vec<(SimTime, String)> = events.map(|(at, event)| (at, self.event(at, &event))).collect();
+        let mut lines: Vec<(SimTime, String)> =
+            events.map(|(at, event)| (at, self.event(at, &event))).collect();
         let entries = &run.transcript()[self.entries..];
         lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
         self.entries += entries.len();
@@ -57,9 +59,13 @@ impl Timeline {
 
     fn event(&self, at: SimTime, event: &Event) -> String {
         let text = |field: &Option<String>| field.clone().unwrap_or_default();
-        let object =
-            format!("{}/{}", text(&event.involved_object.kind).to_lowercase(), text(&event.involved_object.name));
-        let count = event.series.as_ref().and_then(|series| series.count).or(event.count).unwrap_or(1);
+        let object = format!(
+            "{}/{}",
+            text(&event.involved_object.kind).to_lowercase(),
+            text(&event.involved_object.name)
+        );
+        let count =
+            event.series.as_ref().and_then(|series| series.count).or(event.count).unwrap_or(1);
         match self.format {
             Format::Json => json!({
                 "at": at.as_micros(), "type": event.type_, "reason": event.reason, "object": object,

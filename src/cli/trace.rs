@@ -24,12 +24,16 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let refused = || {
         let text = &args.target;
-        Failure::input(format!("{text:?} is no target; expected http://NAME[:PORT][/PATH], NAME:PORT or ADDRESS:PORT"))
+        Failure::input(format!(
+            "{text:?} is no target; expected http://NAME[:PORT][/PATH], NAME:PORT or ADDRESS:PORT"
+        ))
     };
     let target = Target::parse(&args.target).ok_or_else(refused)?;
     let source = source(&args.from, &args.namespace)?;
-    let scenario =
-        args.scenario.as_deref().map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = args
+        .scenario
+        .as_deref()
+        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     for line in &args.after {
         let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
@@ -45,10 +49,15 @@ fn print(trace: &Trace, format: Format, out: &mut dyn Write) -> std::io::Result<
     if format == Format::Json {
         let hop = |hop: &podlab_cluster::trace::TraceHop| json!({"hop": hop.hop, "place": hop.place, "what": hop.what});
         let hops: Vec<_> = trace.hops.iter().map(hop).collect();
-        return writeln!(out, "{}", json!({"hops": hops, "arrives": trace.arrives, "end": trace.end}));
+        return writeln!(
+            out,
+            "{}",
+            json!({"hops": hops, "arrives": trace.arrives, "end": trace.end})
+        );
     }
     let header = ["HOP", "WHERE", "WHAT"].map(str::to_owned).to_vec();
-    let rows = trace.hops.iter().map(|hop| vec![hop.hop.to_owned(), hop.place.clone(), hop.what.clone()]);
+    let rows =
+        trace.hops.iter().map(|hop| vec![hop.hop.to_owned(), hop.place.clone(), hop.what.clone()]);
     let table: Vec<Vec<String>> = std::iter::once(header).chain(rows).collect();
     write!(out, "{}", TableWriter::new().rows(&table))?;
     writeln!(out, "{}", trace.end)
@@ -59,6 +68,8 @@ fn source(text: &str, namespace: &str) -> Result<Source, Failure> {
         Some(("pod" | "po" | "pods", name)) => Ok(Source::Pod(namespace.into(), name.into())),
         Some(("node" | "no" | "nodes", name)) => Ok(Source::Node(name.into())),
         None if text == "outside" => Ok(Source::Outside),
-        _ => Err(Failure::input(format!("--from {text:?}: expected pod/NAME, node/NAME or outside"))),
+        _ => {
+            Err(Failure::input(format!("--from {text:?}: expected pod/NAME, node/NAME or outside")))
+        }
     }
 }

@@ -12,7 +12,8 @@ use podlab_session::script::Signal;
 
 /// Add-ons have the same names as in scenario files.
 pub(super) fn addon_parser() -> impl TypedValueParser<Value = Addon> {
-    static NAMES: LazyLock<[Value; Addon::ALL.len()]> = LazyLock::new(|| Addon::ALL.map(|addon| json!(addon)));
+    static NAMES: LazyLock<[Value; Addon::ALL.len()]> =
+        LazyLock::new(|| Addon::ALL.map(|addon| json!(addon)));
     PossibleValuesParser::new(NAMES.iter().filter_map(Value::as_str))
         .try_map(|name| serde_json::from_value(name.into()))
 }
@@ -24,17 +25,23 @@ pub(super) fn duration(text: &str) -> Result<SimDuration, String> {
 /// `TERM@3s`
 pub(super) fn timed_signal(text: &str) -> Result<(SimDuration, Signal), String> {
     let (name, after) = text.split_once('@').ok_or("write it like TERM@3s")?;
-    let signal =
-        name.parse().map_err(|_| format!("{name:?} is no signal; TERM, INT, QUIT, HUP, USR1, KILL are some"))?;
+    let signal = name
+        .parse()
+        .map_err(|_| format!("{name:?} is no signal; TERM, INT, QUIT, HUP, USR1, KILL are some"))?;
     Ok((duration(after)?, signal))
 }
 
 pub(super) fn language(text: &str) -> Result<Language, String> {
-    let known = Language::ALL.into_iter().find(|language| language.tag().eq_ignore_ascii_case(text));
+    let known =
+        Language::ALL.into_iter().find(|language| language.tag().eq_ignore_ascii_case(text));
     known.ok_or_else(|| "use en, zh-Hant or zh-Hans".to_owned())
 }
 
 pub(super) fn size(text: &str) -> Result<(u16, u16), String> {
-    let parsed = text.split_once('x').and_then(|(columns, rows)| Some((columns.parse().ok()?, rows.parse().ok()?)));
-    parsed.filter(|(columns, rows)| *columns >= 20 && *rows >= 6).ok_or_else(|| "write it like 120x36".to_owned())
+    let parsed = text
+        .split_once('x')
+        .and_then(|(columns, rows)| Some((columns.parse().ok()?, rows.parse().ok()?)));
+    parsed
+        .filter(|(columns, rows)| *columns >= 20 && *rows >= 6)
+        .ok_or_else(|| "write it like 120x36".to_owned())
 }

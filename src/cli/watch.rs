@@ -17,7 +17,8 @@ use super::files::read_text;
 use super::terminal::TerminalGuard;
 use super::{play, signals, sources};
 
-/// The file is read this often. Unlike notifications, that also works on network drives and with editors that rename.
+/// The file is read this often. Unlike notifications, that also works on network drives and with
+/// editors that rename.
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
 
 /// Arguments of `watch`.
@@ -37,7 +38,11 @@ pub fn watch(args: &Watch, language: Option<Language>) -> Result<u8, Failure> {
 }
 
 /// Runs the app until the author leaves it. It keeps no progress.
-pub(super) fn play_file(args: &Watch, mode: AuthorMode, language: Option<Language>) -> Result<App, Failure> {
+pub(super) fn play_file(
+    args: &Watch,
+    mode: AuthorMode,
+    language: Option<Language>,
+) -> Result<App, Failure> {
     let text = read(&args.file);
     let scenario = sources::from_file(&args.file)?;
     play::needs_terminal()?;

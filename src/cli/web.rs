@@ -14,9 +14,11 @@ use super::serve::reachable;
 
 /// Browsers keep progress by address, so the port is always the same if it can be.
 const DEFAULT_PORT: u16 = 7635;
-/// Where the site is, seen from the program's folder: below a prefix such as /usr/local, and in cargo's target folder.
+/// Where the site is, seen from the program's folder: below a prefix such as /usr/local, and in
+/// cargo's target folder.
 const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
-/// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes the list.
+/// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes
+/// the list.
 const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
@@ -26,7 +28,10 @@ pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
     let url = format!("http://{address}/");
     writeln!(out, "{url}")?;
     if args.listen.is_none() && address.port() != DEFAULT_PORT {
-        writeln!(out, "Port {DEFAULT_PORT} is taken. The browser keeps separate progress for this address.")?;
+        writeln!(
+            out,
+            "Port {DEFAULT_PORT} is taken. The browser keeps separate progress for this address."
+        )?;
     }
     if !args.no_open && open::that_detached(&url).is_err() {
         writeln!(out, "No browser could be started; open the address in one.")?;
@@ -39,8 +44,9 @@ pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
 fn listen(address: Option<SocketAddr>) -> anyhow::Result<TcpListener> {
     let defaults = [DEFAULT_PORT, 0].map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
     let addresses = if address.is_some() { address.as_slice() } else { &defaults };
-    TcpListener::bind(addresses)
-        .with_context(|| format!("cannot listen at {} (--listen takes another address)", addresses[0]))
+    TcpListener::bind(addresses).with_context(|| {
+        format!("cannot listen at {} (--listen takes another address)", addresses[0])
+    })
 }
 
 pub(super) fn site(given: Option<PathBuf>) -> anyhow::Result<Site> {

@@ -24,7 +24,9 @@ impl Caches {
     /// Informers for these kinds in all namespaces.
     #[must_use]
     pub fn of(kinds: impl IntoIterator<Item = Kind>) -> Self {
-        kinds.into_iter().fold(Self::default(), |caches, kind| caches.with(Informer::new(kind.number(), kind)))
+        kinds
+            .into_iter()
+            .fold(Self::default(), |caches, kind| caches.with(Informer::new(kind.number(), kind)))
     }
 
     /// Adds an informer, as for a kind of which only some objects are watched.
@@ -93,7 +95,12 @@ impl Caches {
     }
 
     pub fn stores(&self) -> impl Iterator<Item = &Store> {
-        self.built_in.iter().flatten().map(Box::as_ref).chain(self.custom.values()).map(Informer::store)
+        self.built_in
+            .iter()
+            .flatten()
+            .map(Box::as_ref)
+            .chain(self.custom.values())
+            .map(Informer::store)
     }
 
     #[must_use]
@@ -106,15 +113,27 @@ impl Caches {
     }
 
     pub fn list<'a, R: Resource>(&'a self, namespace: &'a str) -> impl Iterator<Item = &'a Arc<R>> {
-        self.store(R::KIND).into_iter().flat_map(move |store| store.in_namespace(namespace)).filter_map(R::of)
+        self.store(R::KIND)
+            .into_iter()
+            .flat_map(move |store| store.in_namespace(namespace))
+            .filter_map(R::of)
     }
 
     /// The objects of a kind whose controller has this UID.
-    pub fn controlled_by<'a, R: Resource>(&'a self, uid: &'a str) -> impl Iterator<Item = &'a Arc<R>> {
-        self.store(R::KIND).into_iter().flat_map(move |store| store.controlled_by(uid)).filter_map(R::of)
+    pub fn controlled_by<'a, R: Resource>(
+        &'a self,
+        uid: &'a str,
+    ) -> impl Iterator<Item = &'a Arc<R>> {
+        self.store(R::KIND)
+            .into_iter()
+            .flat_map(move |store| store.controlled_by(uid))
+            .filter_map(R::of)
     }
 
     pub fn pods_on<'a>(&'a self, node: &'a str) -> impl Iterator<Item = &'a Arc<Pod>> {
-        self.store(Kind::Pod).into_iter().flat_map(move |store| store.on_node(node)).filter_map(Pod::of)
+        self.store(Kind::Pod)
+            .into_iter()
+            .flat_map(move |store| store.on_node(node))
+            .filter_map(Pod::of)
     }
 }

@@ -1,8 +1,11 @@
-//! The interface between a component (scheduler, controller manager, kubelet) and the cluster: messages in, effects out.
+//! The interface between a component (scheduler, controller manager, kubelet) and the cluster:
+//! messages in, effects out.
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Body, CallId, DeleteOptions, Outcome, Request, Status, StreamChunk, User, Verb, WatchEvent};
+use podlab_apiserver::{
+    Body, CallId, DeleteOptions, Outcome, Request, Status, StreamChunk, User, Verb, WatchEvent,
+};
 use podlab_engine::{Cause, CauseId, SimDuration, SimTime, Stream, Trace};
 use podlab_model::{Kind, Meta, Object};
 
@@ -41,7 +44,8 @@ pub enum Incoming {
         /// Why; `None` when the connection was lost or timed out as usual.
         status: Option<Box<Status>>,
     },
-    /// A piece of a log that is followed, or of what a command prints; the last one of an exec carries its exit code.
+    /// A piece of a log that is followed, or of what a command prints; the last one of an exec
+    /// carries its exit code.
     Stream {
         ticket: CallId,
         chunk: StreamChunk,
@@ -52,7 +56,8 @@ pub enum Incoming {
 /// A timer; the component gives the two numbers their meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timer {
-    /// What the timer is for. [`Timer::INFORMER`], [`Timer::QUEUE`] and [`Timer::LEASE`] belong to this crate.
+    /// What the timer is for. [`Timer::INFORMER`], [`Timer::QUEUE`] and [`Timer::LEASE`] belong to
+    /// this crate.
     pub purpose: u16,
     /// Which informer, controller or object the timer is for.
     pub number: u64,
@@ -83,7 +88,8 @@ pub enum Effect {
     Cancel(CallId),
     /// Deliver the timer to the component after this time.
     Timer(SimDuration, Timer),
-    /// End the process, as kube-scheduler does when it loses its lease. The text is its last log line.
+    /// End the process, as kube-scheduler does when it loses its lease. The text is its last log
+    /// line.
     Exit(Arc<str>),
 }
 
@@ -113,8 +119,8 @@ pub type Desk = EffectBuffer;
 /// What a component can use during one call.
 pub struct Ctx<'a> {
     pub now: SimTime,
-    /// What led to this call. Requests and timers inherit it; a component that handles several things in one call
-    /// sets it for each.
+    /// What led to this call. Requests and timers inherit it; a component that handles several
+    /// things in one call sets it for each.
     pub cause: CauseId,
     pub random: &'a mut Stream,
     pub trace: &'a mut Trace,
@@ -123,7 +129,8 @@ pub struct Ctx<'a> {
 }
 
 impl Ctx<'_> {
-    /// Whether the cluster is being set up with nobody watching, so that only the settled state counts.
+    /// Whether the cluster is being set up with nobody watching, so that only the settled state
+    /// counts.
     #[must_use]
     pub fn is_fast_start(&self) -> bool {
         self.desk.is_fast_start
@@ -153,10 +160,12 @@ impl Ctx<'_> {
         Request::new(&self.identity.user, &self.identity.agent, verb, kind, namespace)
     }
 
-    /// A request that deletes this object, in the background and with the default grace period of its kind.
+    /// A request that deletes this object, in the background and with the default grace period of
+    /// its kind.
     #[must_use]
     pub fn deletion(&self, kind: Kind, metadata: &impl Meta) -> Request {
-        let request = self.request(Verb::Delete, kind, metadata.namespace()).named(metadata.shared_name());
+        let request =
+            self.request(Verb::Delete, kind, metadata.namespace()).named(metadata.shared_name());
         request.body(Body::Delete(DeleteOptions::default()))
     }
 
@@ -182,11 +191,23 @@ impl Ctx<'_> {
     }
 
     /// Records an action of this component in the trace, and makes it the cause of what follows.
-    pub fn record(&mut self, verb: &'static str, object: impl Into<Arc<str>>, text: impl Into<Arc<str>>) -> CauseId {
+    pub fn record(
+        &mut self,
+        verb: &'static str,
+        object: impl Into<Arc<str>>,
+        text: impl Into<Arc<str>>,
+    ) -> CauseId {
         if self.trace.is_recording() {
             let actor = Arc::clone(&self.identity.actor);
             let (object, text) = (object.into(), text.into());
-            self.cause = self.trace.record(Cause { parent: self.cause, at: self.now, actor, verb, object, text });
+            self.cause = self.trace.record(Cause {
+                parent: self.cause,
+                at: self.now,
+                actor,
+                verb,
+                object,
+                text,
+            });
         }
         self.cause
     }

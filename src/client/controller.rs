@@ -1,7 +1,8 @@
 //! The trait of controllers, and the plans of API calls that they make.
 //!
-//! A reconciliation returns a plan instead of making calls, because a call takes simulated time. The
-//! [`Runner`](super::Runner) executes the plan and passes the outcome of each call to the controller.
+//! A reconciliation returns a plan instead of making calls, because a call takes simulated time.
+//! The [`Runner`](super::Runner) executes the plan and passes the outcome of each call to the
+//! controller.
 
 use std::any::Any;
 
@@ -16,12 +17,14 @@ use super::recorder::Recorder;
 
 /// One control loop of the controller manager.
 pub trait Controller: Any + Send + Sync {
-    /// As `--controllers` names it: `replicaset-controller`. Also the source of its events, unless it says otherwise.
+    /// As `--controllers` names it: `replicaset-controller`. Also the source of its events, unless
+    /// it says otherwise.
     fn name(&self) -> &'static str;
 
-    /// The ServiceAccount of kube-system in whose name it acts, as with `--use-service-account-credentials`.
-    /// Source: the names that `cmd/kube-controller-manager/app` gives its client builders. Empty for what upstream runs inside
-    /// kube-apiserver, which asks itself.
+    /// The ServiceAccount of kube-system in whose name it acts, as with
+    /// `--use-service-account-credentials`.
+    /// Source: the names that `cmd/kube-controller-manager/app` gives its client builders. Empty
+    /// for what upstream runs inside kube-apiserver, which asks itself.
     fn account(&self) -> &'static str {
         self.name()
     }
@@ -41,10 +44,16 @@ pub trait Controller: Any + Send + Sync {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue);
 
     /// Compares one object with what it should be, and plans the API calls of the next step.
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan;
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan;
 
-    /// Called with the outcome of each call of a plan. By default the plan goes on after success and `NotFound`;
-    /// after any other error the key is tried again later.
+    /// Called with the outcome of each call of a plan. By default the plan goes on after success
+    /// and `NotFound`; after any other error the key is tried again later.
     fn on_outcome(
         &mut self,
         key: &ObjectKey,
@@ -57,15 +66,22 @@ pub trait Controller: Any + Send + Sync {
         Verdict::from_outcome(outcome, Verdict::Continue)
     }
 
-    /// Whether [`on_outcome`](Self::on_outcome) reads the request body. If not, the runner drops the body once it is
-    /// sent.
+    /// Whether [`on_outcome`](Self::on_outcome) reads the request body. If not, the runner drops
+    /// the body once it is sent.
     fn reads_bodies(&self) -> bool {
         false
     }
 
-    /// Called when all stages are done, or when the rest was skipped after a failure. Returns what remains to be
-    /// done, and is called again after that, until the plan is empty. `verdict` is the worst one so far.
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    /// Called when all stages are done, or when the rest was skipped after a failure. Returns what
+    /// remains to be done, and is called again after that, until the plan is empty. `verdict` is
+    /// the worst one so far.
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let _ = (key, verdict, recorder, ctx);
         Plan::none()
     }
@@ -81,7 +97,8 @@ pub trait Controller: Any + Send + Sync {
         None
     }
 
-    /// How often [`on_tick`](Self::on_tick) is called, for controllers that check all objects periodically.
+    /// How often [`on_tick`](Self::on_tick) is called, for controllers that check all objects
+    /// periodically.
     fn period(&self) -> Option<SimDuration> {
         None
     }
@@ -121,10 +138,12 @@ impl Enqueue {
     }
 }
 
-/// The API calls of one reconciliation: stages one after another, the calls of one stage at the same time.
+/// The API calls of one reconciliation: stages one after another, the calls of one stage at the
+/// same time.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
-    /// The next stage begins when every call of the one before has ended with [`Verdict::Continue`].
+    /// The next stage begins when every call of the one before has ended with
+    /// [`Verdict::Continue`].
     pub stages: Vec<Vec<Call>>,
     /// Reconcile the key again after this time, unless the plan fails.
     pub requeue_after: Option<SimDuration>,

@@ -1,17 +1,20 @@
-//! Decides what becomes of an Event: equal ones are counted, many similar ones combined, and too many dropped.
+//! Decides what becomes of an Event: equal ones are counted, many similar ones combined, and too
+//! many dropped.
 //!
-//! Models `staging/src/k8s.io/client-go/tools/record/events_cache.go`. There are several entries for each Pod, so it keeps
-//! hashes instead of texts.
+//! Models `staging/src/k8s.io/client-go/tools/record/events_cache.go`. There are several entries
+//! for each Pod, so it keeps hashes instead of texts.
 
 use podlab_engine::{FastMap, SimDuration, SimTime, VecMap};
 
 use super::recorder::EventType;
 
-/// Events about one object: this many at once, then one every five minutes. Source: `defaultSpamBurst`, `defaultSpamQPS`.
+/// Events about one object: this many at once, then one every five minutes. Source:
+/// `defaultSpamBurst`, `defaultSpamQPS`.
 const SPAM_BURST: u8 = 25;
 const SPAM_REFILL: SimDuration = SimDuration::from_secs(300);
-/// This many different messages about one object for one reason become one event, unless more than the interval lies
-/// between two of them. Source: `defaultAggregateMaxEvents`, `defaultAggregateIntervalInSeconds`.
+/// This many different messages about one object for one reason become one event, unless more than
+/// the interval lies between two of them. Source: `defaultAggregateMaxEvents`,
+/// `defaultAggregateIntervalInSeconds`.
 const SIMILAR_MAX: usize = 10;
 const SIMILAR_INTERVAL: SimDuration = SimDuration::from_secs(600);
 
@@ -65,16 +68,36 @@ struct Aggregate {
 
 impl Correlator {
     /// `None` if the Event is dropped. Source: `EventCorrelate`.
-    pub(super) fn correlate(&mut self, event: &Occurrence<'_>, now: SimTime) -> Option<Verdict<'_>> {
-        let new_log =
-            || ObjectLog { tokens: SPAM_BURST, filled_at: now, aggregates: VecMap::new(), events: VecMap::new() };
-        let object = self.0.entry(hash([event.uid, event.name, event.event_type.as_str()])).or_insert_with(new_log);
+    pub(super) fn correlate(
+        &mut self,
+        event: &Occurrence<'_>,
+        now: SimTime,
+    ) -> Option<Verdict<'_>> {
+        let new_log = || ObjectLog {
+            tokens: SPAM_BURST,
+            filled_at: now,
+            aggregates: VecMap::new(),
+            events: VecMap::new(),
+        };
+        let object = self
+            .0
+            .entry(hash([event.uid, event.name, event.event_type.as_str()]))
+            .or_insert_with(new_log);
         let (reason, message) = (hash([event.reason]) as u64, hash([event.message]) as u64);
-        let aggregate = object.aggregates.get_or_insert_with(reason, || Aggregate::new(message, now));
+        let aggregate =
+            object.aggregates.get_or_insert_with(reason, || Aggregate::new(message, now));
         let is_combined = aggregate.add(message, now);
         let is_allowed = object.take_token(now);
-        let key = if is_combined { reason } else { hash([event.field_path, event.reason]) as u64 ^ message };
-        let log = object.events.get_or_insert_with(key, || EventLog { name: None, count: 0, first_at: now });
+        let key = if is_combined {
+            reason
+        } else {
+            hash([event.field_path, event.reason]) as u64 ^ message
+        };
+        let log = object.events.get_or_insert_with(key, || EventLog {
+            name: None,
+            count: 0,
+            first_at: now,
+        });
         log.count += 1;
         is_allowed.then_some(Verdict { log, is_combined })
     }
@@ -83,7 +106,8 @@ impl Correlator {
 impl ObjectLog {
     fn take_token(&mut self, now: SimTime) -> bool {
         let refills = now.since(self.filled_at).as_micros() / SPAM_REFILL.as_micros();
-        self.tokens = self.tokens.saturating_add(u8::try_from(refills).unwrap_or(u8::MAX)).min(SPAM_BURST);
+        self.tokens =
+            self.tokens.saturating_add(u8::try_from(refills).unwrap_or(u8::MAX)).min(SPAM_BURST);
         self.filled_at += SPAM_REFILL * refills;
         let has_token = self.tokens > 0;
         self.tokens = self.tokens.saturating_sub(1);
@@ -96,13 +120,15 @@ impl Aggregate {
         Self { first, others: Box::default(), last_at: now }
     }
 
-    /// Whether there are so many different messages that they are combined. Source: `EventAggregate`.
+    /// Whether there are so many different messages that they are combined. Source:
+    /// `EventAggregate`.
     fn add(&mut self, message: u64, now: SimTime) -> bool {
         if now.since(self.last_at) > SIMILAR_INTERVAL {
             *self = Self::new(message, now);
         }
         self.last_at = now;
-        let Some(at) = self.others.binary_search(&message).err().filter(|_| message != self.first) else {
+        let Some(at) = self.others.binary_search(&message).err().filter(|_| message != self.first)
+        else {
             return false;
         };
         let mut others = [&self.others[..at], &[message], &self.others[at..]].concat();
@@ -115,12 +141,13 @@ impl Aggregate {
     }
 }
 
-/// A multiplicative hash over words of eight bytes, the same on every machine. The constants are the fractions of the golden
-/// ratio and of the square root of 2.
+/// A multiplicative hash over words of eight bytes, the same on every machine. The constants are
+/// the fractions of the golden ratio and of the square root of 2.
 pub(super) fn hash<const N: usize>(parts: [&str; N]) -> u128 {
     let mut sums = [0x9e37_79b9_7f4a_7c15_u64, 0x6a09_e667_f3bc_c909];
     let mut fold = |word: u64| {
-        for (sum, factor) in sums.iter_mut().zip([0x9e37_79b9_7f4a_7c15_u64, 0x6a09_e667_f3bc_c909]) {
+        for (sum, factor) in sums.iter_mut().zip([0x9e37_79b9_7f4a_7c15_u64, 0x6a09_e667_f3bc_c909])
+        {
             let product = u128::from(*sum ^ word) * u128::from(factor);
             *sum = (product as u64) ^ ((product >> 64) as u64) ^ sum.rotate_left(29);
         }

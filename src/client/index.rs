@@ -1,5 +1,5 @@
-//! An index of a store that is built when it is read, and dropped when it has not been read for long. Most stores are never
-//! asked for most of theirs.
+//! An index of a store that is built when it is read, and dropped when it has not been read for
+//! long. Most stores are never asked for most of theirs.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -8,8 +8,8 @@ use std::sync::{Arc, OnceLock};
 use podlab_model::Object;
 use podlab_model::meta::is_same_text;
 
-/// An index is dropped after so many moves without a reader, and one more for every second object. To build it again then costs
-/// about what those moves have.
+/// An index is dropped after so many moves without a reader, and one more for every second object.
+/// To build it again then costs about what those moves have.
 const UNREAD_MOVES_MIN: usize = 64;
 
 /// Slots by [`sort_key`].
@@ -57,7 +57,10 @@ impl Index {
             return;
         }
         let (old, new) = (self.membership(old), self.membership(new));
-        if old.zip(new).map_or(old.is_none() && new.is_none(), |((old, _), (new, _))| is_same_text(old, new)) {
+        if old
+            .zip(new)
+            .map_or(old.is_none() && new.is_none(), |((old, _), (new, _))| is_same_text(old, new))
+        {
             return;
         }
         let Some(moves_left) = self.moves_left.get_mut().checked_sub(1) else {

@@ -1,4 +1,5 @@
-//! The informer: lists the objects of a kind, watches them from there, keeps them in a store, and reports changes.
+//! The informer: lists the objects of a kind, watches them from there, keeps them in a store, and
+//! reports changes.
 //!
 //! Models `staging/src/k8s.io/client-go/tools/cache/reflector.go`.
 
@@ -12,7 +13,8 @@ use podlab_model::{Kind, Meta, Object};
 use super::component::{Ctx, Incoming, Timer};
 use super::store::Store;
 
-/// First and longest wait before the reflector tries again. Source: `reflector.go`, `NewReflectorWithOptions`.
+/// First and longest wait before the reflector tries again. Source: `reflector.go`,
+/// `NewReflectorWithOptions`.
 const BACKOFF_INITIAL: SimDuration = SimDuration::from_millis(800);
 const BACKOFF_MAX: SimDuration = SimDuration::from_secs(30);
 
@@ -35,7 +37,8 @@ enum State {
     Idle,
     Listing(CallId),
     Watching(CallId),
-    /// After a failure. When the timer runs out it lists again, or continues the watch from the last revision.
+    /// After a failure. When the timer runs out it lists again, or continues the watch from the
+    /// last revision.
     Waiting {
         relist: bool,
     },
@@ -68,7 +71,8 @@ impl Delta {
 }
 
 impl Informer {
-    /// An informer for all objects of `kind`; `number` identifies it among those of the same component.
+    /// An informer for all objects of `kind`; `number` identifies it among those of the same
+    /// component.
     #[must_use]
     pub fn new(number: u16, kind: Kind) -> Self {
         Self {
@@ -138,9 +142,10 @@ impl Informer {
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.state) {
             (Incoming::Response { ticket, .. }, State::Listing(own) | State::Watching(own))
-            | (Incoming::Watch { ticket, .. } | Incoming::WatchClosed { ticket, .. }, State::Watching(own)) => {
-                *ticket == own
-            }
+            | (
+                Incoming::Watch { ticket, .. } | Incoming::WatchClosed { ticket, .. },
+                State::Watching(own),
+            ) => *ticket == own,
             (Incoming::Timer(timer), State::Waiting { .. }) => {
                 timer.purpose == Timer::INFORMER && timer.number == u64::from(self.number)
             }
@@ -164,7 +169,9 @@ impl Informer {
                 deltas.extend(events.into_iter().filter_map(|event| self.apply(event)));
                 return deltas;
             }
-            Incoming::WatchClosed { status, .. } => self.wait(status.is_some_and(|status| is_expired(&status)), ctx),
+            Incoming::WatchClosed { status, .. } => {
+                self.wait(status.is_some_and(|status| is_expired(&status)), ctx)
+            }
             Incoming::Stream { .. } => {}
             Incoming::Timer(_) => match self.state {
                 State::Waiting { relist: false } => self.watch(ctx),
@@ -205,8 +212,10 @@ impl Informer {
     /// Replaces the contents of the store with a new list, and returns the differences.
     fn replace(&mut self, list: List, ctx: &mut Ctx<'_>) -> Vec<Delta> {
         let name_of = |object: &Object| (object.namespace().to_owned(), object.name().to_owned());
-        let listed: BTreeMap<_, Object> = list.items.into_iter().map(|object| (name_of(&object), object)).collect();
-        let gone: Vec<_> = self.store.iter().map(name_of).filter(|name| !listed.contains_key(name)).collect();
+        let listed: BTreeMap<_, Object> =
+            list.items.into_iter().map(|object| (name_of(&object), object)).collect();
+        let gone: Vec<_> =
+            self.store.iter().map(name_of).filter(|name| !listed.contains_key(name)).collect();
         let mut deltas = Vec::new();
         for (namespace, name) in gone {
             let old = self.store.remove(&namespace, &name);

@@ -17,7 +17,8 @@ use super::recorder::{EventType, Recorder};
 const LEASE_DURATION: SimDuration = SimDuration::from_secs(15);
 const RENEW_DEADLINE: SimDuration = SimDuration::from_secs(10);
 const RETRY_PERIOD: SimDuration = SimDuration::from_secs(2);
-/// A candidate waits up to this many percent longer. Source: `leaderelection.go`, `JitterFactor` 1.2.
+/// A candidate waits up to this many percent longer. Source: `leaderelection.go`, `JitterFactor`
+/// 1.2.
 const JITTER_PERCENT: u64 = 120;
 const NAMESPACE: &str = "kube-system";
 
@@ -84,9 +85,10 @@ impl LeaderElector {
     #[must_use]
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.pending) {
-            (Incoming::Response { ticket, .. }, Some(PendingRequest::Get(own) | PendingRequest::Write(own))) => {
-                *ticket == own
-            }
+            (
+                Incoming::Response { ticket, .. },
+                Some(PendingRequest::Get(own) | PendingRequest::Write(own)),
+            ) => *ticket == own,
             (Incoming::Timer(timer), _) => timer.purpose == Timer::LEASE,
             _ => false,
         }
@@ -96,8 +98,12 @@ impl LeaderElector {
     pub fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) -> Election {
         ctx.cause = CauseId::NONE;
         match (incoming, self.pending.take()) {
-            (Incoming::Response { outcome, .. }, Some(PendingRequest::Get(_))) => self.on_get(outcome, ctx),
-            (Incoming::Response { outcome, .. }, Some(PendingRequest::Write(_))) => self.on_write(outcome, ctx),
+            (Incoming::Response { outcome, .. }, Some(PendingRequest::Get(_))) => {
+                self.on_get(outcome, ctx)
+            }
+            (Incoming::Response { outcome, .. }, Some(PendingRequest::Write(_))) => {
+                self.on_write(outcome, ctx)
+            }
             // The answer to an earlier request is ignored from here on.
             (Incoming::Timer(_), _) => self.on_timer(ctx),
             _ => Election::Unchanged,
@@ -108,7 +114,8 @@ impl LeaderElector {
         ctx.cause = CauseId::NONE;
         let request = ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(self.lease);
         self.pending = Some(PendingRequest::Get(ctx.send(request)));
-        let again = if self.leads { RETRY_PERIOD } else { ctx.random.jitter(RETRY_PERIOD, JITTER_PERCENT) };
+        let again =
+            if self.leads { RETRY_PERIOD } else { ctx.random.jitter(RETRY_PERIOD, JITTER_PERCENT) };
         ctx.timer(again, Timer::new(Timer::LEASE, 0));
     }
 
@@ -149,14 +156,15 @@ impl LeaderElector {
         }
     }
 
-    /// Renews the lease if this instance holds it, or takes it if it is free or has expired. It expires by the clock
-    /// of this instance, counted from when it last saw the lease change.
+    /// Renews the lease if this instance holds it, or takes it if it is free or has expired. It
+    /// expires by the clock of this instance, counted from when it last saw the lease change.
     fn try_acquire_or_renew(&mut self, lease: &Lease, ctx: &mut Ctx<'_>) {
         let spec = lease.spec.clone().unwrap_or_default();
         let holder = spec.holder_identity.as_deref().unwrap_or_default();
         let seen_at = self.observed.as_ref().map_or(ctx.now, |(_, at)| *at);
-        let lasts =
-            spec.lease_duration_seconds.map_or(LEASE_DURATION, |secs| SimDuration::from_secs(secs.max(0) as u64));
+        let lasts = spec
+            .lease_duration_seconds
+            .map_or(LEASE_DURATION, |secs| SimDuration::from_secs(secs.max(0) as u64));
         if !holder.is_empty() && holder != &*self.identity && ctx.now < seen_at + lasts {
             return;
         }
@@ -166,7 +174,8 @@ impl LeaderElector {
     }
 
     fn new_record(&self, before: Option<&LeaseSpec>, now: SimTime) -> LeaseSpec {
-        let holds = before.is_some_and(|spec| spec.holder_identity.as_deref() == Some(&*self.identity));
+        let holds =
+            before.is_some_and(|spec| spec.holder_identity.as_deref() == Some(&*self.identity));
         let transitions = before.and_then(|spec| spec.lease_transitions).unwrap_or(0);
         LeaseSpec {
             holder_identity: Some(self.identity.to_string()),
@@ -175,7 +184,11 @@ impl LeaderElector {
                 .filter(|_| holds)
                 .map_or(Some(time::micro_time(now)), |spec| spec.acquire_time.clone()),
             renew_time: Some(time::micro_time(now)),
-            lease_transitions: Some(if holds || before.is_none() { transitions } else { transitions.wrapping_add(1) }),
+            lease_transitions: Some(if holds || before.is_none() {
+                transitions
+            } else {
+                transitions.wrapping_add(1)
+            }),
             ..LeaseSpec::default()
         }
     }

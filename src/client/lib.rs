@@ -1,12 +1,14 @@
-//! The API client of the simulated components, after client-go: informers, work queue, event recorder, leader election.
+//! The API client of the simulated components, after client-go: informers, work queue, event
+//! recorder, leader election.
 //!
-//! A component is a value. It receives messages ([`Incoming`]) and asks for effects ([`Ctx`]). It never waits: it sends a
-//! request, and the answer arrives later with the same [`CallId`].
+//! A component is a value. It receives messages ([`Incoming`]) and asks for effects ([`Ctx`]). It
+//! never waits: it sends a request, and the answer arrives later with the same [`CallId`].
 //!
-//! **Invariants.** Nothing here touches a store or another component. Everything a component knows came through a request
-//! or a watch, so it may be out of date, as in Kubernetes.
+//! **Invariants.** Nothing here touches a store or another component. Everything a component knows
+//! came through a request or a watch, so it may be out of date, as in Kubernetes.
 //!
-//! Reading order: [`component`], [`store`], [`informer`], [`caches`], [`workqueue`], [`controller`], [`runner`], [`recorder`], [`leader_election`].
+//! Reading order: [`component`], [`store`], [`informer`], [`caches`], [`workqueue`],
+//! [`controller`], [`runner`], [`recorder`], [`leader_election`].
 
 pub mod caches;
 pub mod component;
@@ -38,8 +40,9 @@ pub use workqueue::WorkQueue;
 
 // The request types of the API server. Components know the server only through this crate.
 pub use podlab_apiserver::{
-    Body, CallId, DeleteOptions, ExecOptions, List, LogOptions, Options, Outcome, PatchType, Payload, Propagation,
-    Reason, Request, Response, Scale, Status, StreamChunk, Subresource, User, Verb, WatchEvent, WatchEventKind,
+    Body, CallId, DeleteOptions, ExecOptions, List, LogOptions, Options, Outcome, PatchType,
+    Payload, Propagation, Reason, Request, Response, Scale, Status, StreamChunk, Subresource, User,
+    Verb, WatchEvent, WatchEventKind,
 };
 #[expect(deprecated, reason = "the old names still work")]
 pub use {component::Desk, podlab_apiserver::Ticket};

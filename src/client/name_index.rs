@@ -1,10 +1,10 @@
 //! A hash table from namespace and name to the slot of an object in a store.
 //!
-//! It has no iterator, so the order of its entries cannot influence a run. With tens of thousands of objects a lookup is
-//! much faster than in a BTreeMap, which compares some twenty names.
+//! It has no iterator, so the order of its entries cannot influence a run. With tens of thousands
+//! of objects a lookup is much faster than in a BTreeMap, which compares some twenty names.
 
-/// A hash table with linear probing from names to slots. Removal moves later entries back, so that no probe sequence
-/// is interrupted.
+/// A hash table with linear probing from names to slots. Removal moves later entries back, so that
+/// no probe sequence is interrupted.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NameIndex {
     /// A power of two of buckets, at most half of them full.
@@ -39,7 +39,9 @@ pub(super) fn hash_of(namespace: &str, name: &str) -> u64 {
 impl NameIndex {
     /// The slot with this hash for which `is_match` holds.
     pub(super) fn find(&self, hash: u64, is_match: impl Fn(usize) -> bool) -> Option<usize> {
-        self.position(hash, is_match).and_then(|at| self.buckets[at]).map(|bucket| bucket.slot as usize)
+        self.position(hash, is_match)
+            .and_then(|at| self.buckets[at])
+            .map(|bucket| bucket.slot as usize)
     }
 
     /// Adds a slot that is not in the table.
@@ -48,7 +50,10 @@ impl NameIndex {
             self.grow();
         }
         self.len += 1;
-        self.put(Bucket { hash: hash as u32, slot: u32::try_from(slot).expect("fewer than 2^32 objects") });
+        self.put(Bucket {
+            hash: hash as u32,
+            slot: u32::try_from(slot).expect("fewer than 2^32 objects"),
+        });
     }
 
     /// Removes and returns the slot with this hash for which `is_match` holds.

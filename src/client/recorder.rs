@@ -1,4 +1,5 @@
-//! The event recorder: writes the Events that `kubectl get events` shows. Equal events are counted, not repeated.
+//! The event recorder: writes the Events that `kubectl get events` shows. Equal events are counted,
+//! not repeated.
 //!
 //! Models `staging/src/k8s.io/client-go/tools/record/event.go` (most components) and
 //! `tools/events/event_broadcaster.go` (the scheduler).
@@ -16,9 +17,11 @@ use podlab_model::{Kind, Meta, Object, Pod, time};
 use super::component::Ctx;
 use super::correlator::{Correlator, Occurrence, Verdict, hash};
 
-/// A series ends after this time without another event. Source: `event_broadcaster.go`, `finishTime`.
+/// A series ends after this time without another event. Source: `event_broadcaster.go`,
+/// `finishTime`.
 const SERIES_FINISH: SimDuration = SimDuration::from_secs(6 * 60);
-/// How often the count of a running series is written. Source: `event_broadcaster.go`, `refreshTime`.
+/// How often the count of a running series is written. Source: `event_broadcaster.go`,
+/// `refreshTime`.
 const SERIES_REFRESH: SimDuration = SimDuration::from_secs(30 * 60);
 const SERIES_LIMIT_MIN: usize = 1_024;
 
@@ -60,7 +63,8 @@ struct Series {
     written_at: SimTime,
 }
 
-/// What an Event is about. Most Events need no [`ObjectReference`]: they are dropped, or are about a Pod.
+/// What an Event is about. Most Events need no [`ObjectReference`]: they are dropped, or are about
+/// a Pod.
 #[derive(Clone, Copy)]
 enum Subject<'a> {
     /// With the path of a field, or an empty one.
@@ -77,10 +81,14 @@ impl<'a> Subject<'a> {
     /// Namespace, name, UID and field path.
     fn parts(self) -> [&'a str; 4] {
         match self {
-            Self::Pod(pod, path) => [pod.metadata.namespace(), pod.metadata.name(), pod.metadata.uid(), path],
+            Self::Pod(pod, path) => {
+                [pod.metadata.namespace(), pod.metadata.name(), pod.metadata.uid(), path]
+            }
             Self::Object(object) => [object.namespace(), object.name(), object.uid(), ""],
-            Self::Reference(about) => [&about.namespace, &about.name, &about.uid, &about.field_path]
-                .map(|field| field.as_deref().unwrap_or_default()),
+            Self::Reference(about) => {
+                [&about.namespace, &about.name, &about.uid, &about.field_path]
+                    .map(|field| field.as_deref().unwrap_or_default())
+            }
         }
     }
 
@@ -98,7 +106,13 @@ impl Recorder {
     #[must_use]
     pub fn new(source: impl Into<Arc<str>>) -> Self {
         let (correlator, series) = (Correlator::default(), FastMap::default());
-        Self { source: source.into(), correlator, series, series_limit: SERIES_LIMIT_MIN, last_name: 0 }
+        Self {
+            source: source.into(),
+            correlator,
+            series,
+            series_limit: SERIES_LIMIT_MIN,
+            last_name: 0,
+        }
     }
 
     pub fn event(
@@ -112,7 +126,8 @@ impl Recorder {
         self.correlate(ctx, Subject::of(object), event_type, reason, message.as_ref());
     }
 
-    /// Records an event about a field of a Pod (`spec.containers{web}`), or about the Pod if the path is empty.
+    /// Records an event about a field of a Pod (`spec.containers{web}`), or about the Pod if the
+    /// path is empty.
     pub fn pod_event(
         &mut self,
         ctx: &mut Ctx<'_>,
@@ -151,8 +166,9 @@ impl Recorder {
         }
     }
 
-    /// Writes an event of `events.k8s.io/v1`: the first message stays, and the count is written with the second event, then
-    /// rarely. The key holds the resource version of the object, so a changed object begins a new series.
+    /// Writes an event of `events.k8s.io/v1`: the first message stays, and the count is written
+    /// with the second event, then rarely. The key holds the resource version of the object, so a
+    /// changed object begins a new series.
     fn write_series(
         &mut self,
         ctx: &mut Ctx<'_>,
@@ -163,16 +179,23 @@ impl Recorder {
         action: &'static str,
     ) {
         let (subject, now) = (Subject::of(object), ctx.now);
-        let key =
-            hash([object.uid(), &object.resource_version().unwrap_or_default(), event_type.as_str(), reason, action]);
+        let key = hash([
+            object.uid(),
+            &object.resource_version().unwrap_or_default(),
+            event_type.as_str(),
+            reason,
+            action,
+        ]);
         let is_running = |series: &Series| now.since(series.last_at) <= SERIES_FINISH;
         if let Some(series) = self.series.get_mut(&key).filter(|series| is_running(series)) {
             series.count += 1;
             series.last_at = now;
             if series.count == 2 || now.since(series.written_at) >= SERIES_REFRESH {
                 series.written_at = now;
-                let written =
-                    EventSeries { count: Some(series.count), last_observed_time: Some(time::micro_time(now)) };
+                let written = EventSeries {
+                    count: Some(series.count),
+                    last_observed_time: Some(time::micro_time(now)),
+                };
                 patch_event(ctx, subject, series.name, json!({"series": written}));
             }
             return;
@@ -183,10 +206,17 @@ impl Recorder {
         }
         let name = next_name(&mut self.last_name, ctx);
         self.series.insert(key, Series { name, count: 1, last_at: now, written_at: now });
-        self.create_event(ctx, subject, event_type, Api::Events { action }, Text::new("", reason, note));
+        self.create_event(
+            ctx,
+            subject,
+            event_type,
+            Api::Events { action },
+            Text::new("", reason, note),
+        );
     }
 
-    /// Writes an event of `core/v1`: one with another message is another event, and the count is written at once.
+    /// Writes an event of `core/v1`: one with another message is another event, and the count is
+    /// written at once.
     fn correlate(
         &mut self,
         ctx: &mut Ctx<'_>,
@@ -200,7 +230,10 @@ impl Recorder {
         }
         let [_, name, uid, field_path] = subject.parts();
         let occurrence = Occurrence { uid, name, field_path, event_type, reason, message };
-        let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now) else { return };
+        let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now)
+        else {
+            return;
+        };
         let combined = is_combined.then(|| format!("(combined from similar events): {message}"));
         let message = combined.as_deref().unwrap_or(message);
         if let Some(name) = log.name {
@@ -213,10 +246,18 @@ impl Recorder {
     }
 
     /// The Event gets the name that was made last.
-    fn create_event(&self, ctx: &mut Ctx<'_>, subject: Subject<'_>, event_type: EventType, api: Api, text: Text) {
+    fn create_event(
+        &self,
+        ctx: &mut Ctx<'_>,
+        subject: Subject<'_>,
+        event_type: EventType,
+        api: Api,
+        text: Text,
+    ) {
         let (source, host) = (Arc::clone(&self.source), Arc::clone(&ctx.identity.host));
         let is_warning = event_type == EventType::Warning;
-        let report = Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
+        let report =
+            Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
         let request = if let Subject::Pod(pod, _) = subject
             && let Some(pod) = pod.metadata.compact()
         {
@@ -233,16 +274,23 @@ impl Recorder {
 /// Updates the count of an event that exists.
 fn patch_event(ctx: &mut Ctx<'_>, subject: Subject<'_>, nanos: i64, patch: Value) {
     let [namespace, name, ..] = subject.parts();
-    let request = ctx.request(Verb::Patch, Kind::Event, event_namespace(namespace)).named(event_name(name, nanos));
+    let request = ctx
+        .request(Verb::Patch, Kind::Event, event_namespace(namespace))
+        .named(event_name(name, nanos));
     ctx.send_and_forget(request.body(Body::Patch(PatchType::Strategic, patch)));
 }
 
-/// Kubernetes names events by nanoseconds, so lists sorted by name are sorted by time. Simulated time has microseconds: random
-/// digits separate different components, and a second event at the same instant gets the next number.
+/// Kubernetes names events by nanoseconds, so lists sorted by name are sorted by time. Simulated
+/// time has microseconds: random digits separate different components, and a second event at the
+/// same instant gets the next number.
 fn next_name(last: &mut i64, ctx: &mut Ctx<'_>) -> i64 {
     // As in Go, the number wraps in the year 2262.
     let nanos = time::timestamp(ctx.now).as_nanosecond() as i64;
-    *last = if *last >= nanos { last.wrapping_add(1) } else { nanos.wrapping_add_unsigned(ctx.random.below(1_000)) };
+    *last = if *last >= nanos {
+        last.wrapping_add(1)
+    } else {
+        nanos.wrapping_add_unsigned(ctx.random.below(1_000))
+    };
     *last
 }
 

@@ -16,7 +16,8 @@ use super::recorder::Recorder;
 use super::workqueue::WorkQueue;
 
 /// The groups of ServiceAccounts of kube-system.
-const ACCOUNT_GROUPS: [&str; 3] = ["system:serviceaccounts", "system:serviceaccounts:kube-system", User::AUTHENTICATED];
+const ACCOUNT_GROUPS: [&str; 3] =
+    ["system:serviceaccounts", "system:serviceaccounts:kube-system", User::AUTHENTICATED];
 
 /// A controller with its work queue and the plans in progress.
 #[derive(Clone)]
@@ -55,8 +56,10 @@ impl Runner {
     #[must_use]
     pub fn new(number: u64, controller: Box<dyn Controller>) -> Self {
         let recorder = Recorder::new(controller.event_source());
-        let queue =
-            controller.backoff().map(|(initial, most)| WorkQueue::with_backoff(initial, most)).unwrap_or_default();
+        let queue = controller
+            .backoff()
+            .map(|(initial, most)| WorkQueue::with_backoff(initial, most))
+            .unwrap_or_default();
         Self {
             number,
             controller,
@@ -76,7 +79,9 @@ impl Runner {
     pub fn with_account(mut self) -> Self {
         let user = match self.controller.account() {
             "" => User::new("system:apiserver", &[User::MASTERS]),
-            account => User::new(&format!("system:serviceaccount:kube-system:{account}"), &ACCOUNT_GROUPS),
+            account => {
+                User::new(&format!("system:serviceaccount:kube-system:{account}"), &ACCOUNT_GROUPS)
+            }
         };
         self.account = Some(Arc::new(user));
         self
@@ -129,7 +134,8 @@ impl Runner {
         }
     }
 
-    /// Like `on_delta`, for a kind that the controller is known to watch. Returns whether a key was added.
+    /// Like `on_delta`, for a kind that the controller is known to watch. Returns whether a key was
+    /// added.
     #[inline]
     pub fn on_watched_delta(&mut self, delta: &Delta, caches: &Caches, now: SimTime) -> bool {
         (self.collected.now, self.collected.cause) = (now, delta.cause);
@@ -149,7 +155,8 @@ impl Runner {
 
     pub fn on_timer(&mut self, timer: Timer, caches: &Caches, ctx: &mut Ctx<'_>) {
         if timer != self.tick_timer() {
-            // Only a timer that is due clears `wake_at`; otherwise each late timer would set another one.
+            // Only a timer that is due clears `wake_at`; otherwise each late timer would set
+            // another one.
             self.wake_at.take_if(|at| *at <= ctx.now);
             return;
         }
@@ -166,7 +173,8 @@ impl Runner {
     }
 
     pub fn on_outcome(&mut self, ticket: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
-        let (key, call) = *self.calls.remove(&ticket).expect("the answer is to a call of this controller");
+        let (key, call) =
+            *self.calls.remove(&ticket).expect("the answer is to a call of this controller");
         let running = self.running.get_mut(&key).expect("a plan with open calls is running");
         ctx.cause = running.cause;
         let verdict = self.controller.on_outcome(&key, &call, outcome, &mut self.recorder, ctx);
@@ -185,7 +193,8 @@ impl Runner {
         self.queue.has_waiting()
     }
 
-    /// Reconciles keys while there are idle workers. Called after everything that may have added keys.
+    /// Reconciles keys while there are idle workers. Called after everything that may have added
+    /// keys.
     pub fn work(&mut self, caches: &Caches, ctx: &mut Ctx<'_>) {
         self.queue.release(ctx.now);
         while self.running.len() < self.controller.workers() {
@@ -218,7 +227,8 @@ impl Runner {
         let verdict = if plan.failed { Verdict::Retry } else { Verdict::Continue };
         let stages = plan.stages.into();
         let requeue_after = plan.requeue_after;
-        let running = Running { stages, requeue_after, cause, outstanding: 0, verdict, worst: verdict };
+        let running =
+            Running { stages, requeue_after, cause, outstanding: 0, verdict, worst: verdict };
         self.running.insert(key.clone(), running);
         self.advance(&key, ctx);
     }
@@ -258,7 +268,8 @@ impl Runner {
         for mut call in stage {
             let mut request = call.request.clone();
             if !reads_bodies {
-                // The request is then the only owner of the object, and the server need not copy it.
+                // The request is then the only owner of the object, and the server need not copy
+                // it.
                 call.request.body = Body::None;
             }
             if let Some(account) = &self.account {

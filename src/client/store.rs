@@ -1,4 +1,5 @@
-//! The store of an informer: the last known state of each object, with indices by owner and by node.
+//! The store of an informer: the last known state of each object, with indices by owner and by
+//! node.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +28,9 @@ impl Default for Store {
             names: NameIndex::default(),
             by_namespace: Index::by(|object| Some(object.namespace())),
             by_owner: Index::by(|object| object.controller().map(|owner| owner.uid.as_str())),
-            by_node: Index::by(|object| Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())),
+            by_node: Index::by(|object| {
+                Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())
+            }),
         }
     }
 }
@@ -42,7 +45,9 @@ impl Store {
 
     pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Object> {
         let slots = &self.slots;
-        let slot = self.names.remove(hash_of(namespace, name), |slot| is_named(slots, slot, namespace, name))?;
+        let slot = self
+            .names
+            .remove(hash_of(namespace, name), |slot| is_named(slots, slot, namespace, name))?;
         self.free_slots.push(slot);
         self.replace(slot, None)
     }
@@ -93,10 +98,15 @@ impl Store {
     }
 
     fn slot_of(&self, namespace: &str, name: &str) -> Option<usize> {
-        self.names.find(hash_of(namespace, name), |slot| is_named(&self.slots, slot, namespace, name))
+        self.names
+            .find(hash_of(namespace, name), |slot| is_named(&self.slots, slot, namespace, name))
     }
 
-    fn indexed<'a>(&'a self, index: &'a Index, group: &str) -> impl Iterator<Item = &'a Object> + use<'a> {
+    fn indexed<'a>(
+        &'a self,
+        index: &'a Index,
+        group: &str,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let slots = index.groups(&self.slots).get(group).into_iter().flat_map(BTreeMap::values);
         slots.filter_map(|slot| self.slots[*slot].as_ref())
     }
@@ -119,9 +129,9 @@ impl Store {
 }
 
 fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) -> bool {
-    slots[slot]
-        .as_ref()
-        .is_some_and(|object| is_same_text(object.name(), name) && is_same_text(object.namespace(), namespace))
+    slots[slot].as_ref().is_some_and(|object| {
+        is_same_text(object.name(), name) && is_same_text(object.namespace(), namespace)
+    })
 }
 
 #[cfg(test)]
@@ -136,14 +146,16 @@ mod tests {
         let mut random = Seed(1).stream("store");
         for unread in [1, 10, 500, 1, 500] {
             for _ in 0..unread {
-                let (name, node) = (format!("pod-{}", random.below(50)), format!("node-{}", random.below(3)));
+                let (name, node) =
+                    (format!("pod-{}", random.below(50)), format!("node-{}", random.below(3)));
                 let mut pod = Pod::default();
                 pod.metadata.name = Some(name.clone());
                 pod.set_node_name(node.as_str());
                 store.insert(pod.into());
                 model.insert(name, node);
             }
-            let expected = model.iter().filter(|(_, node)| *node == "node-1").map(|(name, _)| name.as_str());
+            let expected =
+                model.iter().filter(|(_, node)| *node == "node-1").map(|(name, _)| name.as_str());
             assert!(store.on_node("node-1").map(Object::name).eq(expected));
         }
     }

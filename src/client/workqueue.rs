@@ -1,5 +1,5 @@
-//! The work queue of a controller: each key is queued at most once, is processed by one worker at a time, and is retried
-//! with a growing back-off when it fails.
+//! The work queue of a controller: each key is queued at most once, is processed by one worker at a
+//! time, and is retried with a growing back-off when it fails.
 //!
 //! Models `staging/src/k8s.io/client-go/util/workqueue`.
 
@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_model::ObjectKey;
 
-/// First and longest back-off of one key. Source: `default_rate_limiters.go`, `DefaultTypedControllerRateLimiter`.
+/// First and longest back-off of one key. Source: `default_rate_limiters.go`,
+/// `DefaultTypedControllerRateLimiter`.
 const BACKOFF_INITIAL: SimDuration = SimDuration::from_millis(5);
 const BACKOFF_MAX: SimDuration = SimDuration::from_secs(1000);
 
@@ -49,8 +50,8 @@ impl WorkQueue {
         }
     }
 
-    /// Adds a key. One that is queued already is not added again; one that is being processed is queued when that is
-    /// done.
+    /// Adds a key. One that is queued already is not added again; one that is being processed is
+    /// queued when that is done.
     pub fn add(&mut self, key: ObjectKey, cause: CauseId) {
         let waits = self.dirty.insert(key.clone(), cause).is_some();
         if !waits && !self.processing.contains(&key) {
@@ -58,9 +59,16 @@ impl WorkQueue {
         }
     }
 
-    /// Adds a key after `delay`, unless it is due earlier already. Returns when to call [`release`](Self::release).
+    /// Adds a key after `delay`, unless it is due earlier already. Returns when to call
+    /// [`release`](Self::release).
     /// Source: `delaying_queue.go`, `insert`.
-    pub fn add_after(&mut self, key: ObjectKey, cause: CauseId, delay: SimDuration, now: SimTime) -> SimTime {
+    pub fn add_after(
+        &mut self,
+        key: ObjectKey,
+        cause: CauseId,
+        delay: SimDuration,
+        now: SimTime,
+    ) -> SimTime {
         let at = now + delay;
         if let Some(known) = self.delays.get(&key).copied() {
             if known.0 <= at {
@@ -175,8 +183,14 @@ mod tests {
     fn the_shortest_delay_of_a_key_counts() {
         let key = ObjectKey::new(Kind::Pod, "default", "web");
         let mut queue = WorkQueue::default();
-        let mut after =
-            |seconds| queue.add_after(key.clone(), CauseId::NONE, SimDuration::from_secs(seconds), SimTime::ZERO);
+        let mut after = |seconds| {
+            queue.add_after(
+                key.clone(),
+                CauseId::NONE,
+                SimDuration::from_secs(seconds),
+                SimTime::ZERO,
+            )
+        };
         assert_eq!([after(5), after(9), after(2)].map(SimTime::as_secs), [5, 5, 2]);
         queue.release(SimTime::from_secs(2));
         assert_eq!((queue.len(), queue.next_release()), (1, None));
@@ -186,8 +200,9 @@ mod tests {
     fn back_off_doubles_and_is_forgotten() {
         let key = ObjectKey::new(Kind::Pod, "default", "web");
         let mut queue = WorkQueue::default();
-        let fail =
-            |queue: &mut WorkQueue| queue.add_rate_limited(key.clone(), CauseId::NONE, SimTime::ZERO).as_micros();
+        let fail = |queue: &mut WorkQueue| {
+            queue.add_rate_limited(key.clone(), CauseId::NONE, SimTime::ZERO).as_micros()
+        };
         let mut waits = Vec::new();
         for _ in 0..3 {
             waits.push(fail(&mut queue));

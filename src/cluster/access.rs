@@ -1,4 +1,5 @@
-//! What a user may do, and how busy the API servers are. Asking changes nothing and sends no request.
+//! What a user may do, and how busy the API servers are. Asking changes nothing and sends no
+//! request.
 
 use std::sync::Arc;
 
@@ -23,7 +24,8 @@ pub struct Permission<'a> {
 impl<'a> Permission<'a> {
     fn attributes(self, user: &'a User) -> Attributes<'a> {
         let namespace = if self.kind.is_namespaced() { self.namespace } else { "" };
-        Attributes::resource(user, self.verb, self.kind.info().group, self.kind.plural(), "").in_namespace(namespace)
+        Attributes::resource(user, self.verb, self.kind.info().group, self.kind.plural(), "")
+            .in_namespace(namespace)
     }
 }
 
@@ -57,19 +59,35 @@ impl Cluster {
     /// # Errors
     /// The server's message.
     pub fn identify(&self, credentials: &Credentials) -> Result<Arc<User>, String> {
-        let (node, whoami) =
-            (self.deciding_server(), Permission { verb: "create", kind: Kind::SelfSubjectReview, namespace: "" });
+        let (node, whoami) = (
+            self.deciding_server(),
+            Permission { verb: "create", kind: Kind::SelfSubjectReview, namespace: "" },
+        );
         node.server
-            .identify(credentials, &whoami.attributes(&credentials.user), node.etcd.store(), self.now)
+            .identify(
+                credentials,
+                &whoami.attributes(&credentials.user),
+                node.etcd.store(),
+                self.now,
+            )
             .map_err(|status| status.message)
     }
 
     /// # Errors
     /// The message with which the server would refuse.
-    pub fn check_permission(&self, credentials: &Credentials, permission: Permission<'_>) -> Result<(), String> {
+    pub fn check_permission(
+        &self,
+        credentials: &Credentials,
+        permission: Permission<'_>,
+    ) -> Result<(), String> {
         let node = self.deciding_server();
         node.server
-            .authorize(credentials, &permission.attributes(&credentials.user), node.etcd.store(), self.now)
+            .authorize(
+                credentials,
+                &permission.attributes(&credentials.user),
+                node.etcd.store(),
+                self.now,
+            )
             .map_err(|status| status.message)
     }
 
@@ -80,10 +98,15 @@ impl Cluster {
         node.server.opinions(&permission.attributes(user), node.etcd.store())
     }
 
-    /// Stays the same while [`Self::visible_objects`] do. A write of another kind may change what a user is allowed to list.
+    /// Stays the same while [`Self::visible_objects`] do. A write of another kind may change what a
+    /// user is allowed to list.
     #[must_use]
     pub fn visible_revision(&self, kind: Kind) -> u64 {
-        if sees_everything(&self.kubeconfig().credentials()) { self.revision_of(kind) } else { self.revision() }
+        if sees_everything(&self.kubeconfig().credentials()) {
+            self.revision_of(kind)
+        } else {
+            self.revision()
+        }
     }
 
     /// The objects that the user of the current context may list.
@@ -93,8 +116,10 @@ impl Cluster {
         if sees_everything(&credentials) {
             return all;
         }
-        let may_list =
-            |namespace: &str| self.check_permission(&credentials, Permission { verb: "list", kind, namespace }).is_ok();
+        let may_list = |namespace: &str| {
+            self.check_permission(&credentials, Permission { verb: "list", kind, namespace })
+                .is_ok()
+        };
         let by_namespace = all.chunk_by(|one, next| one.namespace() == next.namespace());
         by_namespace.filter(|objects| may_list(objects[0].namespace())).flatten().cloned().collect()
     }

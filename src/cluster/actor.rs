@@ -4,7 +4,9 @@ use podlab_apiserver::Caller;
 use podlab_client::{Ctx, EffectBuffer, Identity};
 use podlab_engine::{CauseId, SimTime, Stream, Trace};
 
-use crate::index::{AddonIndex, ControlPlaneIndex, MetricsServerIndex, NodeIndex, StorageAddonIndex, TypedIndex};
+use crate::index::{
+    AddonIndex, ControlPlaneIndex, MetricsServerIndex, NodeIndex, StorageAddonIndex, TypedIndex,
+};
 
 /// Index of an actor; also its [`Caller`] number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -80,7 +82,19 @@ pub struct Actor {
 
 impl Actor {
     /// The context passed to the component's handlers.
-    pub(crate) fn context<'a>(&'a mut self, now: SimTime, cause: CauseId, trace: &'a mut Trace) -> Ctx<'a> {
-        Ctx { now, cause, random: &mut self.random, trace, identity: &self.identity, desk: &mut self.effects }
+    pub(crate) fn context<'a>(
+        &'a mut self,
+        now: SimTime,
+        cause: CauseId,
+        trace: &'a mut Trace,
+    ) -> Ctx<'a> {
+        Ctx {
+            now,
+            cause,
+            random: &mut self.random,
+            trace,
+            identity: &self.identity,
+            desk: &mut self.effects,
+        }
     }
 }

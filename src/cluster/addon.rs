@@ -1,5 +1,5 @@
-//! Add-ons that can be installed at cluster creation. The objects are those published upstream, so an add-on can also be
-//! installed later by applying its manifest.
+//! Add-ons that can be installed at cluster creation. The objects are those published upstream, so
+//! an add-on can also be installed later by applying its manifest.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,50 +11,55 @@ use podlab_network::CLUSTER_DOMAIN;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Addon {
-    /// Serves `kubectl top` and the HorizontalPodAutoscaler. Accepts the kubelets' self-signed certificates, as it must in a
-    /// kubeadm cluster.
+    /// Serves `kubectl top` and the HorizontalPodAutoscaler. Accepts the kubelets' self-signed
+    /// certificates, as it must in a kubeadm cluster.
     MetricsServer,
     /// Heapster, the retired metrics collector, with InfluxDB as its sink.
     Heapster,
     /// Heapster without a sink.
     HeapsterStandalone,
-    /// CoreDNS as Pods, with its Corefile in a ConfigMap, as kubeadm installs it. Without it, a built-in resolver answers DNS
-    /// queries.
+    /// CoreDNS as Pods, with its Corefile in a ConfigMap, as kubeadm installs it. Without it, a
+    /// built-in resolver answers DNS queries.
     #[serde(rename = "coredns")]
     CoreDns,
-    /// The cluster DNS before Kubernetes 1.3: kube2sky watches Services and writes records to an etcd, from which SkyDNS serves
-    /// them.
+    /// The cluster DNS before Kubernetes 1.3: kube2sky watches Services and writes records to an
+    /// etcd, from which SkyDNS serves them.
     #[serde(rename = "skydns")]
     SkyDns,
     /// A DNS cache on every node, between Pods and CoreDNS.
     #[serde(rename = "node-local-dns")]
     NodeLocalDns,
-    /// kube-proxy as a DaemonSet with its ConfigMap, as kubeadm installs it, so that its mode can be changed.
+    /// kube-proxy as a DaemonSet with its ConfigMap, as kubeadm installs it, so that its mode can
+    /// be changed.
     KubeProxy,
     /// The default FlowSchemas and priority levels, which turn API Priority and Fairness on.
     FlowControl,
-    /// Prometheus with a config-reloader sidecar, and an exporter for the external load balancer, in the namespace
-    /// `monitoring`.
+    /// Prometheus with a config-reloader sidecar, and an exporter for the external load balancer,
+    /// in the namespace `monitoring`.
     Prometheus,
-    /// MetalLB, which assigns addresses to Services of type LoadBalancer. It comes without a pool: create an `IPAddressPool`.
+    /// MetalLB, which assigns addresses to Services of type LoadBalancer. It comes without a pool:
+    /// create an `IPAddressPool`.
     Metallb,
     /// The ingress-nginx controller, with its class `nginx` and a Service of type LoadBalancer.
     IngressNginx,
-    /// HAProxy as an Ingress controller, with its class `haproxy` and a Service of type LoadBalancer.
+    /// HAProxy as an Ingress controller, with its class `haproxy` and a Service of type
+    /// LoadBalancer.
     HaproxyIngress,
     /// The Gateway API CRDs, without a controller.
     GatewayApi,
-    /// Traefik as a Gateway controller; it needs `gateway-api`, and a GatewayClass with the controller
-    /// `traefik.io/gateway-controller`.
+    /// Traefik as a Gateway controller; it needs `gateway-api`, and a GatewayClass with the
+    /// controller `traefik.io/gateway-controller`.
     Traefik,
     /// The StorageClass `standard`, which gives a disk to every claim that names no class.
     DefaultStorageClass,
-    /// The CSI driver for persistent disks of Google Compute Engine, with the StorageClass `standard-rwo`. It also serves
-    /// `gcePersistentDisk` volumes.
+    /// The CSI driver for persistent disks of Google Compute Engine, with the StorageClass
+    /// `standard-rwo`. It also serves `gcePersistentDisk` volumes.
     GcePdCsi,
-    /// The CSI driver for Amazon EBS, with the StorageClass `gp3`. It also serves `awsElasticBlockStore` volumes.
+    /// The CSI driver for Amazon EBS, with the StorageClass `gp3`. It also serves
+    /// `awsElasticBlockStore` volumes.
     AwsEbsCsi,
-    /// The VolumeSnapshot CRDs and their controller. It comes without a class: create a `VolumeSnapshotClass`.
+    /// The VolumeSnapshot CRDs and their controller. It comes without a class: create a
+    /// `VolumeSnapshotClass`.
     VolumeSnapshots,
 }
 
@@ -85,7 +90,9 @@ impl Addon {
         match self {
             Self::MetricsServer => include_str!("../../assets/addons/metrics-server.yaml"),
             Self::Heapster => include_str!("../../assets/addons/heapster.yaml"),
-            Self::HeapsterStandalone => include_str!("../../assets/addons/heapster-standalone.yaml"),
+            Self::HeapsterStandalone => {
+                include_str!("../../assets/addons/heapster-standalone.yaml")
+            }
             Self::FlowControl => podlab_apiserver::flow_control::DEFAULT_OBJECTS,
             Self::CoreDns => include_str!("../../assets/addons/coredns.yaml"),
             Self::SkyDns => include_str!("../../assets/addons/skydns.yaml"),
@@ -97,14 +104,17 @@ impl Addon {
             Self::HaproxyIngress => include_str!("../../assets/addons/haproxy-ingress.yaml"),
             Self::GatewayApi => include_str!("../../assets/addons/gateway-api.yaml"),
             Self::Traefik => include_str!("../../assets/addons/traefik.yaml"),
-            Self::DefaultStorageClass => include_str!("../../assets/addons/default-storage-class.yaml"),
+            Self::DefaultStorageClass => {
+                include_str!("../../assets/addons/default-storage-class.yaml")
+            }
             Self::GcePdCsi => include_str!("../../assets/addons/gce-pd-csi.yaml"),
             Self::AwsEbsCsi => include_str!("../../assets/addons/aws-ebs-csi.yaml"),
             Self::VolumeSnapshots => include_str!("../../assets/addons/volume-snapshots.yaml"),
         }
     }
 
-    /// The add-on's objects, with the cluster domain substituted. A test checks that every manifest parses.
+    /// The add-on's objects, with the cluster domain substituted. A test checks that every manifest
+    /// parses.
     #[must_use]
     pub fn objects(self, domain: &str) -> Vec<Object> {
         parse_manifest(&self.manifest().replace(CLUSTER_DOMAIN, domain))
@@ -115,7 +125,9 @@ impl Addon {
 pub(crate) fn parse_manifest(manifest: &str) -> Vec<Object> {
     let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
     let object = |document: yaml::Document| {
-        let text = |field: &str| document.value.get(field).and_then(serde_json::Value::as_str).unwrap_or_default();
+        let text = |field: &str| {
+            document.value.get(field).and_then(serde_json::Value::as_str).unwrap_or_default()
+        };
         let kind = Kind::from_gvk(text("apiVersion"), text("kind"))?;
         Object::from_value(kind, document.value, &mut Vec::new()).ok()
     };

@@ -54,7 +54,8 @@ impl Cluster {
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
-        let catalogue = if spec.stand_in_images { Arc::new(catalogue.with_stand_ins()) } else { catalogue };
+        let catalogue =
+            if spec.stand_in_images { Arc::new(catalogue.with_stand_ins()) } else { catalogue };
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),
@@ -85,7 +86,14 @@ impl Cluster {
             "system:apiserver",
             &["system:masters"],
         );
-        cluster.add_actor(Role::Network, "kube-proxy", "kube-proxy", "", "system:kube-proxy", &["system:node-proxier"]);
+        cluster.add_actor(
+            Role::Network,
+            "kube-proxy",
+            "kube-proxy",
+            "",
+            "system:kube-proxy",
+            &["system:node-proxier"],
+        );
         cluster.add_actor(
             Role::Provisioner,
             "podlab-disk provisioner",
@@ -98,7 +106,14 @@ impl Cluster {
         cluster.write_host_files()?;
         cluster.build_hall();
         let groups = ["system:masters"];
-        cluster.add_actor(Role::ApiServices, "kube-aggregator", "kube-aggregator", "", "system:apiserver", &groups);
+        cluster.add_actor(
+            Role::ApiServices,
+            "kube-aggregator",
+            "kube-aggregator",
+            "",
+            "system:apiserver",
+            &groups,
+        );
         cluster.start_everything();
         Ok(cluster)
     }
@@ -106,11 +121,17 @@ impl Cluster {
     fn add_control_plane_nodes(&mut self) {
         let names: Vec<String> = self.spec.control_plane_names().collect();
         let ids: Vec<MemberId> = (1..=names.len() as u64).map(MemberId).collect();
-        let settings = Settings { fsync: SimDuration::from_micros(self.spec.delays.disk), ..Settings::default() };
+        let settings = Settings {
+            fsync: SimDuration::from_micros(self.spec.delays.disk),
+            ..Settings::default()
+        };
         let key = signing_key(&self.spec, self.seed);
         for (index, name) in names.iter().enumerate() {
-            let scheduler =
-                self.add_leader_elected_actor(Role::Scheduler(ControlPlaneIndex(index)), "kube-scheduler", name);
+            let scheduler = self.add_leader_elected_actor(
+                Role::Scheduler(ControlPlaneIndex(index)),
+                "kube-scheduler",
+                name,
+            );
             let manager = self.add_leader_elected_actor(
                 Role::ControllerManager(ControlPlaneIndex(index)),
                 "kube-controller-manager",
@@ -143,7 +164,11 @@ impl Cluster {
     }
 
     fn add_leader_elected_actor(&mut self, role: Role, program: &str, host: &str) -> ActorId {
-        let actor = if self.spec.control_planes > 1 { format!("{program} {host}") } else { program.to_owned() };
+        let actor = if self.spec.control_planes > 1 {
+            format!("{program} {host}")
+        } else {
+            program.to_owned()
+        };
         self.add_actor(role, &actor, program, host, &format!("system:{program}"), &[])
     }
 
@@ -157,9 +182,11 @@ impl Cluster {
         groups: &[&str],
     ) -> ActorId {
         let id = self.actors.next_index();
-        let groups = groups.iter().chain(&["system:authenticated"]).map(|group| Arc::from(*group)).collect();
+        let groups =
+            groups.iter().chain(&["system:authenticated"]).map(|group| Arc::from(*group)).collect();
         let user = Arc::new(User { name: user.into(), groups, ..User::default() });
-        let identity = Identity { actor: actor.into(), user, agent: agent.into(), host: host.into() };
+        let identity =
+            Identity { actor: actor.into(), user, agent: agent.into(), host: host.into() };
         let mut effects = EffectBuffer::default();
         effects.set_fast_start(self.fast_start.is_on);
         self.actors.push(Actor {
@@ -179,8 +206,14 @@ impl Cluster {
 
     /// Adds the actor of a kubectl invocation.
     pub(crate) fn add_kubectl(&mut self, invocation: u64, actor: &str) -> ActorId {
-        let id =
-            self.add_actor(Role::Kubectl(invocation), actor, "kubectl", "", "kubernetes-admin", &["system:masters"]);
+        let id = self.add_actor(
+            Role::Kubectl(invocation),
+            actor,
+            "kubectl",
+            "",
+            "kubernetes-admin",
+            &["system:masters"],
+        );
         self.actors[id].is_up = true;
         id
     }
@@ -190,9 +223,16 @@ impl Cluster {
         if spec.control_plane_nodes {
             for (index, name) in spec.control_plane_names().enumerate() {
                 let mut pool = control_plane_pool();
-                pool.labels.extend(spec.hall.iter().flat_map(|hall| hall.control_plane_labels(index)));
+                pool.labels
+                    .extend(spec.hall.iter().flat_map(|hall| hall.control_plane_labels(index)));
                 let manifests = static_pods::manifests(spec.release(None), &spec);
-                self.add_node(&name, control_plane_address(ControlPlaneIndex(index)), &pool, &manifests, catalogue);
+                self.add_node(
+                    &name,
+                    control_plane_address(ControlPlaneIndex(index)),
+                    &pool,
+                    &manifests,
+                    catalogue,
+                );
             }
         }
         let mut number = 0;
@@ -223,17 +263,21 @@ impl Cluster {
             &groups,
         );
         let mut machine = Machine::new(machine_config(name, pool), Arc::clone(catalogue));
-        // kubeadm pulls the images of the control plane before it writes the manifests (`preflight`, `ImagePullCheck`).
+        // kubeadm pulls the images of the control plane before it writes the manifests
+        // (`preflight`, `ImagePullCheck`).
         for manifest in manifests {
-            // An image missing from the catalogue is pulled normally, and the Pod reports the failure.
+            // An image missing from the catalogue is pulled normally, and the Pod reports the
+            // failure.
             drop(machine.preload_image(&manifest.image));
             static_pods::install(manifest, &mut machine);
         }
         for image in &pool.images {
-            // An image missing from the catalogue is pulled normally, and the Pod reports the failure.
+            // An image missing from the catalogue is pulled normally, and the Pod reports the
+            // failure.
             drop(machine.import_image(image));
         }
-        let network = NodeNetwork { is_missing: self.spec.network.is_some(), ..NodeNetwork::default() };
+        let network =
+            NodeNetwork { is_missing: self.spec.network.is_some(), ..NodeNetwork::default() };
         let cluster_domain = self.spec.dns.domain.as_str().into();
         let config = KubeletConfig {
             network,
@@ -260,10 +304,13 @@ impl Cluster {
 
     fn write_host_files(&mut self) -> Result<(), SpecError> {
         for (path, text) in &self.spec.host_files {
-            let (parts, file) = (fs::path::parts("/", path), fs::Node::File(fs::File::new(text.as_bytes(), 0o600)));
+            let (parts, file) =
+                (fs::path::parts("/", path), fs::Node::File(fs::File::new(text.as_bytes(), 0o600)));
             for index in self.nodes.indices() {
                 let replaced = self.nodes[index].machine.host_files_mut().put(&parts, file.clone());
-                if !path.starts_with('/') || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_)))) {
+                if !path.starts_with('/')
+                    || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_))))
+                {
                     return Err(SpecError::HostFile(path.clone()));
                 }
             }
@@ -312,7 +359,8 @@ impl Cluster {
                     self.control_plane[control_plane].scheduler.1 = new_scheduler(&self.spec)
                 }
                 Role::ControllerManager(control_plane) => {
-                    self.control_plane[control_plane].manager.1 = new_manager(&self.spec, self.seed);
+                    self.control_plane[control_plane].manager.1 =
+                        new_manager(&self.spec, self.seed);
                 }
                 _ => {}
             }
@@ -342,11 +390,15 @@ const ROOT_CA: &str = include_str!("../../assets/kubernetes/ca.crt");
 
 /// The ServiceAccount token signing key, shared by the API servers and controller managers.
 fn signing_key(spec: &ClusterSpec, seed: Seed) -> Key {
-    spec.signing_key.clone().unwrap_or_else(|| Key::new(seed.stream("service account signing key").uuid().as_bytes()))
+    spec.signing_key
+        .clone()
+        .unwrap_or_else(|| Key::new(seed.stream("service account signing key").uuid().as_bytes()))
 }
 
 pub(crate) fn manager_options(spec: &ClusterSpec) -> podlab_controllers::Options {
-    podlab_controllers::Options::for_nodes(spec.worker_count() as usize + spec.control_planes as usize)
+    podlab_controllers::Options::for_nodes(
+        spec.worker_count() as usize + spec.control_planes as usize,
+    )
 }
 
 fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
@@ -354,7 +406,8 @@ fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
     options.root_ca = ROOT_CA.into();
     options.signing_key = signing_key(spec, seed);
     let mut controllers = podlab_controllers::all(&options);
-    // Defined in the storage crate, but runs in kube-controller-manager as upstream does, sharing its Pod cache.
+    // Defined in the storage crate, but runs in kube-controller-manager as upstream does, sharing
+    // its Pod cache.
     controllers.push(Box::new(AttachDetach::default()));
     ControllerManager::with(controllers)
 }

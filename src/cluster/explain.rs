@@ -1,4 +1,5 @@
-//! Explanations drawn from component internals: scheduling decisions, preemption, rollout status and scale-down order.
+//! Explanations drawn from component internals: scheduling decisions, preemption, rollout status
+//! and scale-down order.
 
 use std::sync::Arc;
 
@@ -38,17 +39,23 @@ impl Cluster {
     /// The scheduler's recent decision about a Pod.
     #[must_use]
     pub fn decision(&self, namespace: &str, name: &str) -> Option<&Decision> {
-        self.control_plane.nodes.iter().find_map(|control_plane| control_plane.scheduler.1.decision(namespace, name))
+        self.control_plane
+            .nodes
+            .iter()
+            .find_map(|control_plane| control_plane.scheduler.1.decision(namespace, name))
     }
 
     /// Changes that would make a pending Pod schedulable, found by running the filters again.
     #[must_use]
     pub fn counterfactuals(&self, pod: &Pod) -> Vec<Counterfactual> {
         let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
-        self.leading_scheduler().map(|scheduler| scheduler.counterfactuals(namespace, name)).unwrap_or_default()
+        self.leading_scheduler()
+            .map(|scheduler| scheduler.counterfactuals(namespace, name))
+            .unwrap_or_default()
     }
 
-    /// A recent preemption in which this Pod was the preemptor or a victim, with the preemptor's name.
+    /// A recent preemption in which this Pod was the preemptor or a victim, with the preemptor's
+    /// name.
     #[must_use]
     pub fn recent_preemption(&self, pod: &ObjectKey) -> Option<(String, Arc<PreemptionInfo>)> {
         let name = pod.namespaced_name();
@@ -60,7 +67,8 @@ impl Cluster {
                     _ => None,
                 });
                 let involves_pod = |preemption: &&Arc<PreemptionInfo>| {
-                    preemptor == name || preemption.victims.iter().any(|(victim, _)| *victim == name)
+                    preemptor == name
+                        || preemption.victims.iter().any(|(victim, _)| *victim == name)
                 };
                 if let Some(preemption) = latest.filter(involves_pod) {
                     return Some((preemptor, Arc::clone(preemption)));
@@ -76,15 +84,19 @@ impl Cluster {
         rollout_status::of(key, self.leading_manager()?.caches(), self.now)
     }
 
-    /// The Pods of a Deployment, ReplicaSet or ReplicationController (or a Pod and its siblings) in scale-down order, each with
-    /// the criterion that ranks it before the next.
+    /// The Pods of a Deployment, ReplicaSet or ReplicationController (or a Pod and its siblings) in
+    /// scale-down order, each with the criterion that ranks it before the next.
     #[must_use]
     pub fn deletion_order(&self, key: &ObjectKey) -> Vec<(String, Option<DeletionCriterion>)> {
-        let Some(caches) = self.leading_manager().map(ControllerManager::caches) else { return Vec::new() };
+        let Some(caches) = self.leading_manager().map(ControllerManager::caches) else {
+            return Vec::new();
+        };
         let Some(object) = self.object(key) else { return Vec::new() };
         let (flavor, name) = match (key.kind, object.controller()) {
             (Kind::ReplicaSet, _) => (Flavor::ReplicaSet, key.name.to_string()),
-            (Kind::ReplicationController, _) => (Flavor::ReplicationController, key.name.to_string()),
+            (Kind::ReplicationController, _) => {
+                (Flavor::ReplicationController, key.name.to_string())
+            }
             (Kind::Pod, Some(owner)) if owner.kind == Kind::ReplicaSet.name() => {
                 (Flavor::ReplicaSet, owner.name.clone())
             }
@@ -94,7 +106,8 @@ impl Cluster {
             (Kind::Deployment, _) => {
                 // With several ReplicaSets, as during a rollout, use the largest.
                 let sets = caches.controlled_by::<ReplicaSet>(object.uid());
-                let size = |rs: &&Arc<ReplicaSet>| rs.status.as_ref().map_or(0, |status| status.replicas);
+                let size =
+                    |rs: &&Arc<ReplicaSet>| rs.status.as_ref().map_or(0, |status| status.replicas);
                 let Some(largest) = sets.max_by_key(size) else { return Vec::new() };
                 (Flavor::ReplicaSet, largest.metadata.name().to_owned())
             }
@@ -102,6 +115,9 @@ impl Cluster {
         };
         let Some(rs) = flavor.get(caches, &key.namespace, &name) else { return Vec::new() };
         let order = deletion_order(&rs, caches, self.now);
-        order.into_iter().map(|(pod, criterion)| (pod.metadata.name().to_owned(), criterion)).collect()
+        order
+            .into_iter()
+            .map(|(pod, criterion)| (pod.metadata.name().to_owned(), criterion))
+            .collect()
     }
 }

@@ -1,8 +1,9 @@
 //! A fast start reaches a settled cluster without simulating the way there in detail.
 //!
-//! All components run, so any workload ends as it would otherwise. They leave out what only shows in passing: Normal Events,
-//! the trace, the states of a Node before it is ready, the statuses of a Pod before its first container, and the time
-//! that scheduling, pulls and starts take. They ask [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
+//! All components run, so any workload ends as it would otherwise. They leave out what only shows
+//! in passing: Normal Events, the trace, the states of a Node before it is ready, the statuses of a
+//! Pod before its first container, and the time that scheduling, pulls and starts take. They ask
+//! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
 
 use std::collections::BTreeMap;
 
@@ -20,7 +21,8 @@ use crate::boot::manager_options;
 use crate::signal::Signal;
 use crate::state::Cluster;
 
-/// A kubelet gets the Pods of this span at once and starts them in a row, while its node is in the processor's cache.
+/// A kubelet gets the Pods of this span at once and starts them in a row, while its node is in the
+/// processor's cache.
 const BATCH_TIME: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
@@ -47,14 +49,16 @@ impl Cluster {
         result
     }
 
-    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three writes of its Node.
+    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three writes
+    /// of its Node.
     fn preset_nodes(&mut self) {
         let options = manager_options(&self.spec);
         let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);
         let annotation = TtlController::annotation_for(self.nodes.indices().count());
         for index in self.nodes.indices() {
             let Some(range) = ranges.allocate_next() else { return };
-            let preset = NodePreset { pod_cidr: ranges.cidr(range), annotation: annotation.clone() };
+            let preset =
+                NodePreset { pod_cidr: ranges.cidr(range), annotation: annotation.clone() };
             self.nodes[index].kubelet.set_node_preset(preset);
         }
     }
@@ -87,8 +91,14 @@ impl Cluster {
     }
 
     pub(crate) fn on_watch_batch(&mut self, actor: ActorId, call_id: CallId) {
-        let events = self.fast_start.batches.remove(&(actor, call_id)).expect("a batch has one signal");
-        self.deliver(actor, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, SimDuration::ZERO);
+        let events =
+            self.fast_start.batches.remove(&(actor, call_id)).expect("a batch has one signal");
+        self.deliver(
+            actor,
+            CauseId::NONE,
+            Incoming::Watch { ticket: call_id, events },
+            SimDuration::ZERO,
+        );
     }
 }
 

@@ -23,7 +23,8 @@ pub enum Input {
         #[serde(default)]
         stdin: Option<String>,
     },
-    /// Runs kubectl with a terminal: later keystrokes reach the command that it runs in a container.
+    /// Runs kubectl with a terminal: later keystrokes reach the command that it runs in a
+    /// container.
     AtTerminal {
         /// Identifies the invocation and its output.
         invocation: u64,
@@ -118,7 +119,9 @@ mod base64_text {
         serializer.serialize_str(&STANDARD.encode(bytes))
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Vec<u8>, D::Error> {
         let text = String::deserialize(deserializer)?;
         STANDARD.decode(text).map_err(D::Error::custom)
     }

@@ -1,4 +1,5 @@
-//! Runs kubectl invocations: sends their requests through the API load balancer and collects their output.
+//! Runs kubectl invocations: sends their requests through the API load balancer and collects their
+//! output.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,7 +17,8 @@ use crate::actor::ActorId;
 use crate::host::ssh;
 use crate::state::Cluster;
 
-/// Invocations from this number on belong to a scenario or a fault. They run as the administrator, whoever the learner is.
+/// Invocations from this number on belong to a scenario or a fault. They run as the administrator,
+/// whoever the learner is.
 pub const SCRIPTED_INVOCATIONS: u64 = 1 << 40;
 
 /// The exit code after SIGINT.
@@ -40,7 +42,12 @@ impl Kubectl {
         self.invocations.values().map(|running| running.output.len() as u64).sum()
     }
 
-    pub(crate) fn new_invocation(&self, number: u64, line: &str, workspace: Workspace) -> Invocation {
+    pub(crate) fn new_invocation(
+        &self,
+        number: u64,
+        line: &str,
+        workspace: Workspace,
+    ) -> Invocation {
         let kubeconfig = if number < SCRIPTED_INVOCATIONS {
             Arc::clone(&self.config)
         } else {
@@ -88,8 +95,12 @@ impl RunningInvocation {
 
     /// The output so far, in pieces that each went to one stream.
     pub fn output_by_stream(&self) -> impl Iterator<Item = (StreamName, &str)> {
-        let ends = self.stream_starts.iter().skip(1).map(|(_, start)| *start).chain([self.output.len()]);
-        self.stream_starts.iter().zip(ends).map(|((stream, start), end)| (*stream, &self.output[*start..end]))
+        let ends =
+            self.stream_starts.iter().skip(1).map(|(_, start)| *start).chain([self.output.len()]);
+        self.stream_starts
+            .iter()
+            .zip(ends)
+            .map(|((stream, start), end)| (*stream, &self.output[*start..end]))
     }
 
     fn print(&mut self, stream: StreamName, text: &str) {
@@ -133,13 +144,23 @@ impl Cluster {
     /// Runs the kubectl command that implements a fault.
     pub(crate) fn run_for_fault(&mut self, line: &str) {
         // Use the upper half of the range, to avoid the learner's invocation numbers.
-        let number =
-            self.kubectl.invocations.keys().next_back().map_or(u64::MAX / 2, |last| (*last).max(u64::MAX / 2) + 1);
+        let number = self
+            .kubectl
+            .invocations
+            .keys()
+            .next_back()
+            .map_or(u64::MAX / 2, |last| (*last).max(u64::MAX / 2) + 1);
         let program = self.kubectl.new_invocation(number, line, Workspace::default());
         self.run_kubectl(number, "fault", line.to_owned(), program);
     }
 
-    pub(crate) fn run_kubectl(&mut self, number: u64, actor_name: &str, line: String, mut program: Invocation) {
+    pub(crate) fn run_kubectl(
+        &mut self,
+        number: u64,
+        actor_name: &str,
+        line: String,
+        mut program: Invocation,
+    ) {
         let actor = self.add_kubectl(number, actor_name);
         let cause = self.record(CauseId::NONE, actor_name, "run", "", &line);
         program.set_versions(self.spec.release(None), self.control_plane.served_version());
@@ -163,9 +184,12 @@ impl Cluster {
 
     pub(crate) fn call_kubectl(&mut self, number: u64, incoming: Option<Incoming>) {
         let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
-        if matches!(incoming, Some(Incoming::Stream { .. })) && running.output.len() > OUTPUT_BYTES {
+        if matches!(incoming, Some(Incoming::Stream { .. })) && running.output.len() > OUTPUT_BYTES
+        {
             let size = OUTPUT_BYTES >> 20;
-            let message = format!("\npodlab: the command is interrupted after {size} MiB of output, its own limit\n");
+            let message = format!(
+                "\npodlab: the command is interrupted after {size} MiB of output, its own limit\n"
+            );
             running.print(StreamName::Stderr, &message);
             return self.apply_kubectl_steps(number, vec![Step::Exit { code: INTERRUPTED }]);
         }
@@ -181,7 +205,9 @@ impl Cluster {
                 running.request_ids.get(&call_id).map(|id| Reply::WatchClosed { id: *id, status })
             }
             Some(Incoming::Stream { ticket: call_id, chunk }) => {
-                running.foreground.take_if(|foreground| *foreground == call_id && chunk.exit_code.is_some());
+                running
+                    .foreground
+                    .take_if(|foreground| *foreground == call_id && chunk.exit_code.is_some());
                 running.request_ids.get(&call_id).map(|id| Reply::Stream { id: *id, chunk })
             }
             Some(Incoming::Timer(timer)) => Some(Reply::Timer { id: timer.number }),
@@ -194,7 +220,8 @@ impl Cluster {
 
     pub(crate) fn reply_to_kubectl(&mut self, number: u64, reply: Reply) {
         let now = self.now;
-        let Some(running) = self.kubectl.invocations.get_mut(&number).filter(|running| running.exit_code.is_none())
+        let Some(running) =
+            self.kubectl.invocations.get_mut(&number).filter(|running| running.exit_code.is_none())
         else {
             return;
         };
@@ -211,10 +238,11 @@ impl Cluster {
             let (actor, cause) = (running.actor, running.cause);
             match step {
                 Step::Output { stream, text } => running.print(stream, &text),
-                Step::Kubeconfig(config) if number < SCRIPTED_INVOCATIONS => self.kubectl.config = config,
-                Step::Kubeconfig(config) => {
-                    Arc::make_mut(&mut self.kubectl.config).set_namespace(&config.current().namespace)
+                Step::Kubeconfig(config) if number < SCRIPTED_INVOCATIONS => {
+                    self.kubectl.config = config
                 }
+                Step::Kubeconfig(config) => Arc::make_mut(&mut self.kubectl.config)
+                    .set_namespace(&config.current().namespace),
                 Step::Write { file, text } => self.kubectl.written_files.push((file, text)),
                 Step::Edit { text } => running.editing = Some(text),
                 Step::Exit { code } => {
@@ -224,11 +252,20 @@ impl Cluster {
                     self.stop_actor(actor);
                 }
                 Step::Document { id, uri, credentials } => {
-                    self.reply_to_kubectl(number, Reply::Document { id, body: self.raw_document(&uri, &credentials) });
+                    self.reply_to_kubectl(
+                        number,
+                        Reply::Document { id, body: self.raw_document(&uri, &credentials) },
+                    );
                 }
-                Step::Timer { after, id } => self.deliver(actor, cause, Incoming::Timer(Timer::new(0, id)), after),
+                Step::Timer { after, id } => {
+                    self.deliver(actor, cause, Incoming::Timer(Timer::new(0, id)), after)
+                }
                 Step::Cancel { id: local } => {
-                    let found = running.request_ids.iter().find(|(_, id)| **id == local).map(|(call_id, _)| *call_id);
+                    let found = running
+                        .request_ids
+                        .iter()
+                        .find(|(_, id)| **id == local)
+                        .map(|(call_id, _)| *call_id);
                     if let Some(call_id) = found {
                         self.send_cancel(actor, call_id);
                     }
@@ -236,18 +273,22 @@ impl Cluster {
                 Step::Ssh { id, request } => {
                     running.request_ids.insert(ssh::CALL, id);
                     running.foreground =
-                        matches!(request, SshRequest::Run { has_terminal: true, .. }).then_some(ssh::CALL);
+                        matches!(request, SshRequest::Run { has_terminal: true, .. })
+                            .then_some(ssh::CALL);
                     self.on_ssh_request(actor, request, cause);
                 }
                 Step::Request { id, request } => {
                     let is_interactive = match &request.body {
-                        Body::Exec(options) | Body::Attach(options) => options.tty && options.takes_stdin,
+                        Body::Exec(options) | Body::Attach(options) => {
+                            options.tty && options.takes_stdin
+                        }
                         _ => false,
                     };
                     let call_id = self.send_as(actor, cause, *request);
                     if let Some(running) = self.kubectl.invocations.get_mut(&number) {
                         running.request_ids.insert(call_id, id);
-                        running.foreground = is_interactive.then_some(call_id).or(running.foreground);
+                        running.foreground =
+                            is_interactive.then_some(call_id).or(running.foreground);
                     }
                 }
             }

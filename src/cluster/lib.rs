@@ -1,12 +1,15 @@
 //! The composition root: boots the components, carries messages between them and injects faults.
 //!
-//! [`Cluster`] is a value: a checkpoint is a clone. [`Cluster::step`] handles exactly one scheduled signal, and every signal
-//! carries its cause. Kubernetes logic belongs in the components, not here.
+//! [`Cluster`] is a value: a checkpoint is a clone. [`Cluster::step`] handles exactly one scheduled
+//! signal, and every signal carries its cause. Kubernetes logic belongs in the components, not
+//! here.
 //!
 //! Reading order:
-//! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`], [`input`], [`boot`], [`step`].
-//! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`, `storage`, [`kubectl`],
-//!    [`external`], `pki`, `host`, `limits`, [`hall`]. An `impl Cluster` in a part's module connects that part to the others.
+//! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`],
+//!    [`input`], [`boot`], [`step`].
+//! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`,
+//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. An `impl Cluster` in
+//!    a part's module connects that part to the others.
 //! 3. Operations on the whole cluster: [`fault`], [`view`], [`access`], [`explain`], [`trace`].
 
 pub mod access;

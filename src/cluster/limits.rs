@@ -1,7 +1,7 @@
 //! Notices when a cluster meets one of podlab's own limits.
 //!
-//! API servers and machines refuse what is too much, and the cluster goes on. So no caller has to stop it: a face only tells
-//! the user, and may pause.
+//! API servers and machines refuse what is too much, and the cluster goes on. So no caller has to
+//! stop it: a face only tells the user, and may pause.
 
 use std::fmt;
 
@@ -53,7 +53,8 @@ pub(crate) struct Limits {
 }
 
 impl Cluster {
-    /// The last of podlab's own limits that this run has met, if any. It stays when the cluster has shrunk again.
+    /// The last of podlab's own limits that this run has met, if any. It stays when the cluster has
+    /// shrunk again.
     #[must_use]
     pub fn exceeded_limit(&self) -> Option<ExceededLimit> {
         self.limits.exceeded.last().copied()
@@ -65,7 +66,8 @@ impl Cluster {
         &self.limits.exceeded
     }
 
-    /// About how much of the host's memory is in files, logs, processes, large objects and the output of commands.
+    /// About how much of the host's memory is in files, logs, processes, large objects and the
+    /// output of commands.
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         let objects = self.store().map_or(0, |store| store.backend().held_bytes());
@@ -75,7 +77,10 @@ impl Cluster {
     /// Raises the limits for a new node of this pool.
     pub(crate) fn raise_limits(&mut self, pool: &NodePool) {
         let pods = pool.allocatable.get("pods").and_then(|pods| pods.parse::<u64>().ok());
-        let nodes = self.limits.nodes.saturating_add(pods.map_or(1, |pods| pods.div_ceil(PODS_PER_NODE).max(1)));
+        let nodes = self
+            .limits
+            .nodes
+            .saturating_add(pods.map_or(1, |pods| pods.div_ceil(PODS_PER_NODE).max(1)));
 
         self.limits.nodes = nodes;
         self.limits.ledger.set_nodes(nodes);
@@ -121,7 +126,9 @@ impl Cluster {
         }
         self.limits.ledger.set_detached_bytes(self.storage.volumes.disks.detached_bytes());
 
-        if self.trace.is_recording() && self.trace.len() as u64 >= Limit::Causes.for_nodes(self.limits.nodes) {
+        if self.trace.is_recording()
+            && self.trace.len() as u64 >= Limit::Causes.for_nodes(self.limits.nodes)
+        {
             self.note_exceeded(Limit::Causes);
             self.trace.set_recording(Recording::Off);
         }

@@ -14,8 +14,8 @@ use crate::spec::SpecError;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct NodePool {
-    /// The first part of their names: `node` gives `node-1`, `node-2`, …; a pool of one keeps the bare name if it ends in a
-    /// digit.
+    /// The first part of their names: `node` gives `node-1`, `node-2`, …; a pool of one keeps the
+    /// bare name if it ends in a digit.
     pub name: String,
     /// The number of nodes.
     pub count: u32,
@@ -23,13 +23,15 @@ pub struct NodePool {
     #[serde(skip)]
     #[schemars(skip)]
     pub keeps_name: bool,
-    /// What Pods may use: `cpu`, `memory`, `pods`, `ephemeral-storage` and anything else a device plugin would announce.
+    /// What Pods may use: `cpu`, `memory`, `pods`, `ephemeral-storage` and anything else a device
+    /// plugin would announce.
     pub allocatable: BTreeMap<String, String>,
     /// Labels in addition to the standard ones.
     pub labels: BTreeMap<String, String>,
     /// Taints: `key=value:Effect` or `key:Effect`.
     pub taints: Vec<String>,
-    /// The nodes' network segment. Plugins without encapsulation reach only nodes in the same segment.
+    /// The nodes' network segment. Plugins without encapsulation reach only nodes in the same
+    /// segment.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub segment: String,
     /// Images of the catalogue that are on their disks from the start, imported and never pulled.
@@ -45,12 +47,15 @@ pub struct NodePool {
 
 impl Default for NodePool {
     fn default() -> Self {
-        let allocatable = [("cpu", "4"), ("memory", "8Gi"), ("pods", "110"), ("ephemeral-storage", "50Gi")];
+        let allocatable =
+            [("cpu", "4"), ("memory", "8Gi"), ("pods", "110"), ("ephemeral-storage", "50Gi")];
         Self {
             name: "node".into(),
             count: 1,
             keeps_name: false,
-            allocatable: allocatable.map(|(name, amount)| (name.to_owned(), amount.to_owned())).into(),
+            allocatable: allocatable
+                .map(|(name, amount)| (name.to_owned(), amount.to_owned()))
+                .into(),
             labels: BTreeMap::new(),
             taints: Vec::new(),
             segment: String::new(),
@@ -65,15 +70,15 @@ impl NodePool {
     pub fn names(&self) -> impl Iterator<Item = String> + '_ {
         let is_numbered = self.name.ends_with(|last: char| last.is_ascii_digit());
         let keeps_name = self.count == 1 && (self.keeps_name || is_numbered);
-        (1..=self.count).map(
-            move |number| {
-                if keeps_name { self.name.clone() } else { format!("{}-{number}", self.name) }
-            },
-        )
+        (1..=self.count).map(move |number| {
+            if keeps_name { self.name.clone() } else { format!("{}-{number}", self.name) }
+        })
     }
 
     pub(crate) fn check(&self) -> Result<(), SpecError> {
-        let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-' || byte == b'.';
+        let is_name = |byte: u8| {
+            byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-' || byte == b'.'
+        };
         if self.name.is_empty()
             || self.name.len() > 200
             || !self.name.bytes().all(is_name)
@@ -83,7 +88,8 @@ impl NodePool {
         }
         for (resource, amount) in &self.allocatable {
             if amount.parse::<Quantity>().is_err() {
-                let (pool, resource, amount) = (self.name.clone(), resource.clone(), amount.clone());
+                let (pool, resource, amount) =
+                    (self.name.clone(), resource.clone(), amount.clone());
                 return Err(SpecError::Quantity { pool, resource, amount });
             }
         }
@@ -91,7 +97,9 @@ impl NodePool {
             return Err(SpecError::Kubelet { pool: self.name.clone(), why });
         }
         let invalid = self.taints.iter().find(|taint| parse_taint(taint).is_none());
-        invalid.map_or(Ok(()), |taint| Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() }))
+        invalid.map_or(Ok(()), |taint| {
+            Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() })
+        })
     }
 }
 

@@ -1,4 +1,5 @@
-//! Signals: the scheduled events of the simulation. [`Cluster::step`](crate::Cluster::step) has one arm per variant.
+//! Signals: the scheduled events of the simulation. [`Cluster::step`](crate::Cluster::step) has one
+//! arm per variant.
 
 use podlab_apiserver::{CallId, Inbound, Stored};
 use podlab_client::Incoming;

@@ -25,13 +25,14 @@ use crate::users::UserSpec;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ClusterSpec {
-    /// The number of control plane nodes: 1, 3 or 5. Each runs etcd, kube-apiserver, kube-scheduler and
-    /// kube-controller-manager.
+    /// The number of control plane nodes: 1, 3 or 5. Each runs etcd, kube-apiserver, kube-scheduler
+    /// and kube-controller-manager.
     pub control_planes: u32,
-    /// Whether the control plane machines register as Nodes, tainted `node-role.kubernetes.io/control-plane:NoSchedule`.
+    /// Whether the control plane machines register as Nodes, tainted
+    /// `node-role.kubernetes.io/control-plane:NoSchedule`.
     pub control_plane_nodes: bool,
-    /// The release that is installed, like `v1.35.2`; v1.36.2 when absent. It decides version numbers, upgrades and which beta APIs
-    /// kubectl accepts; everything else behaves as in v1.36.
+    /// The release that is installed, like `v1.35.2`; v1.36.2 when absent. It decides version
+    /// numbers, upgrades and which beta APIs kubectl accepts; everything else behaves as in v1.36.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub version: Option<String>,
     /// The worker nodes.
@@ -39,18 +40,19 @@ pub struct ClusterSpec {
     /// A room of racks with more worker nodes. With `nodes: []` they are the only ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hall: Option<HallSpec>,
-    /// Whether an image that the catalogue does not know runs as a stand-in, which listens on the declared ports and answers
-    /// probes. Otherwise its pull fails.
+    /// Whether an image that the catalogue does not know runs as a stand-in, which listens on the
+    /// declared ports and answers probes. Otherwise its pull fails.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stand_in_images: bool,
-    /// The cluster's creation time, like `2026-03-01T02:00:00Z`. The default and earliest value is 2026-01-05T08:00:00Z, a
-    /// Monday.
+    /// The cluster's creation time, like `2026-03-01T02:00:00Z`. The default and earliest value is
+    /// 2026-01-05T08:00:00Z, a Monday.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub born: Option<String>,
     /// Signs the tokens of service accounts; when absent, a key that follows from the seed.
     #[serde(skip)]
     pub signing_key: Option<podlab_model::jwt::Key>,
-    /// The modes of `--authorization-mode`, evaluated in order; `[Node, RBAC]` when absent, as kubeadm sets it.
+    /// The modes of `--authorization-mode`, evaluated in order; `[Node, RBAC]` when absent, as
+    /// kubeadm sets it.
     pub authorization: Vec<Mode>,
     /// More settings of kube-apiserver.
     #[serde(skip_serializing_if = "ApiServerSpec::is_default")]
@@ -58,7 +60,8 @@ pub struct ClusterSpec {
     /// Users whom the learner can become; each is a context in the kubeconfig.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub users: Vec<UserSpec>,
-    /// Files on every machine, by absolute path: policies, tokens, seccomp and AppArmor profiles, registry logins.
+    /// Files on every machine, by absolute path: policies, tokens, seccomp and AppArmor profiles,
+    /// registry logins.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub host_files: BTreeMap<String, String>,
     /// How kube-scheduler is set up: a `KubeSchedulerConfiguration`.
@@ -66,18 +69,18 @@ pub struct ClusterSpec {
     pub scheduler: Option<podlab_scheduler::Configuration>,
     /// Features that are switched on although v1.36 leaves them off.
     pub feature_gates: FeatureGates,
-    /// etcd's storage quota (`--quota-backend-bytes`), like `8Gi`; beyond it, etcd rejects every write until the alarm is
-    /// disarmed.
+    /// etcd's storage quota (`--quota-backend-bytes`), like `8Gi`; beyond it, etcd rejects every
+    /// write until the alarm is disarmed.
     pub etcd_quota: String,
     /// Add-ons to install; none when absent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub addons: Vec<Addon>,
-    /// Disks, iSCSI LUNs and NFS exports that exist from the start. For a type of which none is listed, any name that a volume
-    /// uses exists and is empty.
+    /// Disks, iSCSI LUNs and NFS exports that exist from the start. For a type of which none is
+    /// listed, any name that a volume uses exists and is empty.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub disks: Vec<DiskSpec>,
-    /// The network plugin, installed as Pods. When absent, flannel is built into every machine, without Pods; `{}` gives a
-    /// cluster whose nodes wait for a plugin to be installed.
+    /// The network plugin, installed as Pods. When absent, flannel is built into every machine,
+    /// without Pods; `{}` gives a cluster whose nodes wait for a plugin to be installed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkSpec>,
     /// The cluster domain and external DNS records.
@@ -94,7 +97,8 @@ pub struct ClusterSpec {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct DnsSpec {
-    /// The domain of the cluster (`networking.dnsDomain` of kubeadm, `--cluster-domain` of the kubelets).
+    /// The domain of the cluster (`networking.dnsDomain` of kubeadm, `--cluster-domain` of the
+    /// kubelets).
     pub domain: String,
     /// External host names and their addresses, served by the nodes' upstream name server.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -142,8 +146,8 @@ pub struct Delays {
     pub watch: u64,
     /// Writing to etcd's disk (fsync).
     pub disk: u64,
-    /// The maximum delay before a kube-proxy starts to program an endpoint change; the sync itself takes longer the more rules
-    /// there are.
+    /// The maximum delay before a kube-proxy starts to program an endpoint change; the sync itself
+    /// takes longer the more rules there are.
     pub proxy: u64,
 }
 
@@ -176,8 +180,8 @@ impl Default for ClusterSpec {
 }
 
 impl Default for Delays {
-    /// A quiet data centre with SSDs: half a millisecond of network, one of watch cache, two of disk, up to half a second
-    /// until every kube-proxy has caught up (its `minSyncPeriod` is 1 s).
+    /// A quiet data centre with SSDs: half a millisecond of network, one of watch cache, two of
+    /// disk, up to half a second until every kube-proxy has caught up (its `minSyncPeriod` is 1 s).
     fn default() -> Self {
         Self { network: 500, watch: 1_000, disk: 2_000, proxy: 500_000 }
     }
@@ -186,7 +190,9 @@ impl Default for Delays {
 /// Why a cluster spec is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SpecError {
-    #[error("controlPlanes: {0} masters cannot be built; use 1, 3 or 5 (an even number tolerates no more failures)")]
+    #[error(
+        "controlPlanes: {0} masters cannot be built; use 1, 3 or 5 (an even number tolerates no more failures)"
+    )]
     ControlPlanes(u32),
     #[error("born: \"{0}\" is no instant; write it like 2026-03-01T02:00:00Z")]
     Born(String),
@@ -198,7 +204,9 @@ pub enum SpecError {
     DuplicateNode(String),
     #[error("nodes: {0} nodes are more than the 5000 that Kubernetes supports")]
     TooManyNodes(u64),
-    #[error("nodes: allocatable {resource} \"{amount}\" of pool \"{pool}\" is no quantity; write it like 500m, 4, 8Gi")]
+    #[error(
+        "nodes: allocatable {resource} \"{amount}\" of pool \"{pool}\" is no quantity; write it like 500m, 4, 8Gi"
+    )]
     Quantity { pool: String, resource: String, amount: String },
     #[error("etcdQuota: \"{0}\" is no amount; write it like 2Gi")]
     EtcdQuota(String),
@@ -206,9 +214,13 @@ pub enum SpecError {
     Mtu(u32),
     #[error("disks: \"{name}\": {why}")]
     Disk { name: String, why: String },
-    #[error("nodes: taint \"{taint}\" of pool \"{pool}\" cannot be read; write key=value:NoSchedule")]
+    #[error(
+        "nodes: taint \"{taint}\" of pool \"{pool}\" cannot be read; write key=value:NoSchedule"
+    )]
     Taint { pool: String, taint: String },
-    #[error("load: target \"{target}\" of client \"{name}\" cannot be read; write http://host:port/path")]
+    #[error(
+        "load: target \"{target}\" of client \"{name}\" cannot be read; write http://host:port/path"
+    )]
     Load { name: String, target: String },
     #[error("load: client \"{name}\" cannot send from \"{from}\"; write pod/NAME or outside")]
     LoadFrom { name: String, from: String },
@@ -218,7 +230,9 @@ pub enum SpecError {
     /// A pool's kubelet configuration is invalid.
     #[error("nodes: kubelet of pool \"{pool}\": {why}")]
     Kubelet { pool: String, why: String },
-    #[error("apiServer: kube-apiserver would not start: {0}; check authorization, apiServer.extraArgs and hostFiles")]
+    #[error(
+        "apiServer: kube-apiserver would not start: {0}; check authorization, apiServer.extraArgs and hostFiles"
+    )]
     ApiServer(String),
     #[error("users: the name \"{0}\" is empty or taken; give each user a name of their own")]
     User(String),
@@ -279,7 +293,9 @@ impl ClusterSpec {
         if !matches!(self.control_planes, 1 | 3 | 5) {
             return Err(SpecError::ControlPlanes(self.control_planes));
         }
-        if let Some(born) = self.born.as_ref().filter(|born| born.parse::<time::Timestamp>().is_err()) {
+        if let Some(born) =
+            self.born.as_ref().filter(|born| born.parse::<time::Timestamp>().is_err())
+        {
             return Err(SpecError::Born(born.clone()));
         }
         for version in self.version.iter().chain(self.nodes.iter().flat_map(|pool| &pool.version)) {
@@ -293,8 +309,11 @@ impl ClusterSpec {
         if let Some(config) = &self.scheduler {
             config.profiles().map_err(SpecError::Scheduler)?;
         }
-        if let Some(mtu) =
-            self.network.as_ref().and_then(|network| network.mtu).filter(|mtu| !(576..=9_000).contains(mtu))
+        if let Some(mtu) = self
+            .network
+            .as_ref()
+            .and_then(|network| network.mtu)
+            .filter(|mtu| !(576..=9_000).contains(mtu))
         {
             return Err(SpecError::Mtu(mtu));
         }

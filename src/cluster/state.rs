@@ -89,8 +89,12 @@ impl Cluster {
             return SimDuration::from_micros(base / 10);
         }
         // Latency is constant per pair, so that messages arrive in order.
-        let hash = from.bytes().chain(to.bytes()).fold(17_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
-        let link_delay = self.networking.fabric.link(from).delay + self.networking.fabric.link(to).delay;
+        let hash = from
+            .bytes()
+            .chain(to.bytes())
+            .fold(17_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
+        let link_delay =
+            self.networking.fabric.link(from).delay + self.networking.fabric.link(to).delay;
         SimDuration::from_micros(base + hash % (base / 2 + 1)) + link_delay
     }
 

@@ -21,15 +21,22 @@ impl Cluster {
             Signal::Input(input) => self.handle_input(*input),
             Signal::EtcdMessage { from, to, message } => self.on_etcd_message(from, to, *message),
             Signal::EtcdWake(etcd) => self.on_etcd_wake(etcd),
-            Signal::Request { server, incarnation, inbound } => self.on_request(server, incarnation, inbound),
-            Signal::Cancel { server, actor, call_id } => self.control_plane.on_cancel(server, actor, call_id),
+            Signal::Request { server, incarnation, inbound } => {
+                self.on_request(server, incarnation, inbound)
+            }
+            Signal::Cancel { server, actor, call_id } => {
+                self.control_plane.on_cancel(server, actor, call_id)
+            }
             Signal::ServerWake(server) => self.on_server_wake(server),
             Signal::Deliver { actor, incarnation, cause, incoming } => {
                 self.on_deliver(actor, incarnation, cause, *incoming)
             }
-            Signal::Timer { actor, incarnation, cause, purpose, number } => {
-                self.on_deliver(actor, incarnation, cause, Incoming::Timer(Timer::new(purpose, number)))
-            }
+            Signal::Timer { actor, incarnation, cause, purpose, number } => self.on_deliver(
+                actor,
+                incarnation,
+                cause,
+                Incoming::Timer(Timer::new(purpose, number)),
+            ),
             Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
             Signal::MachineWake(node_index) => self.on_machine_wake(node_index),
@@ -62,7 +69,8 @@ impl Cluster {
         self.call_actor(actor, cause, Some(incoming));
     }
 
-    /// Delivers a message to a component, or starts it if `incoming` is `None`, and applies its effects.
+    /// Delivers a message to a component, or starts it if `incoming` is `None`, and applies its
+    /// effects.
     pub(crate) fn call_actor(&mut self, id: ActorId, cause: CauseId, incoming: Option<Incoming>) {
         let role = self.actors[id].role;
         if let Role::MetricsServer(index) = role
@@ -91,23 +99,31 @@ impl Cluster {
             }
             Role::Bootstrap => dispatch(&mut self.control_plane.bootstrap, incoming, &mut ctx),
             Role::Network => dispatch(&mut self.networking.services, incoming, &mut ctx),
-            Role::NetworkAddon(index) => dispatch(self.networking.addons.component_mut(index), incoming, &mut ctx),
+            Role::NetworkAddon(index) => {
+                dispatch(self.networking.addons.component_mut(index), incoming, &mut ctx)
+            }
             Role::PolicyAgent => {
                 if let Some(policies) = self.networking.fabric.policies_mut() {
                     dispatch(policies, incoming, &mut ctx);
                 }
             }
-            Role::Provisioner => self.storage.built_in.call(incoming, &mut self.storage.volumes.disks, &mut ctx),
-            Role::StorageAddon(index) => {
-                self.storage.addons[index].process.call(incoming, &mut self.storage.volumes.disks, &mut ctx)
+            Role::Provisioner => {
+                self.storage.built_in.call(incoming, &mut self.storage.volumes.disks, &mut ctx)
             }
+            Role::StorageAddon(index) => self.storage.addons[index].process.call(
+                incoming,
+                &mut self.storage.volumes.disks,
+                &mut ctx,
+            ),
             Role::ApiServices => dispatch(&mut self.control_plane.api_services, incoming, &mut ctx),
             Role::MetricsServer(index) => {
                 dispatch(&mut self.monitoring.metrics_servers[index].server, incoming, &mut ctx)
             }
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
             Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
-            Role::External if self.control_plane.https_clients.includes(id) => return self.finish_https(id, incoming),
+            Role::External if self.control_plane.https_clients.includes(id) => {
+                return self.finish_https(id, incoming);
+            }
             Role::External => return self.deliver_external(id, incoming),
         }
         self.apply_effects(id);
@@ -132,32 +148,56 @@ impl Cluster {
 
         match input {
             Input::Kubectl { invocation, line, files, stdin } => {
-                let workspace =
-                    Workspace { files: to_workspace_files(&files), stdin: stdin.map(Into::into), has_terminal: false };
+                let workspace = Workspace {
+                    files: to_workspace_files(&files),
+                    stdin: stdin.map(Into::into),
+                    has_terminal: false,
+                };
                 let program = self.kubectl.new_invocation(invocation, &line, workspace);
                 self.run_kubectl(invocation, "kubectl", line, program);
             }
             Input::AtTerminal { invocation, line, files } => {
-                let workspace = Workspace { files: to_workspace_files(&files), stdin: None, has_terminal: true };
+                let workspace = Workspace {
+                    files: to_workspace_files(&files),
+                    stdin: None,
+                    has_terminal: true,
+                };
                 let program = self.kubectl.new_invocation(invocation, &line, workspace);
                 self.run_kubectl(invocation, "kubectl", line, program);
             }
             Input::Typed { invocation, bytes } => self.on_terminal_input(invocation, bytes),
-            Input::Edited { invocation, text } => self.reply_to_kubectl(invocation, Reply::Edited(text)),
+            Input::Edited { invocation, text } => {
+                self.reply_to_kubectl(invocation, Reply::Edited(text))
+            }
             Input::Interrupt { invocation } => self.reply_to_kubectl(invocation, Reply::Interrupt),
-            // Faults are validated on submission; one that has become invalid since is only recorded in the trace.
+            // Faults are validated on submission; one that has become invalid since is only
+            // recorded in the trace.
             Input::Fault(fault) => {
                 if let Err(error) = self.apply_fault(&fault) {
-                    self.record(CauseId::NONE, "fault", fault.name(), &fault.target(), &error.to_string());
+                    self.record(
+                        CauseId::NONE,
+                        "fault",
+                        fault.name(),
+                        &fault.target(),
+                        &error.to_string(),
+                    );
                 }
             }
             Input::Api { call, request } => self.on_external_request(call, *request),
             Input::Hangup { call } => self.on_external_hangup(call),
-            Input::StreamData { call, bytes } => self.on_stream_input(call, &StreamInput::Bytes(bytes)),
+            Input::StreamData { call, bytes } => {
+                self.on_stream_input(call, &StreamInput::Bytes(bytes))
+            }
             Input::StreamEnd { call } => self.on_stream_input(call, &StreamInput::Eof),
-            Input::Resize { call, columns, rows } => self.on_stream_input(call, &StreamInput::Resize(columns, rows)),
-            Input::Forward { call, connection, port, request } => self.on_port_forward(call, connection, port, request),
-            Input::StartLoad { load } => self.schedule_after(podlab_engine::SimDuration::ZERO, Signal::Load(load)),
+            Input::Resize { call, columns, rows } => {
+                self.on_stream_input(call, &StreamInput::Resize(columns, rows))
+            }
+            Input::Forward { call, connection, port, request } => {
+                self.on_port_forward(call, connection, port, request)
+            }
+            Input::StartLoad { load } => {
+                self.schedule_after(podlab_engine::SimDuration::ZERO, Signal::Load(load))
+            }
             Input::Note(text) => {
                 self.record(CauseId::NONE, "learner", "note", "", &text);
             }
@@ -165,7 +205,11 @@ impl Cluster {
     }
 }
 
-fn dispatch(component: &mut (impl Component + ?Sized), incoming: Option<Incoming>, ctx: &mut Ctx<'_>) {
+fn dispatch(
+    component: &mut (impl Component + ?Sized),
+    incoming: Option<Incoming>,
+    ctx: &mut Ctx<'_>,
+) {
     match incoming {
         Some(incoming) => component.handle(incoming, ctx),
         None => component.start(ctx),

@@ -1,4 +1,5 @@
-//! Persistent storage: the disks, the volume plugins of the nodes, and the controllers of CSI drivers and snapshots.
+//! Persistent storage: the disks, the volume plugins of the nodes, and the controllers of CSI
+//! drivers and snapshots.
 
 use podlab_engine::CauseId;
 use podlab_machine::ContainerId;
@@ -12,7 +13,8 @@ use crate::state::Cluster;
 
 const SNAPSHOT_CONTROLLER: &str = "snapshot-controller";
 /// Component names in the image catalogue.
-pub(crate) const COMPONENTS: [&str; 3] = [Driver::GcePd.name(), Driver::AwsEbs.name(), SNAPSHOT_CONTROLLER];
+pub(crate) const COMPONENTS: [&str; 3] =
+    [Driver::GcePd.name(), Driver::AwsEbs.name(), SNAPSHOT_CONTROLLER];
 
 #[derive(Clone)]
 pub(crate) struct Storage {
@@ -46,7 +48,12 @@ impl Cluster {
         &self.storage.volumes.disks
     }
 
-    pub(crate) fn start_storage_addon(&mut self, node_index: NodeIndex, container: ContainerId, cause: CauseId) {
+    pub(crate) fn start_storage_addon(
+        &mut self,
+        node_index: NodeIndex,
+        container: ContainerId,
+        cause: CauseId,
+    ) {
         let machine = &self.nodes[node_index].machine;
         let (agent, process) = match Driver::in_container(container, Service::Controller, machine) {
             Some(driver) => (driver.name(), ControllerProcess::driver(driver)),
@@ -57,7 +64,9 @@ impl Cluster {
             None => return,
         };
         let role = Role::StorageAddon(self.storage.addons.next_index());
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, agent) else { return };
+        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, agent) else {
+            return;
+        };
         self.storage.addons.push(StorageAddon { node_index, container, process });
         self.call_actor(actor, cause, None);
     }

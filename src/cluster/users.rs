@@ -1,4 +1,5 @@
-//! The users of a cluster specification: their entries in the kubeconfig, and the bindings for their roles.
+//! The users of a cluster specification: their entries in the kubeconfig, and the bindings for
+//! their roles.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -49,7 +50,8 @@ impl UserSpec {
     }
 
     fn auth_info(&self) -> AuthInfo {
-        let groups: Vec<&str> = self.groups.iter().map(String::as_str).chain([User::AUTHENTICATED]).collect();
+        let groups: Vec<&str> =
+            self.groups.iter().map(String::as_str).chain([User::AUTHENTICATED]).collect();
         AuthInfo {
             certificate: (self.token.is_none() && self.password.is_none())
                 .then(|| Arc::new(User::new(&self.name, &groups))),
@@ -66,9 +68,18 @@ impl UserSpec {
             UserRole::ProjectAdmin => ("admin", Some(self.namespace().to_owned())),
             UserRole::Administrator => ("cluster-admin", None),
         };
-        let metadata = ObjectMeta { name: Some(format!("{}-{role}", self.name)), namespace, ..ObjectMeta::default() };
-        let role_ref = RoleRef { kind: "ClusterRole".into(), name: role.into(), ..RoleRef::default() };
-        let subjects = Some(vec![Subject { kind: "User".into(), name: self.name.clone(), ..Subject::default() }]);
+        let metadata = ObjectMeta {
+            name: Some(format!("{}-{role}", self.name)),
+            namespace,
+            ..ObjectMeta::default()
+        };
+        let role_ref =
+            RoleRef { kind: "ClusterRole".into(), name: role.into(), ..RoleRef::default() };
+        let subjects = Some(vec![Subject {
+            kind: "User".into(),
+            name: self.name.clone(),
+            ..Subject::default()
+        }]);
         Some(match metadata.namespace {
             Some(_) => RoleBinding { metadata, role_ref, subjects }.into(),
             None => ClusterRoleBinding { metadata, role_ref, subjects }.into(),
@@ -81,7 +92,9 @@ impl ClusterSpec {
     #[must_use]
     pub fn kubeconfig(&self) -> Kubeconfig {
         let mut config = Kubeconfig::admin("default");
-        self.users.iter().for_each(|user| config.add(&user.name, user.auth_info(), user.namespace()));
+        self.users
+            .iter()
+            .for_each(|user| config.add(&user.name, user.auth_info(), user.namespace()));
         config
     }
 

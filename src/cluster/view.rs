@@ -64,9 +64,12 @@ impl Cluster {
     /// Whether a machine has power.
     #[must_use]
     pub fn is_on(&self, name: &str) -> bool {
-        let control_plane = self.control_plane.nodes.iter().find(|control_plane| &*control_plane.name == name);
-        control_plane
-            .map_or_else(|| self.node(name).is_some_and(|node| node.is_on), |control_plane| control_plane.is_on)
+        let control_plane =
+            self.control_plane.nodes.iter().find(|control_plane| &*control_plane.name == name);
+        control_plane.map_or_else(
+            || self.node(name).is_some_and(|node| node.is_on),
+            |control_plane| control_plane.is_on,
+        )
     }
 
     /// Whether the `Partition` fault has cut a machine off, so that `Heal` reconnects it.
@@ -87,7 +90,8 @@ impl Cluster {
         self.control_plane.balancer.is_healthy(ControlPlaneIndex(control_plane))
     }
 
-    /// The store of the etcd member with the highest revision. Unlike `kubectl`, screens can read it without a quorum.
+    /// The store of the etcd member with the highest revision. Unlike `kubectl`, screens can read
+    /// it without a quorum.
     #[must_use]
     pub fn store(&self) -> Option<&Store<Stored>> {
         let current = self.control_plane.etcd_peers.current_group;
@@ -119,12 +123,14 @@ impl Cluster {
         self.store().map_or(0, |store| store.count(&storage_key::range(kind, "")))
     }
 
-    /// Stays the same while no object of this kind changes: the revision of the last change, or of the compaction after it.
+    /// Stays the same while no object of this kind changes: the revision of the last change, or of
+    /// the compaction after it.
     #[must_use]
     pub fn revision_of(&self, kind: Kind) -> u64 {
         let Some(store) = self.store() else { return 0 };
         let range = storage_key::range(kind, "");
-        let last = store.events(&range, store.compacted()).ok().and_then(|mut events| events.next_back());
+        let last =
+            store.events(&range, store.compacted()).ok().and_then(|mut events| events.next_back());
         last.map_or(store.compacted(), |event| event.revision).0
     }
 
@@ -147,10 +153,14 @@ impl Cluster {
     #[must_use]
     pub fn last_cause(&self, key: &ObjectKey) -> Option<CauseId> {
         let path = storage_key::for_object(key.kind, &key.namespace, &key.name);
-        let stored = self.store().and_then(|store| store.get(&path)).map(|entry| entry.value.cause());
-        let stored = stored.map(|cause| if cause.is_some() { cause } else { self.fast_start.cause });
+        let stored =
+            self.store().and_then(|store| store.get(&path)).map(|entry| entry.value.cause());
+        let stored =
+            stored.map(|cause| if cause.is_some() { cause } else { self.fast_start.cause });
         let named = key.path();
-        stored.or_else(|| self.trace.iter().rev().find(|(_, cause)| *cause.object == *named).map(|(id, _)| id))
+        stored.or_else(|| {
+            self.trace.iter().rev().find(|(_, cause)| *cause.object == *named).map(|(id, _)| id)
+        })
     }
 
     /// The revision of the store.
@@ -159,7 +169,8 @@ impl Cluster {
         self.store().map_or(0, |store| store.revision().0)
     }
 
-    /// The revision to resume from, and the Events written after revision `after` with their write times, oldest first.
+    /// The revision to resume from, and the Events written after revision `after` with their write
+    /// times, oldest first.
     #[must_use]
     pub fn events_after(&self, after: u64) -> (u64, Vec<(SimTime, Arc<Event>)>) {
         let Some(store) = self.store() else { return (after, Vec::new()) };
@@ -193,8 +204,10 @@ impl Cluster {
     /// The Events that exist, the last written first. Only those that are taken are unpacked.
     pub fn latest_events(&self) -> impl Iterator<Item = Arc<Event>> {
         let range = storage_key::range(Kind::Event, "");
-        let entries: Vec<_> = self.store().into_iter().flat_map(|store| store.iter(&range)).cloned().collect();
-        let mut order: BinaryHeap<_> = entries.iter().map(|entry| entry.mod_revision).zip(0..entries.len()).collect();
+        let entries: Vec<_> =
+            self.store().into_iter().flat_map(|store| store.iter(&range)).cloned().collect();
+        let mut order: BinaryHeap<_> =
+            entries.iter().map(|entry| entry.mod_revision).zip(0..entries.len()).collect();
         std::iter::from_fn(move || Stored::read_as(&entries[order.pop()?.1]))
     }
 
@@ -212,14 +225,24 @@ impl Cluster {
             ));
         };
         let options = LogOptions { previous: is_previous, ..LogOptions::default() };
-        cluster_node.kubelet.logs(&pod.namespace, &pod.name, &options, &cluster_node.machine, self.now)
+        cluster_node.kubelet.logs(
+            &pod.namespace,
+            &pod.name,
+            &options,
+            &cluster_node.machine,
+            self.now,
+        )
     }
 
     /// Sends a GET to the kubelet's HTTP server; `None` for an unknown path.
     ///
     /// # Errors
     /// The connection error, worded like Go's dialer.
-    pub fn ask_kubelet_server(&self, node: &str, path: &str) -> Result<Option<(&'static str, String)>, &'static str> {
+    pub fn ask_kubelet_server(
+        &self,
+        node: &str,
+        path: &str,
+    ) -> Result<Option<(&'static str, String)>, &'static str> {
         let Some(cluster_node) = self.node(node).filter(|cluster_node| cluster_node.is_on) else {
             return Err("i/o timeout");
         };
@@ -235,8 +258,15 @@ impl Cluster {
     #[must_use]
     pub fn pods_on(&self, node: &str) -> Vec<Arc<Pod>> {
         let Some(store) = self.store() else { return Vec::new() };
-        match self.control_plane.nodes.iter().find_map(|control_plane| control_plane.server.pods_on(node, store)) {
-            Some(entries) => entries.iter().filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned()).collect(),
+        match self
+            .control_plane
+            .nodes
+            .iter()
+            .find_map(|control_plane| control_plane.server.pods_on(node, store))
+        {
+            Some(entries) => {
+                entries.iter().filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned()).collect()
+            }
             None => self.all::<Pod>().into_iter().filter(|pod| pod.node_name() == node).collect(),
         }
     }
@@ -254,14 +284,35 @@ impl Cluster {
                 since,
             };
             let actor = |id: ActorId| &self.actors[id];
-            let (scheduler, manager) = (actor(control_plane.scheduler.0), actor(control_plane.manager.0));
+            let (scheduler, manager) =
+                (actor(control_plane.scheduler.0), actor(control_plane.manager.0));
             let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
-            states.push(state(ComponentName::Etcd, control_plane.is_etcd_running(), is_etcd_leader, SimTime::ZERO));
-            states.push(state(ComponentName::KubeApiserver, control_plane.is_server_running(), false, SimTime::ZERO));
+            states.push(state(
+                ComponentName::Etcd,
+                control_plane.is_etcd_running(),
+                is_etcd_leader,
+                SimTime::ZERO,
+            ));
+            states.push(state(
+                ComponentName::KubeApiserver,
+                control_plane.is_server_running(),
+                false,
+                SimTime::ZERO,
+            ));
             let is_leader = scheduler.is_up && control_plane.scheduler.1.leads();
-            states.push(state(ComponentName::KubeScheduler, scheduler.is_up, is_leader, scheduler.started_at));
+            states.push(state(
+                ComponentName::KubeScheduler,
+                scheduler.is_up,
+                is_leader,
+                scheduler.started_at,
+            ));
             let is_leader = manager.is_up && control_plane.manager.1.leads();
-            states.push(state(ComponentName::KubeControllerManager, manager.is_up, is_leader, manager.started_at));
+            states.push(state(
+                ComponentName::KubeControllerManager,
+                manager.is_up,
+                is_leader,
+                manager.started_at,
+            ));
         }
         for node in self.nodes.iter() {
             let actor = &self.actors[node.actor];

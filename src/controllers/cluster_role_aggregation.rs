@@ -1,8 +1,8 @@
-//! The ClusterRole aggregation controller: a role with an `aggregationRule` gets the rules of all roles that its
-//! selectors match.
+//! The ClusterRole aggregation controller: a role with an `aggregationRule` gets the rules of all
+//! roles that its selectors match.
 //!
-//! Models `pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`. Upstream writes by server-side apply,
-//! here it is an update: the rules are the same.
+//! Models `pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go`. Upstream
+//! writes by server-side apply, here it is an update: the rules are the same.
 
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Verb};
 use podlab_model::rbac::{AggregationRule, ClusterRole, PolicyRule};
@@ -29,7 +29,13 @@ impl Controller for ClusterRoleAggregation {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(role) = caches.get::<ClusterRole>("", &key.name) else { return Plan::none() };
         let Some(aggregation) = &role.aggregation_rule else { return Plan::none() };
         let rules = gathered(role, aggregation, caches);
@@ -56,8 +62,10 @@ fn gathered(own: &ClusterRole, aggregation: &AggregationRule, caches: &Caches) -
     let mut rules: Vec<PolicyRule> = Vec::new();
     for selector in aggregation.cluster_role_selectors.iter().flatten() {
         let Ok(selector) = Selector::from_typed(Some(selector)) else { continue };
-        let found = roles(caches)
-            .filter(|role| role.metadata.name() != own.metadata.name() && selector.matches(role.metadata.label_map()));
+        let found = roles(caches).filter(|role| {
+            role.metadata.name() != own.metadata.name()
+                && selector.matches(role.metadata.label_map())
+        });
         for rule in found.flat_map(|role| role.rules.iter().flatten()) {
             if !rules.contains(rule) {
                 rules.push(rule.clone());

@@ -1,6 +1,8 @@
-//! ControllerRevisions: the earlier Pod templates of a StatefulSet or DaemonSet, which make a rollback possible.
+//! ControllerRevisions: the earlier Pod templates of a StatefulSet or DaemonSet, which make a
+//! rollback possible.
 //!
-//! Models `pkg/controller/history/controller_history.go`, and `snapshot` of `pkg/controller/daemon/update.go`.
+//! Models `pkg/controller/history/controller_history.go`, and `snapshot` of
+//! `pkg/controller/daemon/update.go`.
 
 use std::sync::Arc;
 
@@ -54,7 +56,9 @@ impl History {
         // Revisions that the selector no longer matches are kept: no other owner could use them.
         claim.claimed.append(&mut claim.release);
         let mut all = claim.claimed.clone();
-        all.sort_by_cached_key(|one| (one.revision, one.metadata.created_at(), one.metadata.name().to_owned()));
+        all.sort_by_cached_key(|one| {
+            (one.revision, one.metadata.created_at(), one.metadata.name().to_owned())
+        });
         (Self { all }, claim)
     }
 
@@ -63,8 +67,8 @@ impl History {
         self.all.iter().find(|one| one.metadata.name() == name)
     }
 
-    /// The revision of `template`, or a new one. `owner` is an object of `kind`; `collisions` counts its hash
-    /// collisions so far.
+    /// The revision of `template`, or a new one. `owner` is an object of `kind`; `collisions`
+    /// counts its hash collisions so far.
     #[must_use]
     pub fn template_revision(
         &self,
@@ -75,22 +79,32 @@ impl History {
     ) -> TemplateRevision {
         let data = data(template);
         let next = self.all.last().map_or(0, |last| last.revision).wrapping_add(1);
-        let known = self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
+        let known =
+            self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
         match known {
-            Some(known) if known.revision.wrapping_add(1) == next => TemplateRevision::Current(Arc::clone(known)),
+            Some(known) if known.revision.wrapping_add(1) == next => {
+                TemplateRevision::Current(Arc::clone(known))
+            }
             Some(known) => {
                 let mut earlier = (**known).clone();
                 earlier.revision = next;
                 TemplateRevision::Earlier(earlier)
             }
-            None => TemplateRevision::New(revision(kind, owner, template, data, (next, collisions))),
+            None => {
+                TemplateRevision::New(revision(kind, owner, template, data, (next, collisions)))
+            }
         }
     }
 
     /// The oldest unused revisions beyond `limit`.
     #[must_use]
-    pub fn surplus(&self, limit: usize, is_live: impl Fn(&str) -> bool) -> Vec<Arc<ControllerRevision>> {
-        let unused: Vec<_> = self.all.iter().filter(|one| !is_live(one.metadata.name())).cloned().collect();
+    pub fn surplus(
+        &self,
+        limit: usize,
+        is_live: impl Fn(&str) -> bool,
+    ) -> Vec<Arc<ControllerRevision>> {
+        let unused: Vec<_> =
+            self.all.iter().filter(|one| !is_live(one.metadata.name())).cloned().collect();
         let count = unused.len().saturating_sub(limit);
         unused.into_iter().take(count).collect()
     }
@@ -132,12 +146,14 @@ fn revision(
     data: Value,
     (number, collisions): (i64, Option<i32>),
 ) -> ControllerRevision {
-    // The name of a DaemonSet's revision has the hash of the template, that of a StatefulSet's the hash of the data.
+    // The name of a DaemonSet's revision has the hash of the template, that of a StatefulSet's the
+    // hash of the data.
     let (label, hash) = match kind {
         Kind::DaemonSet => (REVISION_LABEL, hash::hash(template, collisions)),
         _ => (HASH_LABEL, hash_of_data(&data, collisions)),
     };
-    let mut labels = template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
+    let mut labels =
+        template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
     labels.insert(label.into(), hash.clone());
     ControllerRevision {
         metadata: ObjectMeta {
@@ -156,7 +172,8 @@ fn revision(
 /// Source: `HashControllerRevision`.
 fn hash_of_data(data: &Value, collisions: Option<i32>) -> String {
     // Go escapes these characters in JSON.
-    let text = data.to_string().replace('&', "\\u0026").replace('<', "\\u003c").replace('>', "\\u003e");
+    let text =
+        data.to_string().replace('&', "\\u0026").replace('<', "\\u003c").replace('>', "\\u003e");
     let bytes = format!("{text}{}", collisions.unwrap_or(0));
     go_dump::safe_encode(go_dump::fnv32(bytes.as_bytes()))
 }

@@ -1,5 +1,5 @@
-//! Owner references of controllers: which objects an owner has, which orphans it adopts, and which objects it
-//! releases.
+//! Owner references of controllers: which objects an owner has, which orphans it adopts, and which
+//! objects it releases.
 //!
 //! Models `pkg/controller/controller_ref_manager.go`.
 
@@ -8,7 +8,9 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_client::{Body, Caches, Ctx, Delta, Enqueue, Outcome, PatchType, Reason, Request, Verb, Verdict};
+use podlab_client::{
+    Body, Caches, Ctx, Delta, Enqueue, Outcome, PatchType, Reason, Request, Verb, Verdict,
+};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
@@ -60,7 +62,8 @@ impl<R> Default for ClaimedObjects<R> {
     }
 }
 
-/// Compares `owned`, the objects that name `owner` as their controller, and `orphans` with the selector of the owner.
+/// Compares `owned`, the objects that name `owner` as their controller, and `orphans` with the
+/// selector of the owner.
 pub fn claim_objects<'a, R: Resource>(
     owner: &ObjectMeta,
     selector: &Selector,
@@ -89,10 +92,12 @@ pub fn claim_objects<'a, R: Resource>(
 }
 
 impl<R: Resource> ClaimedObjects<R> {
-    /// Before an adoption the owner is read from the API server, as the cached one may have been replaced.
+    /// Before an adoption the owner is read from the API server, as the cached one may have been
+    /// replaced.
     #[must_use]
     pub fn owner_check(&self, kind: Kind, owner: &ObjectMeta, ctx: &Ctx<'_>) -> Option<Request> {
-        (!self.adopt.is_empty()).then(|| ctx.request(Verb::Get, kind, owner.namespace()).named(owner.name()))
+        (!self.adopt.is_empty())
+            .then(|| ctx.request(Verb::Get, kind, owner.namespace()).named(owner.name()))
     }
 
     /// The patches that adopt and release.
@@ -103,27 +108,41 @@ impl<R: Resource> ClaimedObjects<R> {
 
     /// The same patches, which also add or remove a finalizer.
     #[must_use]
-    pub fn patches_with(&self, finalizer: Option<&str>, kind: Kind, owner: &ObjectMeta, ctx: &Ctx<'_>) -> Vec<Request> {
+    pub fn patches_with(
+        &self,
+        finalizer: Option<&str>,
+        kind: Kind,
+        owner: &ObjectMeta,
+        ctx: &Ctx<'_>,
+    ) -> Vec<Request> {
         let adopt = |one: &Arc<R>| {
             let finalizers = finalizer.map(|name| ("finalizers", json!([name])));
             patch(ctx, one.as_ref(), json!([controller_reference(kind, owner)]), finalizers)
         };
         let release = |one: &Arc<R>| {
-            let finalizers = finalizer.map(|name| ("$deleteFromPrimitiveList/finalizers", json!([name])));
+            let finalizers =
+                finalizer.map(|name| ("$deleteFromPrimitiveList/finalizers", json!([name])));
             patch(ctx, one.as_ref(), json!([{"$patch": "delete", "uid": owner.uid()}]), finalizers)
         };
         self.adopt.iter().map(adopt).chain(self.release.iter().map(release)).collect()
     }
 }
 
-fn patch<R: Resource>(ctx: &Ctx<'_>, object: &R, references: Value, more: Option<(&str, Value)>) -> Request {
+fn patch<R: Resource>(
+    ctx: &Ctx<'_>,
+    object: &R,
+    references: Value,
+    more: Option<(&str, Value)>,
+) -> Request {
     let meta = object.meta();
     // With the UID the patch fails if the object was replaced by another one of the same name.
     let mut body = json!({"metadata": {"ownerReferences": references, "uid": meta.uid()}});
     if let Some((field, value)) = more {
         body["metadata"][field] = value;
     }
-    ctx.request(Verb::Patch, R::KIND, meta.namespace()).named(meta.name()).body(Body::Patch(PatchType::Strategic, body))
+    ctx.request(Verb::Patch, R::KIND, meta.namespace())
+        .named(meta.name())
+        .body(Body::Patch(PatchType::Strategic, body))
 }
 
 /// Enqueues the owners of one kind whose selector matches an orphan.
@@ -145,18 +164,20 @@ pub fn enqueue_adopters<O: Resource>(
     }
 }
 
-/// The verdict for a patch of [`ClaimedObjects::patches`]. It is not repeated when the object was deleted or
-/// replaced.
+/// The verdict for a patch of [`ClaimedObjects::patches`]. It is not repeated when the object was
+/// deleted or replaced.
 #[must_use]
 pub fn patch_verdict(outcome: &Outcome) -> Verdict {
     match outcome {
-        Err(status) if !status.is(Reason::NotFound) && !status.is(Reason::Invalid) => Verdict::Retry,
+        Err(status) if !status.is(Reason::NotFound) && !status.is(Reason::Invalid) => {
+            Verdict::Retry
+        }
         _ => Verdict::Continue,
     }
 }
 
-/// The verdict for the answer to [`ClaimedObjects::owner_check`]. An owner that was replaced or is being deleted must
-/// not adopt.
+/// The verdict for the answer to [`ClaimedObjects::owner_check`]. An owner that was replaced or is
+/// being deleted must not adopt.
 #[must_use]
 pub fn owner_check_verdict(uid: &str, outcome: &Outcome) -> Verdict {
     let same = |object: &Object| object.meta().uid() == uid && !object.meta().is_terminating();

@@ -1,19 +1,21 @@
-//! The finalizer of CustomResourceDefinitions: deletes all objects of a definition before the definition itself is
-//! deleted.
+//! The finalizer of CustomResourceDefinitions: deletes all objects of a definition before the
+//! definition itself is deleted.
 //!
-//! Models `apiextensions-apiserver/pkg/controller/finalizer`, which upstream runs inside the API server.
+//! Models `apiextensions-apiserver/pkg/controller/finalizer`, which upstream runs inside the API
+//! server.
 
 use serde_json::json;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, PatchType, Payload, Plan, Reason,
-    Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, PatchType,
+    Payload, Plan, Reason, Recorder, Verb, Verdict,
 };
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::{Kind, Meta, ObjectKey};
 
-/// The API server adds it when a CustomResourceDefinition is deleted. Source: `CustomResourceCleanupFinalizer`.
+/// The API server adds it when a CustomResourceDefinition is deleted. Source:
+/// `CustomResourceCleanupFinalizer`.
 const FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
 const DELETE: u64 = 1;
@@ -39,25 +41,41 @@ impl Controller for CustomResourceFinalizer {
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         let meta = object.meta();
-        if object.kind() == Kind::CustomResourceDefinition && meta.is_terminating() && meta.has_finalizer(FINALIZER) {
+        if object.kind() == Kind::CustomResourceDefinition
+            && meta.is_terminating()
+            && meta.has_finalizer(FINALIZER)
+        {
             enqueue.add(object.key());
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(definition) = caches.get::<CustomResourceDefinition>("", &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(definition) = caches.get::<CustomResourceDefinition>("", &key.name) else {
+            return Plan::none();
+        };
         let meta = &definition.metadata;
         if !meta.is_terminating() || !meta.has_finalizer(FINALIZER) {
             return Plan::none();
         }
-        let kept: Vec<&String> = meta.finalizers.iter().flatten().filter(|one| *one != FINALIZER).collect();
-        let patch = json!({"metadata": {"finalizers": kept, "resourceVersion": meta.resource_version}});
+        let kept: Vec<&String> =
+            meta.finalizers.iter().flatten().filter(|one| *one != FINALIZER).collect();
+        let patch =
+            json!({"metadata": {"finalizers": kept, "resourceVersion": meta.resource_version}});
         let request = ctx.request(Verb::Patch, key.kind, "").named(key.name.clone());
-        let finalize = Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };
+        let finalize =
+            Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };
         let Some(kind) = kinds_of(definition).into_iter().next() else {
             return Plan::none().stage(vec![finalize]);
         };
-        let delete = ctx.request(Verb::DeleteCollection, kind, "").body(Body::Delete(DeleteOptions::default()));
+        let delete = ctx
+            .request(Verb::DeleteCollection, kind, "")
+            .body(Body::Delete(DeleteOptions::default()));
         let list = ctx.request(Verb::List, kind, "");
         Plan::none()
             .stage(vec![Call { request: delete, tag: DELETE }])

@@ -1,5 +1,5 @@
-//! The EndpointSlice mirroring controller: copies Endpoints that users have written for a Service without a selector
-//! to slices.
+//! The EndpointSlice mirroring controller: copies Endpoints that users have written for a Service
+//! without a selector to slices.
 //!
 //! Models `pkg/controller/endpointslicemirroring`.
 
@@ -8,8 +8,8 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
-    Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
+    Reason, Recorder, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
@@ -36,7 +36,8 @@ const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// `--mirroring-max-endpoints-per-subset`.
 const MAX_PER_SUBSET: usize = 1000;
 /// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
-const BACKOFF: (SimDuration, SimDuration) = (SimDuration::from_secs(1), SimDuration::from_secs(100));
+const BACKOFF: (SimDuration, SimDuration) =
+    (SimDuration::from_secs(1), SimDuration::from_secs(100));
 
 /// Address family and ports.
 type SliceKey = (&'static str, PortKey);
@@ -68,23 +69,36 @@ impl Controller for EndpointSliceMirroringController {
         match object.kind() {
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
             Kind::Endpoints
-                if !is_mirrored(object.meta()) && delta.old.as_ref().is_none_or(|old| !is_mirrored(old.meta())) => {}
+                if !is_mirrored(object.meta())
+                    && delta.old.as_ref().is_none_or(|old| !is_mirrored(old.meta())) => {}
             _ => enqueue.add(ObjectKey::new(Kind::Endpoints, object.namespace(), object.name())),
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let of_service = |slice: &&Arc<EndpointSlice>| {
-            slice.metadata.label(SERVICE_NAME) == Some(&*key.name) && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
+            slice.metadata.label(SERVICE_NAME) == Some(&*key.name)
+                && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
         };
-        let existing: Vec<_> = caches.list::<EndpointSlice>(&key.namespace).filter(of_service).cloned().collect();
+        let existing: Vec<_> =
+            caches.list::<EndpointSlice>(&key.namespace).filter(of_service).cloned().collect();
         let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name);
         let service = caches.get::<Service>(&key.namespace, &key.name);
-        let is_by_hand = |service: &&Arc<Service>| service.spec.as_ref().is_none_or(|spec| spec.selector.is_none());
+        let is_by_hand = |service: &&Arc<Service>| {
+            service.spec.as_ref().is_none_or(|spec| spec.selector.is_none())
+        };
         let endpoints = endpoints.filter(|endpoints| is_mirrored(&endpoints.metadata));
         let (Some(endpoints), Some(_)) = (endpoints, service.filter(is_by_hand)) else {
             self.tracker.forget(key);
-            return existing.iter().fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx).request));
+            return existing
+                .iter()
+                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx).request));
         };
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
@@ -170,7 +184,9 @@ fn wanted(
                 (_, Ok(ip)) => {
                     remaining -= 1;
                     let family = if ip.is_ipv4() { "IPv4" } else { "IPv6" };
-                    let entry = wanted.entry((family, port_key(&ports))).or_insert_with(|| (ports.clone(), Vec::new()));
+                    let entry = wanted
+                        .entry((family, port_key(&ports)))
+                        .or_insert_with(|| (ports.clone(), Vec::new()));
                     entry.1.push(endpoint(address, ip, ready));
                 }
             }
@@ -178,7 +194,8 @@ fn wanted(
     }
     let object = Object::from(Arc::clone(endpoints));
     if invalid > 0 {
-        let text = format!("Skipped {invalid} invalid IP addresses when mirroring to EndpointSlices");
+        let text =
+            format!("Skipped {invalid} invalid IP addresses when mirroring to EndpointSlices");
         recorder.event(ctx, &object, EventType::Warning, "InvalidIPAddress", text);
     }
     if skipped > 0 {
@@ -203,7 +220,10 @@ fn port(port: &podlab_model::core::EndpointPort) -> EndpointPort {
 fn endpoint(address: &EndpointAddress, ip: IpAddr, ready: bool) -> Endpoint {
     Endpoint {
         addresses: vec![ip.to_string()],
-        conditions: Some(EndpointConditions { ready: Some(ready), ..EndpointConditions::default() }),
+        conditions: Some(EndpointConditions {
+            ready: Some(ready),
+            ..EndpointConditions::default()
+        }),
         target_ref: address.target_ref.clone(),
         node_name: address.node_name.clone(),
         hostname: address.hostname.clone().filter(|name| !name.is_empty()),
@@ -211,7 +231,8 @@ fn endpoint(address: &EndpointAddress, ip: IpAddr, ready: bool) -> Endpoint {
     }
 }
 
-/// One slice for each address family and list of ports. Existing slices are reused, and the rest is deleted.
+/// One slice for each address family and list of ports. Existing slices are reused, and the rest is
+/// deleted.
 fn plan(
     endpoints: &Endpoints,
     existing: &[Arc<EndpointSlice>],
@@ -222,7 +243,8 @@ fn plan(
     let (mut create, mut update) = (Vec::new(), Vec::new());
     for ((family, key), (ports, members)) in wanted {
         let fits = |slice: &&Arc<EndpointSlice>| {
-            slice.address_type == family && port_key(slice.ports.as_deref().unwrap_or_default()) == key
+            slice.address_type == family
+                && port_key(slice.ports.as_deref().unwrap_or_default()) == key
         };
         let found = spare.iter().position(fits).map(|index| spare.remove(index));
         let slice = slice(endpoints, family, ports, members);
@@ -246,7 +268,12 @@ fn plan(
     spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx).request))
 }
 
-fn slice(endpoints: &Endpoints, family: &str, ports: Vec<EndpointPort>, members: Vec<Endpoint>) -> EndpointSlice {
+fn slice(
+    endpoints: &Endpoints,
+    family: &str,
+    ports: Vec<EndpointPort>,
+    members: Vec<Endpoint>,
+) -> EndpointSlice {
     let mut labels = endpoints.metadata.labels.clone().unwrap_or_default();
     labels.insert(SERVICE_NAME.into(), endpoints.metadata.name().to_owned());
     labels.insert(MANAGED_BY.into(), MANAGER.into());
@@ -259,7 +286,10 @@ fn slice(endpoints: &Endpoints, family: &str, ports: Vec<EndpointPort>, members:
             namespace: endpoints.metadata.namespace.clone(),
             labels: Some(labels),
             annotations: Some(annotations).filter(|annotations| !annotations.is_empty()),
-            owner_references: Some(vec![controller_reference(Kind::Endpoints, &endpoints.metadata)]),
+            owner_references: Some(vec![controller_reference(
+                Kind::Endpoints,
+                &endpoints.metadata,
+            )]),
             ..ObjectMeta::default()
         },
         address_type: family.to_owned(),
@@ -275,7 +305,8 @@ fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
         all.sort_by(|one, two| one.addresses.cmp(&two.addresses));
         all
     };
-    let annotations = |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_else(|| none.clone());
+    let annotations =
+        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_else(|| none.clone());
     old.metadata.labels == new.metadata.labels
         && annotations(old) == annotations(new)
         && old.metadata.owners().first().map(|owner| &owner.uid)
@@ -291,7 +322,8 @@ fn renamed(mut slice: EndpointSlice, old: &EndpointSlice) -> EndpointSlice {
 }
 
 fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Call {
-    let options = DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
+    let options =
+        DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
     Call { request: request.named(slice.metadata.name()).body(Body::Delete(options)), tag: 0 }
 }

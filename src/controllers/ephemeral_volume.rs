@@ -1,4 +1,5 @@
-//! Generic ephemeral volumes: creates the claim `POD-VOLUME`, which the Pod owns, so that it is deleted with the Pod.
+//! Generic ephemeral volumes: creates the claim `POD-VOLUME`, which the Pod owns, so that it is
+//! deleted with the Pod.
 //!
 //! Models `pkg/controller/volume/ephemeral/controller.go`.
 
@@ -29,7 +30,11 @@ impl Controller for EphemeralVolumeController {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let mut add = |pod: &Arc<Pod>| {
             if pod.spec.volumes.iter().flatten().any(|volume| volume.ephemeral.is_some()) {
-                enqueue.add(ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()));
+                enqueue.add(ObjectKey::new(
+                    Kind::Pod,
+                    pod.metadata.namespace(),
+                    pod.metadata.name(),
+                ));
             }
         };
         match delta.object() {
@@ -41,12 +46,21 @@ impl Controller for EphemeralVolumeController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let pod = caches.get::<Pod>(&key.namespace, &key.name).filter(|pod| !pod.metadata.is_terminating());
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let pod = caches
+            .get::<Pod>(&key.namespace, &key.name)
+            .filter(|pod| !pod.metadata.is_terminating());
         let Some(pod) = pod else { return Plan::none() };
         let mut plan = Plan::none();
         for volume in pod.spec.volumes.iter().flatten() {
-            let template = volume.ephemeral.as_ref().and_then(|source| source.volume_claim_template.as_ref());
+            let template =
+                volume.ephemeral.as_ref().and_then(|source| source.volume_claim_template.as_ref());
             let Some((template, name)) = template.zip(name_for(pod, volume)) else { continue };
             let Some(claim) = caches.get::<PersistentVolumeClaim>(&key.namespace, &name) else {
                 plan = plan.then(ctx.request_with(Verb::Create, new_claim(pod, name, template)));
@@ -57,7 +71,13 @@ impl Controller for EphemeralVolumeController {
                 let text = format!(
                     "ephemeral volume {volume}: PVC {namespace}/{name} was not created for pod {namespace}/{pod_name} (pod is not owner)"
                 );
-                recorder.event(ctx, &Object::Pod(Arc::clone(pod)), EventType::Warning, "FailedBinding", text);
+                recorder.event(
+                    ctx,
+                    &Object::Pod(Arc::clone(pod)),
+                    EventType::Warning,
+                    "FailedBinding",
+                    text,
+                );
             }
         }
         plan
@@ -68,7 +88,11 @@ impl Controller for EphemeralVolumeController {
     }
 }
 
-fn new_claim(pod: &Pod, name: String, template: &PersistentVolumeClaimTemplate) -> PersistentVolumeClaim {
+fn new_claim(
+    pod: &Pod,
+    name: String,
+    template: &PersistentVolumeClaimTemplate,
+) -> PersistentVolumeClaim {
     let mut metadata = template.metadata.clone().unwrap_or_default();
     metadata.name = Some(name);
     metadata.namespace.clone_from(&pod.metadata.namespace);

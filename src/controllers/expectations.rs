@@ -1,5 +1,5 @@
-//! The creations and deletions that a controller has requested and not yet observed. Until then it requests no
-//! others, so an old cache does not make it act twice.
+//! The creations and deletions that a controller has requested and not yet observed. Until then it
+//! requests no others, so an old cache does not make it act twice.
 //!
 //! Models `pkg/controller/controller_utils.go`, `UIDTrackingControllerExpectations`.
 
@@ -9,7 +9,8 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::ObjectKey;
 
-/// After this time an expectation counts as fulfilled. Source: `controller_utils.go`, `ExpectationsTimeout`.
+/// After this time an expectation counts as fulfilled. Source: `controller_utils.go`,
+/// `ExpectationsTimeout`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(300);
 
 /// The expectations of one controller by the key of the owner.

@@ -1,10 +1,12 @@
-//! kube-controller-manager and its controllers. Each compares the desired state with the actual one, and takes the
-//! next step.
+//! kube-controller-manager and its controllers. Each compares the desired state with the actual
+//! one, and takes the next step.
 //!
-//! What comes in: watches. What goes out: writes and Events. Controllers never call each other; what one writes, another
-//! notices. The deciding part of each is a plain function of what its caches hold.
+//! What comes in: watches. What goes out: writes and Events. Controllers never call each other;
+//! what one writes, another notices. The deciding part of each is a plain function of what its
+//! caches hold.
 //!
-//! Reading order: [`manager`], [`expectations`], [`controller_ref`], [`replicaset`], [`deployment`], then any other.
+//! Reading order: [`manager`], [`expectations`], [`controller_ref`], [`replicaset`],
+//! [`deployment`], then any other.
 
 pub mod cluster_role_aggregation;
 pub mod controller_history;
@@ -63,7 +65,9 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
     vec![
         Box::new(deployment::DeploymentController::default()),
         Box::new(replicaset::ReplicaSetController::default()),
-        Box::new(replicaset::ReplicaSetController::of(replicaset::flavor::Flavor::ReplicationController)),
+        Box::new(replicaset::ReplicaSetController::of(
+            replicaset::flavor::Flavor::ReplicationController,
+        )),
         Box::new(stateful_set::StatefulSetController::default()),
         Box::new(daemon_set::DaemonSetController::default()),
         Box::new(job::JobController::default()),

@@ -1,13 +1,14 @@
-//! The process kube-controller-manager: all controllers with shared caches, and a leader election among several
-//! instances.
+//! The process kube-controller-manager: all controllers with shared caches, and a leader election
+//! among several instances.
 //!
-//! Models `cmd/kube-controller-manager/app/controllermanager.go`. **Not modelled:** the client-side limit of requests per
-//! second (`--kube-api-qps`).
+//! Models `cmd/kube-controller-manager/app/controllermanager.go`. **Not modelled:** the client-side
+//! limit of requests per second (`--kube-api-qps`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use podlab_client::{
-    Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector, Runner, Timer,
+    Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector,
+    Runner, Timer,
 };
 use podlab_engine::CauseId;
 use podlab_model::apiextensions::CustomResourceDefinition;
@@ -44,13 +45,20 @@ impl ControllerManager {
 
     #[must_use]
     pub fn with(controllers: Vec<Box<dyn Controller>>) -> Self {
-        let mut kinds: Vec<Kind> = controllers.iter().flat_map(|one| one.watches()).copied().collect();
+        let mut kinds: Vec<Kind> =
+            controllers.iter().flat_map(|one| one.watches()).copied().collect();
         kinds.sort_unstable();
         kinds.dedup();
-        let wants =
-            |kind: &Kind| (0..controllers.len()).filter(|one| controllers[*one].watches().contains(kind)).collect();
+        let wants = |kind: &Kind| {
+            (0..controllers.len())
+                .filter(|one| controllers[*one].watches().contains(kind))
+                .collect()
+        };
         let listeners = kinds.iter().map(|kind| (*kind, wants(kind))).collect();
-        let runners = (0..).zip(controllers).map(|(number, one)| Runner::new(number, one).with_account()).collect();
+        let runners = (0..)
+            .zip(controllers)
+            .map(|(number, one)| Runner::new(number, one).with_account())
+            .collect();
         Self {
             caches: Caches::of(kinds),
             runners,
@@ -172,7 +180,8 @@ impl ControllerManager {
     }
 
     fn on_response(&mut self, ticket: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        let Some((number, runner)) = self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(ticket))
+        let Some((number, runner)) =
+            self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(ticket))
         else {
             self.on_informer(incoming, ctx);
             return;

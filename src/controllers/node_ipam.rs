@@ -1,6 +1,7 @@
 //! The node IPAM controller: allocates a range of Pod addresses to every node.
 //!
-//! Models `pkg/controller/nodeipam/ipam/range_allocator.go` and `cidrset/cidr_set.go`, for one IPv4 range.
+//! Models `pkg/controller/nodeipam/ipam/range_allocator.go` and `cidrset/cidr_set.go`, for one IPv4
+//! range.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -9,8 +10,8 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan, Reason, Recorder, Verb,
-    Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
+    Reason, Recorder, Verb, Verdict,
 };
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
@@ -27,7 +28,10 @@ pub struct NodeIpamController {
 impl NodeIpamController {
     #[must_use]
     pub fn new(options: &Options) -> Self {
-        Self { cidrs: CidrSet::new(options.cluster_cidr, options.node_mask), pending: BTreeMap::new() }
+        Self {
+            cidrs: CidrSet::new(options.cluster_cidr, options.node_mask),
+            pending: BTreeMap::new(),
+        }
     }
 }
 
@@ -46,7 +50,13 @@ impl CidrSet {
     #[must_use]
     pub fn new(cluster: (Ipv4Addr, u8), mask: u8) -> Self {
         let bits = u32::from(mask.saturating_sub(cluster.1)).min(31);
-        Self { base: cluster.0.to_bits(), mask: mask.clamp(1, 32), count: 1 << bits, taken: BTreeSet::new(), next: 0 }
+        Self {
+            base: cluster.0.to_bits(),
+            mask: mask.clamp(1, 32),
+            count: 1 << bits,
+            taken: BTreeSet::new(),
+            next: 0,
+        }
     }
 
     /// Allocates the next free range; `None` when all are taken.
@@ -105,7 +115,9 @@ impl Controller for NodeIpamController {
     }
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
-        if let Some(gone) = delta.old.as_ref().filter(|_| delta.is_removal()).and_then(|old| old.get::<Node>()) {
+        if let Some(gone) =
+            delta.old.as_ref().filter(|_| delta.is_removal()).and_then(|old| old.get::<Node>())
+        {
             if let Some(cidr) = range_of(gone) {
                 self.cidrs.release(cidr);
             }
@@ -119,7 +131,13 @@ impl Controller for NodeIpamController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let node = caches.get::<Node>("", &key.name).filter(|node| range_of(node).is_none());
         let Some(node) = node else { return Plan::none() };
         if self.pending.contains_key(&key.name) {
@@ -127,12 +145,21 @@ impl Controller for NodeIpamController {
         }
         let Some(index) = self.cidrs.allocate_next() else {
             let text = format!("Node {} status is now: CIDRNotAvailable", key.name);
-            recorder.event(ctx, &Object::from(Arc::clone(node)), EventType::Normal, "CIDRNotAvailable", text);
+            recorder.event(
+                ctx,
+                &Object::from(Arc::clone(node)),
+                EventType::Normal,
+                "CIDRNotAvailable",
+                text,
+            );
             return Plan::failed();
         };
         self.pending.insert(Arc::clone(&key.name), index);
         let cidr = self.cidrs.cidr(index);
-        let body = Body::Patch(PatchType::Strategic, json!({"spec": {"podCIDR": cidr, "podCIDRs": [cidr]}}));
+        let body = Body::Patch(
+            PatchType::Strategic,
+            json!({"spec": {"podCIDR": cidr, "podCIDRs": [cidr]}}),
+        );
         Plan::call(ctx.request(Verb::Patch, Kind::Node, "").named(key.name.clone()).body(body))
     }
 

@@ -1,6 +1,8 @@
-//! Creates and deletes the Pods of a workload in one sync: the requests, their expectations and their Events.
+//! Creates and deletes the Pods of a workload in one sync: the requests, their expectations and
+//! their Events.
 //!
-//! Models `RealPodControl` of `pkg/controller/controller_utils.go` and how its callers keep their expectations.
+//! Models `RealPodControl` of `pkg/controller/controller_utils.go` and how its callers keep their
+//! expectations.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -76,7 +78,10 @@ impl PodControl {
         expectations: &mut Expectations,
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
-        self.to_delete = victims.iter().map(|pod| (pod.metadata.shared_name(), pod.metadata.shared_uid())).collect();
+        self.to_delete = victims
+            .iter()
+            .map(|pod| (pod.metadata.shared_name(), pod.metadata.shared_uid()))
+            .collect();
         self.expect(expectations, ctx);
         let call = |pod: &Arc<Pod>| Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag };
         victims.iter().map(call).collect()
@@ -141,7 +146,8 @@ impl PodControl {
         Verdict::Retry
     }
 
-    /// Called when all calls are done. Creations that were skipped after a failure will not be observed.
+    /// Called when all calls are done. Creations that were skipped after a failure will not be
+    /// observed.
     pub fn forget_skipped(&mut self, expectations: &mut Expectations) {
         for _ in 0..std::mem::take(&mut self.to_create) {
             expectations.creation_observed(&self.key);

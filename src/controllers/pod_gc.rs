@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Subresource,
-    Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
+    Recorder, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::Node;
@@ -22,14 +22,16 @@ const PERIOD: SimDuration = SimDuration::from_secs(20);
 const QUARANTINE: SimDuration = SimDuration::from_secs(40);
 /// The number of terminated Pods that are kept. Source: `--terminated-pod-gc-threshold`.
 const THRESHOLD: usize = 12_500;
-/// The taint by which an administrator declares a node down. Source: `core/v1/well_known_taints.go`.
+/// The taint by which an administrator declares a node down. Source:
+/// `core/v1/well_known_taints.go`.
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
 const NODE: u64 = 1;
 
 #[derive(Clone, Debug, Default)]
 pub struct PodGarbageCollector {
-    /// Terminated Pods: whether they were evicted (those are deleted first), and when they were created.
+    /// Terminated Pods: whether they were evicted (those are deleted first), and when they were
+    /// created.
     terminated: BTreeMap<ObjectKey, (bool, SimTime)>,
     /// Pods that are being deleted and were never bound to a node.
     unscheduled: BTreeSet<ObjectKey>,
@@ -58,7 +60,8 @@ impl Controller for PodGarbageCollector {
         let Some(pod) = delta.object().get::<Pod>() else { return };
         let is_there = !delta.is_removal();
         let has_terminated = is_there && pod.is_terminal();
-        let is_unscheduled = is_there && pod.metadata.is_terminating() && pod.node_name().is_empty();
+        let is_unscheduled =
+            is_there && pod.metadata.is_terminating() && pod.node_name().is_empty();
         if has_terminated || !self.terminated.is_empty() {
             self.terminated.remove(&delta.object().key());
         }
@@ -95,7 +98,13 @@ impl Controller for PodGarbageCollector {
         self.look_for_missing_nodes(caches, enqueue);
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         if key.kind == Kind::Node {
             self.orphans.insert(key.clone(), caches.pods_on(&key.name).cloned().collect());
             let request = ctx.request(Verb::Get, Kind::Node, "").named(key.name.clone());
@@ -127,13 +136,23 @@ impl Controller for PodGarbageCollector {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let pods = self.orphans.remove(key).unwrap_or_default();
         if pods.is_empty() {
             return Plan::none();
         }
         if ctx.trace.is_recording() {
-            ctx.record("collect", key.path(), format!("the node is gone: {} Pods go too", pods.len()));
+            ctx.record(
+                "collect",
+                key.path(),
+                format!("the node is gone: {} Pods go too", pods.len()),
+            );
         }
         delete(&pods, Some(("DeletionByPodGC", "PodGC: node no longer exists")), ctx)
     }
@@ -160,28 +179,38 @@ impl PodGarbageCollector {
 
 /// Pods that are being deleted on nodes with the taint [`OUT_OF_SERVICE`].
 fn out_of_service(caches: &Caches) -> Vec<(ObjectKey, Option<(&'static str, &'static str)>)> {
-    let is_down = |node: &&Arc<Node>| node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready();
-    let pods = caches.all::<Node>().filter(is_down).flat_map(|node| caches.pods_on(node.metadata.name()));
-    let key = |pod: &Arc<Pod>| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+    let is_down = |node: &&Arc<Node>| {
+        node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready()
+    };
+    let pods =
+        caches.all::<Node>().filter(is_down).flat_map(|node| caches.pods_on(node.metadata.name()));
+    let key =
+        |pod: &Arc<Pod>| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
     pods.filter(|pod| pod.metadata.is_terminating()).map(|pod| (key(pod), None)).collect()
 }
 
-/// Sets the phase Failed and deletes the Pods with grace period 0, as there is no kubelet that could confirm it.
+/// Sets the phase Failed and deletes the Pods with grace period 0, as there is no kubelet that
+/// could confirm it.
 fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Plan {
     let status = |pod: &Arc<Pod>| {
-        let with_condition = condition.and_then(|(reason, text)| with_disruption_target(pod, reason, text, ctx.now));
+        let with_condition =
+            condition.and_then(|(reason, text)| with_disruption_target(pod, reason, text, ctx.now));
         if pod.is_terminal() {
             return None;
         }
         let mut pod = with_condition.unwrap_or_else(|| (**pod).clone());
         pod.status_mut().phase = Some(PodPhase::Failed.into());
-        let request = ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+        let request = ctx
+            .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
+            .named(pod.metadata.name());
         let request = request.part(Subresource::Status).body(Body::StatusOf(pod.into()));
         Some(Call { request, tag: 0 })
     };
     let remove = |pod: &Arc<Pod>| {
         let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
-        let request = ctx.request(Verb::Delete, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+        let request = ctx
+            .request(Verb::Delete, Kind::Pod, pod.metadata.namespace())
+            .named(pod.metadata.name());
         Call { request: request.body(Body::Delete(options)), tag: 0 }
     };
     let failed = pods.iter().filter_map(status).collect();

@@ -41,5 +41,9 @@ impl PodTemplate {
 /// `web-` for `web`; without the dash where the prefix would be invalid.
 fn name_prefix(owner: &str) -> String {
     let prefix = format!("{owner}-");
-    if names::dns1123_subdomain(&names::mask_trailing_dash(&prefix)).is_empty() { prefix } else { owner.to_owned() }
+    if names::dns1123_subdomain(&names::mask_trailing_dash(&prefix)).is_empty() {
+        prefix
+    } else {
+        owner.to_owned()
+    }
 }

@@ -1,5 +1,5 @@
-//! The resource quota controller: computes the usage of a namespace. Admission only raises it; this controller lowers
-//! it when objects are deleted.
+//! The resource quota controller: computes the usage of a namespace. Admission only raises it; this
+//! controller lowers it when objects are deleted.
 //!
 //! Models `pkg/controller/resourcequota` and `apiserver/pkg/quota/v1`, `CalculateUsage`.
 
@@ -17,8 +17,9 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity, time};
 const RESYNC: SimDuration = SimDuration::from_secs(300);
 
 /// All namespaced kinds but Events.
-static COUNTED: LazyLock<Vec<Kind>> =
-    LazyLock::new(|| Kind::all().filter(|kind| kind.is_namespaced() && *kind != Kind::Event).collect());
+static COUNTED: LazyLock<Vec<Kind>> = LazyLock::new(|| {
+    Kind::all().filter(|kind| kind.is_namespaced() && *kind != Kind::Event).collect()
+});
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ResourceQuotaController;
@@ -34,7 +35,8 @@ impl Controller for ResourceQuotaController {
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         if let Some(quota) = delta.new.as_ref().and_then(|new| new.get::<ResourceQuota>()) {
-            let hard = |quota: &ResourceQuota| quota.spec.as_ref().and_then(|spec| spec.hard.clone());
+            let hard =
+                |quota: &ResourceQuota| quota.spec.as_ref().and_then(|spec| spec.hard.clone());
             let old = delta.old.as_ref().and_then(|old| old.get::<ResourceQuota>());
             if old.is_none_or(|old| hard(old) != hard(quota)) {
                 enqueue.add(delta.object().key());
@@ -42,7 +44,11 @@ impl Controller for ResourceQuotaController {
         }
         if releases(delta) {
             for quota in caches.list::<ResourceQuota>(delta.object().namespace()) {
-                enqueue.add(ObjectKey::new(Kind::ResourceQuota, quota.metadata.namespace(), quota.metadata.name()));
+                enqueue.add(ObjectKey::new(
+                    Kind::ResourceQuota,
+                    quota.metadata.namespace(),
+                    quota.metadata.name(),
+                ));
             }
         }
     }
@@ -53,16 +59,30 @@ impl Controller for ResourceQuotaController {
 
     fn on_tick(&mut self, caches: &Caches, enqueue: &mut Enqueue, _: &mut Ctx<'_>) {
         for quota in caches.all::<ResourceQuota>() {
-            enqueue.add(ObjectKey::new(Kind::ResourceQuota, quota.metadata.namespace(), quota.metadata.name()));
+            enqueue.add(ObjectKey::new(
+                Kind::ResourceQuota,
+                quota.metadata.namespace(),
+                quota.metadata.name(),
+            ));
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(quota) = caches.get::<ResourceQuota>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(quota) = caches.get::<ResourceQuota>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         let hard = quota.spec.as_ref().and_then(|spec| spec.hard.clone()).unwrap_or_default();
         let used = usage(quota, caches, ctx.now);
         let status = quota.status.clone().unwrap_or_default();
-        if status.hard.as_ref() == Some(&hard) && status.used.as_ref().is_some_and(|status| same(status, &used)) {
+        if status.hard.as_ref() == Some(&hard)
+            && status.used.as_ref().is_some_and(|status| same(status, &used))
+        {
             return Plan::none();
         }
         let used = used.into_iter().map(|(resource, amount)| (resource, amount.into())).collect();
@@ -83,7 +103,10 @@ pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
     let mut used: Usage = hard.map(|(resource, _)| (resource.clone(), Quantity::ZERO)).collect();
     let namespace = quota.metadata.namespace();
     for store in COUNTED.iter().filter_map(|kind| caches.store(*kind)) {
-        for object in store.in_namespace(namespace).filter(|object| counts(object, now) && applies(quota, object)) {
+        for object in store
+            .in_namespace(namespace)
+            .filter(|object| counts(object, now) && applies(quota, object))
+        {
             for (resource, amount) in usage_of(object) {
                 if let Some(sum) = used.get_mut(&resource) {
                     *sum += amount;
@@ -94,21 +117,25 @@ pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
     used
 }
 
-/// A Pod whose grace period is over does not count, even if its kubelet has not confirmed its end. Source:
-/// `pkg/quota/v1/evaluator/core/pods.go`, `QuotaV1Pod`.
+/// A Pod whose grace period is over does not count, even if its kubelet has not confirmed its end.
+/// Source: `pkg/quota/v1/evaluator/core/pods.go`, `QuotaV1Pod`.
 fn counts(object: &Object, now: SimTime) -> bool {
     let meta = object.meta();
     if object.kind() != Kind::Pod {
         return true;
     }
-    meta.deletion_timestamp.as_ref().zip(meta.deletion_grace_period_seconds).is_none_or(|(at, grace)| {
-        time::sim_time(at.0) + SimDuration::from_secs(u64::try_from(grace).unwrap_or(0)) >= now
-    })
+    meta.deletion_timestamp.as_ref().zip(meta.deletion_grace_period_seconds).is_none_or(
+        |(at, grace)| {
+            time::sim_time(at.0) + SimDuration::from_secs(u64::try_from(grace).unwrap_or(0)) >= now
+        },
+    )
 }
 
 fn same(status: &BTreeMap<String, WireQuantity>, used: &Usage) -> bool {
     status.len() == used.len()
-        && status.iter().all(|(resource, amount)| Quantity::parse(&amount.0).ok() == used.get(resource).copied())
+        && status.iter().all(|(resource, amount)| {
+            Quantity::parse(&amount.0).ok() == used.get(resource).copied()
+        })
 }
 
 /// Whether a change may lower the usage.
@@ -120,7 +147,9 @@ fn releases(delta: &Delta) -> bool {
             old.spec.as_ref().map(|spec| &spec.type_) != new.spec.as_ref().map(|spec| &spec.type_)
         }
         (Object::PersistentVolumeClaim(old), Object::PersistentVolumeClaim(new)) => {
-            let resources = |claim: &PersistentVolumeClaim| claim.spec.as_ref().map(|spec| spec.resources.clone());
+            let resources = |claim: &PersistentVolumeClaim| {
+                claim.spec.as_ref().map(|spec| spec.resources.clone())
+            };
             resources(old) != resources(new)
         }
         _ => false,

@@ -1,6 +1,7 @@
 //! Finds a kind by its name, among the built-in ones and those of CustomResourceDefinitions.
 //!
-//! Models the discovery behind the REST mapper of `cmd/kube-controller-manager/app/controllermanager.go`.
+//! Models the discovery behind the REST mapper of
+//! `cmd/kube-controller-manager/app/controllermanager.go`.
 
 use podlab_client::Caches;
 use podlab_model::Kind;
@@ -11,7 +12,9 @@ use podlab_model::custom_kind::{is_established, kinds_of};
 #[must_use]
 pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
     let declared = || {
-        let definitions = caches.all::<CustomResourceDefinition>().filter(|definition| is_established(definition));
+        let definitions = caches
+            .all::<CustomResourceDefinition>()
+            .filter(|definition| is_established(definition));
         definitions
             .filter_map(|definition| preferred_kind(definition))
             .find(|one| one.info().matches_gvk(api_version, kind))

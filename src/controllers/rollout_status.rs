@@ -1,6 +1,7 @@
 //! What a workload waits for until it is as its spec asks, for screens.
 //!
-//! Nothing here decides anything; each kind answers from the same caches and by the same rules as its controller.
+//! Nothing here decides anything; each kind answers from the same caches and by the same rules as
+//! its controller.
 
 use podlab_client::Caches;
 use podlab_engine::SimTime;
@@ -73,14 +74,19 @@ fn reason(pod: &Pod) -> String {
     if pod.metadata.is_terminating() {
         return "Terminating".to_owned();
     }
-    let statuses = pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
-    let mut states = statuses.filter_map(|status| status.state.as_ref()?.waiting.as_ref()?.reason.clone());
+    let statuses =
+        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let mut states =
+        statuses.filter_map(|status| status.state.as_ref()?.waiting.as_ref()?.reason.clone());
     let condition = |type_: &str| {
         let condition = pod.condition(type_).filter(|condition| condition.status == "False")?;
         condition.reason.clone()
     };
     let container = states.next();
-    condition("PodScheduled").or(container).or_else(|| condition("Ready")).unwrap_or_else(|| pod.phase().to_owned())
+    condition("PodScheduled")
+        .or(container)
+        .or_else(|| condition("Ready"))
+        .unwrap_or_else(|| pod.phase().to_owned())
 }
 
 /// `None` for kinds without a rollout.
@@ -88,15 +94,21 @@ fn reason(pod: &Pod) -> String {
 pub fn of(key: &ObjectKey, caches: &Caches, now: SimTime) -> Option<RolloutStatus> {
     let (namespace, name) = (&*key.namespace, &*key.name);
     match key.kind {
-        Kind::Deployment => {
-            caches.get::<Deployment>(namespace, name).map(|deployment| deployment::rollout_status(deployment, caches))
+        Kind::Deployment => caches
+            .get::<Deployment>(namespace, name)
+            .map(|deployment| deployment::rollout_status(deployment, caches)),
+        Kind::StatefulSet => caches
+            .get::<StatefulSet>(namespace, name)
+            .map(|set| stateful_set::rollout_status(set, caches)),
+        Kind::DaemonSet => caches
+            .get::<DaemonSet>(namespace, name)
+            .map(|set| daemon_set::rollout_status(set, caches)),
+        Kind::Job => {
+            caches.get::<Job>(namespace, name).map(|job| job::rollout_status(job, caches, now))
         }
-        Kind::StatefulSet => {
-            caches.get::<StatefulSet>(namespace, name).map(|set| stateful_set::rollout_status(set, caches))
-        }
-        Kind::DaemonSet => caches.get::<DaemonSet>(namespace, name).map(|set| daemon_set::rollout_status(set, caches)),
-        Kind::Job => caches.get::<Job>(namespace, name).map(|job| job::rollout_status(job, caches, now)),
-        Kind::CronJob => caches.get::<CronJob>(namespace, name).and_then(|cron| cron_job::rollout_status(cron, now)),
+        Kind::CronJob => caches
+            .get::<CronJob>(namespace, name)
+            .and_then(|cron| cron_job::rollout_status(cron, now)),
         _ => None,
     }
 }

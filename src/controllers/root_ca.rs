@@ -4,7 +4,9 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict};
+use podlab_client::{
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+};
 use podlab_model::core::{ConfigMap, Namespace};
 use podlab_model::{Kind, Meta, ObjectKey};
 
@@ -53,7 +55,13 @@ impl Controller for RootCaPublisher {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(namespace) = caches.get::<Namespace>("", &key.name) else { return Plan::none() };
         if !is_active(namespace) {
             return Plan::none();
@@ -70,7 +78,10 @@ impl Controller for RootCaPublisher {
             }
             Some(map)
                 if map.data.as_ref() == Some(&data)
-                    && map.metadata.annotation(DESCRIPTION_KEY).is_some_and(|text| !text.is_empty()) =>
+                    && map
+                        .metadata
+                        .annotation(DESCRIPTION_KEY)
+                        .is_some_and(|text| !text.is_empty()) =>
             {
                 Plan::none()
             }
@@ -83,11 +94,20 @@ impl Controller for RootCaPublisher {
         }
     }
 
-    fn on_outcome(&mut self, _: &ObjectKey, _: &Call, outcome: &Outcome, _: &mut Recorder, _: &mut Ctx<'_>) -> Verdict {
+    fn on_outcome(
+        &mut self,
+        _: &ObjectKey,
+        _: &Call,
+        outcome: &Outcome,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Verdict {
         match outcome {
             Ok(_) => Verdict::Continue,
             // If somebody else has created it, the watch triggers the next sync.
-            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => Verdict::Continue,
+            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => {
+                Verdict::Continue
+            }
             Err(_) => Verdict::Retry,
         }
     }

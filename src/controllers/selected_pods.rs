@@ -1,4 +1,5 @@
-//! The Pods that each Service or disruption budget selects, so that a sync reads only those that have changed.
+//! The Pods that each Service or disruption budget selects, so that a sync reads only those that
+//! have changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -6,7 +7,8 @@ use std::sync::Arc;
 use podlab_client::{Caches, Delta};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
-/// By namespace. `T` is what a controller derives from the Pods of one owner: a Service or a budget.
+/// By namespace. `T` is what a controller derives from the Pods of one owner: a Service or a
+/// budget.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SelectedPods<T>(BTreeMap<Arc<str>, Namespace<T>>);
 
@@ -39,11 +41,18 @@ impl<T: Default> SelectedPods<T> {
         if object.kind() != Kind::Pod {
             return;
         }
-        let Some(Namespace { by_owner, owners }) = self.0.get_mut(object.namespace()) else { return };
+        let Some(Namespace { by_owner, owners }) = self.0.get_mut(object.namespace()) else {
+            return;
+        };
         for owner in owners.get(object.name()).into_iter().flatten() {
-            by_owner.get_mut(owner).expect("an owner has a selection").dirty.insert(object.name().into());
+            by_owner
+                .get_mut(owner)
+                .expect("an owner has a selection")
+                .dirty
+                .insert(object.name().into());
         }
-        let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
+        let [old, new] =
+            [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
         let Some(labels) = new.filter(|_| old != new) else { return };
         for selection in by_owner.values_mut() {
             if selection.selector.as_ref().is_some_and(|selector| selector.matches(labels)) {
@@ -52,19 +61,24 @@ impl<T: Default> SelectedPods<T> {
         }
     }
 
-    /// Brings a selection up to date. The caller has to apply the changes to [`Selection::derived`].
+    /// Brings a selection up to date. The caller has to apply the changes to
+    /// [`Selection::derived`].
     pub(crate) fn sync(
         &mut self,
         owner: &ObjectKey,
         selector: &Selector,
         caches: &Caches,
     ) -> (&mut Selection<T>, Vec<PodChange>) {
-        let Namespace { by_owner, owners } = self.0.entry(Arc::clone(&owner.namespace)).or_default();
+        let Namespace { by_owner, owners } =
+            self.0.entry(Arc::clone(&owner.namespace)).or_default();
         let selection = by_owner.entry(Arc::clone(&owner.name)).or_default();
         let matches = |pod: &&Arc<Pod>| selector.matches(pod.metadata.label_map());
         if selection.selector.as_ref() != Some(selector) {
             selection.selector = Some(selector.clone());
-            let names = caches.list::<Pod>(&owner.namespace).filter(matches).map(|pod| pod.metadata.name().into());
+            let names = caches
+                .list::<Pod>(&owner.namespace)
+                .filter(matches)
+                .map(|pod| pod.metadata.name().into());
             selection.dirty = names.chain(selection.pods.keys().cloned()).collect();
         }
         let mut changes = Vec::new();

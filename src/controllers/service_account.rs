@@ -2,7 +2,9 @@
 //!
 //! Models `pkg/controller/serviceaccount/serviceaccounts_controller.go`.
 
-use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict};
+use podlab_client::{
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+};
 use podlab_model::core::{Namespace, ServiceAccount};
 use podlab_model::{Kind, ObjectKey};
 
@@ -36,7 +38,13 @@ impl Controller for ServiceAccountController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(namespace) = caches.get::<Namespace>("", &key.name) else { return Plan::none() };
         if !is_active(namespace) || caches.get::<ServiceAccount>(&key.name, DEFAULT).is_some() {
             return Plan::none();
@@ -47,10 +55,19 @@ impl Controller for ServiceAccountController {
         Plan::call(ctx.request_with(Verb::Create, account))
     }
 
-    fn on_outcome(&mut self, _: &ObjectKey, _: &Call, outcome: &Outcome, _: &mut Recorder, _: &mut Ctx<'_>) -> Verdict {
+    fn on_outcome(
+        &mut self,
+        _: &ObjectKey,
+        _: &Call,
+        outcome: &Outcome,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Verdict {
         match outcome {
             Ok(_) => Verdict::Continue,
-            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => Verdict::Continue,
+            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => {
+                Verdict::Continue
+            }
             Err(_) => Verdict::Retry,
         }
     }

@@ -1,5 +1,5 @@
-//! The tokens controller: fills Secrets of type `kubernetes.io/service-account-token`, and deletes them with their
-//! ServiceAccount.
+//! The tokens controller: fills Secrets of type `kubernetes.io/service-account-token`, and deletes
+//! them with their ServiceAccount.
 //!
 //! Models `pkg/controller/serviceaccount/tokens_controller.go`.
 
@@ -8,7 +8,8 @@ use std::sync::Arc;
 use serde_json::{Map, Value};
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
+    Recorder, Verb, Verdict,
 };
 use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
@@ -57,7 +58,8 @@ impl TokensController {
         let (namespace, name) = (account.metadata.namespace(), account.metadata.name());
         let values = [namespace, secret.metadata.name(), name, account.metadata.uid()];
         let claims = LEGACY_CLAIMS.into_iter().zip(values);
-        let mut claims: Map<String, Value> = claims.map(|(claim, value)| (claim.to_owned(), value.into())).collect();
+        let mut claims: Map<String, Value> =
+            claims.map(|(claim, value)| (claim.to_owned(), value.into())).collect();
         claims.insert("iss".into(), LEGACY_ISSUER.into());
         claims.insert("sub".into(), format!("system:serviceaccount:{namespace}:{name}").into());
         self.key.sign(&Value::Object(claims))
@@ -93,13 +95,25 @@ impl Controller for TokensController {
             let secrets = caches.list::<Secret>(object.namespace());
             let own = secrets.filter(|secret| account_of(secret) == Some(object.name()));
             own.for_each(|secret| {
-                enqueue.add(ObjectKey::new(Kind::Secret, object.namespace(), secret.metadata.name()))
+                enqueue.add(ObjectKey::new(
+                    Kind::Secret,
+                    object.namespace(),
+                    secret.metadata.name(),
+                ))
             });
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(secret) = caches.get::<Secret>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(secret) = caches.get::<Secret>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         let Some(name) = account_of(secret) else { return Plan::none() };
         let wanted = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
         let account = caches.get::<ServiceAccount>(&key.namespace, name);
@@ -109,14 +123,25 @@ impl Controller for TokensController {
                 None => Plan::none(),
             },
             None => {
-                let options = DeleteOptions { uid: Some(secret.metadata.uid().into()), ..DeleteOptions::default() };
-                let delete = ctx.request(Verb::Delete, Kind::Secret, &key.namespace).named(key.name.clone());
+                let options = DeleteOptions {
+                    uid: Some(secret.metadata.uid().into()),
+                    ..DeleteOptions::default()
+                };
+                let delete =
+                    ctx.request(Verb::Delete, Kind::Secret, &key.namespace).named(key.name.clone());
                 Plan::call(delete.body(Body::Delete(options)))
             }
         }
     }
 
-    fn on_outcome(&mut self, _: &ObjectKey, _: &Call, outcome: &Outcome, _: &mut Recorder, _: &mut Ctx<'_>) -> Verdict {
+    fn on_outcome(
+        &mut self,
+        _: &ObjectKey,
+        _: &Call,
+        outcome: &Outcome,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Verdict {
         match outcome {
             Ok(_) => Verdict::Continue,
             Err(status) if status.is(Reason::NotFound) => Verdict::Drop,

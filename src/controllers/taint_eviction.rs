@@ -1,5 +1,5 @@
-//! The taint eviction controller: deletes Pods that do not tolerate a NoExecute taint of their node, at once or when
-//! `tolerationSeconds` are over.
+//! The taint eviction controller: deletes Pods that do not tolerate a NoExecute taint of their
+//! node, at once or when `tolerationSeconds` are over.
 //!
 //! Models `pkg/controller/tainteviction/taint_eviction.go`.
 
@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
-    Subresource, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
+    Reason, Recorder, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{Node, ObjectReference, Taint, Toleration};
@@ -39,7 +39,10 @@ pub enum TolerationTime {
 
 /// The shortest toleration of these taints. Source: `getMinTolerationTime`.
 #[must_use]
-pub fn toleration_time<'a>(taints: impl Iterator<Item = &'a Taint>, tolerations: &[Toleration]) -> TolerationTime {
+pub fn toleration_time<'a>(
+    taints: impl Iterator<Item = &'a Taint>,
+    tolerations: &[Toleration],
+) -> TolerationTime {
     let mut shortest = None;
     for taint in taints {
         // The first matching toleration counts.
@@ -51,13 +54,16 @@ pub fn toleration_time<'a>(taints: impl Iterator<Item = &'a Taint>, tolerations:
             shortest = Some(shortest.map_or(seconds, |least: u64| least.min(seconds)));
         }
     }
-    shortest.map_or(TolerationTime::Forever, |seconds| TolerationTime::For(SimDuration::from_secs(seconds)))
+    shortest.map_or(TolerationTime::Forever, |seconds| {
+        TolerationTime::For(SimDuration::from_secs(seconds))
+    })
 }
 
 /// Source: `core/v1/toleration.go`, `ToleratesTaint`.
 fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
-    let fits =
-        |own: &Option<String>, of_taint: &str| own.as_deref().is_none_or(|own| own.is_empty() || own == of_taint);
+    let fits = |own: &Option<String>, of_taint: &str| {
+        own.as_deref().is_none_or(|own| own.is_empty() || own == of_taint)
+    };
     let value = |one: &Option<String>| one.clone().unwrap_or_default();
     fits(&toleration.effect, &taint.effect)
         && fits(&toleration.key, &taint.key)
@@ -88,8 +94,11 @@ impl Controller for TaintEvictionController {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let (old, new) = (delta.old.as_ref(), delta.new.as_ref());
         if delta.object().kind() == Kind::Node {
-            let taints = |node: Option<&Arc<Node>>| node.map(|node| evicting(node).cloned().collect::<Vec<_>>());
-            let (old, new) = (taints(old.and_then(|old| old.get())), taints(new.and_then(|new| new.get())));
+            let taints = |node: Option<&Arc<Node>>| {
+                node.map(|node| evicting(node).cloned().collect::<Vec<_>>())
+            };
+            let (old, new) =
+                (taints(old.and_then(|old| old.get())), taints(new.and_then(|new| new.get())));
             if old.unwrap_or_default() != new.unwrap_or_default() {
                 for pod in caches.pods_on(delta.object().name()) {
                     enqueue.add(key_of(pod));
@@ -99,17 +108,29 @@ impl Controller for TaintEvictionController {
         }
         let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
         let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
-        let same_tolerations =
-            |old: &Pod| Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations;
-        let moved = before.is_none_or(|old| old.node_name() != pod.node_name() || !same_tolerations(old));
+        let same_tolerations = |old: &Pod| {
+            Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations
+        };
+        let moved =
+            before.is_none_or(|old| old.node_name() != pod.node_name() || !same_tolerations(old));
         let gone = new.is_none() && self.scheduled.contains_key(&key_of(pod));
-        let tainted = || caches.get::<Node>("", pod.node_name()).is_some_and(|node| evicting(node).next().is_some());
+        let tainted = || {
+            caches
+                .get::<Node>("", pod.node_name())
+                .is_some_and(|node| evicting(node).next().is_some())
+        };
         if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
             enqueue.add(key_of(pod));
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let pod = caches.get::<Pod>(&key.namespace, &key.name);
         let node = pod.and_then(|pod| caches.get::<Node>("", pod.node_name()));
         let toleration_time = pod.zip(node).map_or(TolerationTime::Forever, |(pod, node)| {
@@ -210,7 +231,8 @@ fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx
         let request = ctx.request(Verb::Patch, Kind::Pod, &key.namespace).named(key.name.clone());
         plan = plan.then(request.part(Subresource::Status).body(Body::StatusOf(pod.into())));
     }
-    let options = DeleteOptions { uid: Some(pod.metadata.uid().into()), ..DeleteOptions::default() };
+    let options =
+        DeleteOptions { uid: Some(pod.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::Pod, &key.namespace).named(key.name.clone());
     plan.then(request.body(Body::Delete(options)))
 }
@@ -235,10 +257,17 @@ mod tests {
     #[test]
     fn a_pod_stays_as_long_as_its_shortest_toleration() {
         let taints = [taint("a"), taint("b")];
-        let toleration_time = |tolerations: &[Toleration]| super::toleration_time(taints.iter(), tolerations);
+        let toleration_time =
+            |tolerations: &[Toleration]| super::toleration_time(taints.iter(), tolerations);
         assert_eq!(toleration_time(&[]), TolerationTime::For(SimDuration::ZERO));
-        assert_eq!(toleration_time(&[toleration("a", None)]), TolerationTime::For(SimDuration::ZERO));
-        assert_eq!(toleration_time(&[toleration("a", None), toleration("b", None)]), TolerationTime::Forever);
+        assert_eq!(
+            toleration_time(&[toleration("a", None)]),
+            TolerationTime::For(SimDuration::ZERO)
+        );
+        assert_eq!(
+            toleration_time(&[toleration("a", None), toleration("b", None)]),
+            TolerationTime::Forever
+        );
         let both = [toleration("a", Some(300)), toleration("b", Some(5))];
         assert_eq!(toleration_time(&both), TolerationTime::For(SimDuration::from_secs(5)));
         assert_eq!(

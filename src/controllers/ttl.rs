@@ -1,18 +1,20 @@
-//! The TTL controller: tells kubelets, in an annotation of the node, how long they may cache Secrets and ConfigMaps.
-//! The time grows with the cluster.
+//! The TTL controller: tells kubelets, in an annotation of the node, how long they may cache
+//! Secrets and ConfigMaps. The time grows with the cluster.
 //!
 //! Models `pkg/controller/ttl/ttl_controller.go`.
 
 use serde_json::json;
 
-use podlab_client::{Body, Caches, Controller, Ctx, Delta, Enqueue, PatchType, Plan, Recorder, Verb};
+use podlab_client::{
+    Body, Caches, Controller, Ctx, Delta, Enqueue, PatchType, Plan, Recorder, Verb,
+};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, ObjectKey};
 
 /// Source: `core.ObjectTTLAnnotationKey`.
 const ANNOTATION: &str = "node.alpha.kubernetes.io/ttl";
-/// Fewest and most nodes of a step, and its seconds. The steps overlap, so that one node more or less changes
-/// nothing. Source: `ttlBoundaries`.
+/// Fewest and most nodes of a step, and its seconds. The steps overlap, so that one node more or
+/// less changes nothing. Source: `ttlBoundaries`.
 const STEPS: [(usize, usize, u32); 5] =
     [(0, 100, 0), (90, 500, 15), (450, 1000, 30), (900, 2000, 60), (1800, usize::MAX, 300)];
 
@@ -51,11 +53,22 @@ impl Controller for TtlController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(node) = caches.get::<Node>("", &key.name) else { return Plan::none() };
         let seconds = self.seconds();
-        // In a fast start a Node comes with the value for the whole cluster, of which this controller may know only a part.
-        if node.metadata.annotation(ANNOTATION).is_some_and(|value| value == seconds || ctx.is_fast_start()) {
+        // In a fast start a Node comes with the value for the whole cluster, of which this
+        // controller may know only a part.
+        if node
+            .metadata
+            .annotation(ANNOTATION)
+            .is_some_and(|value| value == seconds || ctx.is_fast_start())
+        {
             return Plan::none();
         }
         let patch = json!({"metadata": {"annotations": {ANNOTATION: seconds}}});

@@ -3,8 +3,8 @@
 //! Models `pkg/controller/ttlafterfinished/ttlafterfinished_controller.go`.
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Propagation, Reason, Recorder,
-    Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Propagation,
+    Reason, Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::Job;
@@ -26,14 +26,26 @@ impl Controller for TtlAfterFinishedController {
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
         let job = delta.object().get::<Job>();
-        if !delta.is_removal() && job.is_some_and(|job| !job.metadata.is_terminating() && expires_at(job).is_some()) {
+        if !delta.is_removal()
+            && job.is_some_and(|job| !job.metadata.is_terminating() && expires_at(job).is_some())
+        {
             enqueue.add(delta.object().key());
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let job = caches.get::<Job>(&key.namespace, &key.name).filter(|job| !job.metadata.is_terminating());
-        let Some((job, at)) = job.and_then(|job| Some((job, expires_at(job)?))) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let job = caches
+            .get::<Job>(&key.namespace, &key.name)
+            .filter(|job| !job.metadata.is_terminating());
+        let Some((job, at)) = job.and_then(|job| Some((job, expires_at(job)?))) else {
+            return Plan::none();
+        };
         if at > ctx.now {
             return Plan::after(at.since(ctx.now));
         }
@@ -47,7 +59,14 @@ impl Controller for TtlAfterFinishedController {
         Plan::call(request.body(Body::Delete(options)))
     }
 
-    fn on_outcome(&mut self, _: &ObjectKey, _: &Call, outcome: &Outcome, _: &mut Recorder, _: &mut Ctx<'_>) -> Verdict {
+    fn on_outcome(
+        &mut self,
+        _: &ObjectKey,
+        _: &Call,
+        outcome: &Outcome,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Verdict {
         match outcome {
             Err(status) if !status.is(Reason::NotFound) => Verdict::Retry,
             _ => Verdict::Continue,

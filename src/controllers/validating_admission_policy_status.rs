@@ -4,7 +4,8 @@
 
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Subresource, Verb};
 use podlab_model::admissionregistration::{
-    ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy, ValidatingAdmissionPolicySpec,
+    ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy,
+    ValidatingAdmissionPolicySpec,
 };
 use podlab_model::cel::field_check::undefined_fields;
 use podlab_model::{Kind, ObjectKey};
@@ -28,8 +29,16 @@ impl Controller for ValidatingAdmissionPolicyStatus {
         enqueue.add(delta.object().key());
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(policy) = caches.get::<ValidatingAdmissionPolicy>("", &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(policy) = caches.get::<ValidatingAdmissionPolicy>("", &key.name) else {
+            return Plan::none();
+        };
         let status = policy.status.clone().unwrap_or_default();
         if status.observed_generation == policy.metadata.generation {
             return Plan::none();
@@ -50,7 +59,8 @@ impl Controller for ValidatingAdmissionPolicyStatus {
 /// The type errors of all expressions, for each kind. Source: `(*TypeChecker).Check`.
 fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     let constraints = spec.match_constraints.as_ref();
-    let rules = constraints.into_iter().flat_map(|constraints| constraints.resource_rules.iter().flatten());
+    let rules =
+        constraints.into_iter().flat_map(|constraints| constraints.resource_rules.iter().flatten());
     let mut kinds: Vec<Kind> = rules.flat_map(kinds).collect();
     kinds.sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
     kinds.dedup();
@@ -80,7 +90,8 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
 /// The kinds of a rule; none with a wildcard in groups or versions. Source: `typesToCheck`.
 fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
     let names = |list: &Option<Vec<String>>| list.clone().unwrap_or_default();
-    let (groups, versions, resources) = (names(&rule.api_groups), names(&rule.api_versions), names(&rule.resources));
+    let (groups, versions, resources) =
+        (names(&rule.api_groups), names(&rule.api_versions), names(&rule.resources));
     if groups.iter().chain(&versions).any(|name| name.contains('*')) {
         return Vec::new();
     }

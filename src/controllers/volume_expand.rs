@@ -1,4 +1,5 @@
-//! The expand controller. No in-tree volume can grow, so it only says that a claim waits for its driver.
+//! The expand controller. No in-tree volume can grow, so it only says that a claim waits for its
+//! driver.
 //!
 //! Models `pkg/controller/volume/expand/expand_controller.go`.
 
@@ -30,12 +31,24 @@ impl Controller for ExpandController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         if let Some(claim) = caches.get::<PersistentVolumeClaim>(&key.namespace, &key.name)
             && pending_size(claim).is_some()
         {
             let text = "waiting for an external controller to expand this PVC";
-            recorder.event(ctx, &claim.clone().into(), EventType::Normal, "ExternalExpanding", text);
+            recorder.event(
+                ctx,
+                &claim.clone().into(),
+                EventType::Normal,
+                "ExternalExpanding",
+                text,
+            );
         }
         Plan::none()
     }

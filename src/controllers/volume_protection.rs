@@ -1,4 +1,5 @@
-//! The two protection controllers: a finalizer keeps claims that a Pod uses, and volumes that are bound.
+//! The two protection controllers: a finalizer keeps claims that a Pod uses, and volumes that are
+//! bound.
 //!
 //! Models `pkg/controller/volume/pvcprotection` and `pkg/controller/volume/pvprotection`.
 
@@ -6,7 +7,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Payload, Plan, Recorder, Request, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Payload, Plan, Recorder, Request, Verb,
+    Verdict,
 };
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
@@ -51,8 +53,13 @@ impl Controller for ClaimProtection {
             }
             Object::Pod(pod) if delta.is_removal() || pod.is_terminal() => {
                 for name in claims_of(pod) {
-                    if caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), name).is_some() {
-                        enqueue.add(ObjectKey::new(Kind::PersistentVolumeClaim, pod.metadata.namespace(), name));
+                    if caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), name).is_some()
+                    {
+                        enqueue.add(ObjectKey::new(
+                            Kind::PersistentVolumeClaim,
+                            pod.metadata.namespace(),
+                            name,
+                        ));
                     }
                 }
             }
@@ -60,13 +67,23 @@ impl Controller for ClaimProtection {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(claim) = caches.get::<PersistentVolumeClaim>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(claim) = caches.get::<PersistentVolumeClaim>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         if !needs_update(&claim.metadata, CLAIM_FINALIZER) {
             return Plan::none();
         }
         if !claim.metadata.is_terminating() {
-            return Plan::call(ctx.request_with(Verb::Update, with_finalizer(&**claim, CLAIM_FINALIZER)));
+            return Plan::call(
+                ctx.request_with(Verb::Update, with_finalizer(&**claim, CLAIM_FINALIZER)),
+            );
         }
         if caches.list::<Pod>(&key.namespace).any(|pod| uses(pod, &key.name)) {
             return Plan::none();
@@ -88,14 +105,24 @@ impl Controller for ClaimProtection {
         if call.tag == LIST
             && let Ok(response) = outcome
             && let Payload::List(list) = &response.payload
-            && list.items.iter().filter_map(|item| item.get::<Pod>()).any(|pod| uses(pod, &key.name))
+            && list
+                .items
+                .iter()
+                .filter_map(|item| item.get::<Pod>())
+                .any(|pod| uses(pod, &key.name))
         {
             self.pending.remove(key);
         }
         verdict(outcome)
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         match self.pending.remove(key).filter(|_| verdict == Verdict::Continue) {
             Some(claim) => Plan::call(without_finalizer(&*claim, CLAIM_FINALIZER, ctx)),
             None => Plan::none(),
@@ -126,9 +153,18 @@ impl Controller for VolumeProtection {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(volume) = caches.get::<PersistentVolume>("", &key.name) else { return Plan::none() };
-        let is_bound = volume.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(volume) = caches.get::<PersistentVolume>("", &key.name) else {
+            return Plan::none();
+        };
+        let is_bound =
+            volume.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
         if !needs_update(&volume.metadata, VOLUME_FINALIZER) {
             Plan::none()
         } else if !volume.metadata.is_terminating() {
@@ -171,10 +207,13 @@ fn verdict(outcome: &Outcome) -> Verdict {
 
 fn claims_of(pod: &Pod) -> impl Iterator<Item = &str> {
     let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
-    volumes.iter().filter_map(|volume| Some(volume.persistent_volume_claim.as_ref()?.claim_name.as_str()))
+    volumes
+        .iter()
+        .filter_map(|volume| Some(volume.persistent_volume_claim.as_ref()?.claim_name.as_str()))
 }
 
-/// Only a Pod that is bound to a node uses a claim. The kubelet does not start a Pod whose claim is being deleted.
+/// Only a Pod that is bound to a node uses a claim. The kubelet does not start a Pod whose claim is
+/// being deleted.
 fn uses(pod: &Pod, claim: &str) -> bool {
     !pod.node_name().is_empty() && claims_of(pod).any(|name| name == claim)
 }

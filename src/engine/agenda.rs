@@ -10,7 +10,8 @@ const NEAR: SimDuration = SimDuration::from_millis(5);
 /// The pending signals (simulation events) of one world.
 #[derive(Clone, Debug)]
 pub struct Agenda<S> {
-    /// Most signals are due within a network delay. In a heap of their own they need not pass the many timers of a large world.
+    /// Most signals are due within a network delay. In a heap of their own they need not pass the
+    /// many timers of a large world.
     near: BinaryHeap<Entry<S>>,
     far: BinaryHeap<Entry<S>>,
     /// The instant of the last signal that was taken.
@@ -40,7 +41,8 @@ impl<S> Agenda<S> {
 
     /// Takes the next signal and the instant at which it is due.
     pub fn pop(&mut self) -> Option<(SimTime, S)> {
-        let entry = if self.near.peek() > self.far.peek() { self.near.pop() } else { self.far.pop() }?;
+        let entry =
+            if self.near.peek() > self.far.peek() { self.near.pop() } else { self.far.pop() }?;
         self.now = entry.at;
         Some((entry.at, entry.signal))
     }

@@ -1,5 +1,5 @@
-//! A log of a run, for determinism checks: two runs are the same if all entries are equal, and the first difference shows where
-//! they diverged.
+//! A log of a run, for determinism checks: two runs are the same if all entries are equal, and the
+//! first difference shows where they diverged.
 
 use std::fmt;
 
@@ -53,17 +53,23 @@ impl History {
     #[must_use]
     pub fn first_divergence(&self, other: &Self) -> Option<Divergence> {
         let length = self.entries.len().max(other.entries.len());
-        let index = (0..length).find(|&index| self.entries.get(index) != other.entries.get(index))?;
-        Some(Divergence { index, first: self.entries.get(index).cloned(), second: other.entries.get(index).cloned() })
+        let index =
+            (0..length).find(|&index| self.entries.get(index) != other.entries.get(index))?;
+        Some(Divergence {
+            index,
+            first: self.entries.get(index).cloned(),
+            second: other.entries.get(index).cloned(),
+        })
     }
 }
 
 impl fmt::Display for Divergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let show = |entry: &Option<HistoryEntry>| {
-            entry
-                .as_ref()
-                .map_or_else(|| "the history ended".to_owned(), |entry| format!("{} {}", entry.at, entry.line))
+            entry.as_ref().map_or_else(
+                || "the history ended".to_owned(),
+                |entry| format!("{} {}", entry.at, entry.line),
+            )
         };
         write!(
             f,
@@ -87,8 +93,12 @@ mod tests {
             history
         };
         assert_eq!(history(&["a", "b"]).first_divergence(&history(&["a", "b"])), None);
-        let divergence = history(&["a", "b"]).first_divergence(&history(&["a", "c"])).map(|d| d.to_string());
-        assert!(divergence.is_some_and(|text| text.contains("event 1") && text.contains("first:  +0.000s b")));
+        let divergence =
+            history(&["a", "b"]).first_divergence(&history(&["a", "c"])).map(|d| d.to_string());
+        assert!(
+            divergence
+                .is_some_and(|text| text.contains("event 1") && text.contains("first:  +0.000s b"))
+        );
         assert!(history(&["a"]).first_divergence(&history(&["a", "b"])).is_some());
     }
 }

@@ -1,5 +1,5 @@
-//! The input journal: every external input with the time at which it took effect. Replay, rewind, fork, sharing and hand-in are
-//! built on it.
+//! The input journal: every external input with the time at which it took effect. Replay, rewind,
+//! fork, sharing and hand-in are built on it.
 
 use serde::{Deserialize, Serialize};
 
@@ -24,7 +24,8 @@ impl<I> Journal<I> {
         Self { entries: Vec::new() }
     }
 
-    /// Appends an input. Times are monotonic: `at` is raised to that of the previous entry if it is earlier.
+    /// Appends an input. Times are monotonic: `at` is raised to that of the previous entry if it is
+    /// earlier.
     pub fn push(&mut self, at: SimTime, input: I) {
         let at = self.entries.last().map_or(at, |last| last.at.max(at));
         self.entries.push(Entry { at, input });

@@ -1,13 +1,14 @@
 //! A deterministic discrete-event simulation engine, independent of Kubernetes.
 //!
-//! Input: timestamped signals (simulation events), external inputs and a seed. Output: the signals in order, random numbers and
-//! a causal trace.
+//! Input: timestamped signals (simulation events), external inputs and a seed. Output: the signals
+//! in order, random numbers and a causal trace.
 //!
-//! **Invariants.** Nothing here depends on a clock, a thread, the environment or hash order. Signals due at the same instant
-//! are delivered in insertion order. Every value is `Clone + Send`, so a checkpoint is a clone.
+//! **Invariants.** Nothing here depends on a clock, a thread, the environment or hash order.
+//! Signals due at the same instant are delivered in insertion order. Every value is `Clone + Send`,
+//! so a checkpoint is a clone.
 //!
-//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`], [`fast_map`],
-//! [`sequence_map`].
+//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`],
+//! [`vec_map`], [`fast_map`], [`sequence_map`].
 
 pub mod agenda;
 pub mod fast_map;

@@ -1,12 +1,14 @@
-//! Portable deterministic random numbers. Each named owner has its own stream, so an extra draw in one component does not
-//! affect others. Distributions are implemented here because those of the `rand` crate may change between versions.
+//! Portable deterministic random numbers. Each named owner has its own stream, so an extra draw in
+//! one component does not affect others. Distributions are implemented here because those of the
+//! `rand` crate may change between versions.
 
 use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
 use super::time::SimDuration;
 
-/// The alphabet of generated names: no vowels and no look-alikes. Source: `k8s.io/apimachinery/pkg/util/rand`.
+/// The alphabet of generated names: no vowels and no look-alikes. Source:
+/// `k8s.io/apimachinery/pkg/util/rand`.
 const NAME_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
 const HEX: &[u8; 16] = b"0123456789abcdef";
@@ -32,7 +34,8 @@ impl Seed {
 impl Stream {
     /// Uniform in `0..bound`; 0 if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
-        // The multiply-shift method; its bias of 2^-64 per unit of `bound` is far below anything observable.
+        // The multiply-shift method; its bias of 2^-64 per unit of `bound` is far below anything
+        // observable.
         ((u128::from(self.0.next_u64()) * u128::from(bound)) >> 64) as u64
     }
 
@@ -81,7 +84,9 @@ impl Stream {
 #[must_use]
 pub fn uuid_text(bytes: [u8; 16]) -> String {
     let mut text = vec![b'-'; 36];
-    for (byte, at) in bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34]) {
+    for (byte, at) in
+        bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34])
+    {
         (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
     }
     String::from_utf8(text).expect("digits are ASCII")

@@ -1,8 +1,10 @@
-//! A map for numbered things in flight, such as requests, that end in about the order in which they began.
+//! A map for numbered things in flight, such as requests, that end in about the order in which they
+//! began.
 
 use std::collections::{BTreeMap, VecDeque};
 
-/// With more empty slots than this beyond the number of values, the oldest value counts as a straggler.
+/// With more empty slots than this beyond the number of values, the oldest value counts as a
+/// straggler.
 const GAPS_MAX: usize = 64;
 
 #[derive(Clone, Debug)]
@@ -33,7 +35,10 @@ impl<V> SequenceMap<V> {
         if self.slots.is_empty() {
             self.first = number;
         }
-        let index = self.index_of(number).filter(|index| *index >= self.slots.len()).expect("numbers increase");
+        let index = self
+            .index_of(number)
+            .filter(|index| *index >= self.slots.len())
+            .expect("numbers increase");
         self.slots.resize_with(index, || None);
         self.slots.push_back(Some(value));
         self.len += 1;
@@ -67,7 +72,9 @@ impl<V> SequenceMap<V> {
 
     /// By number.
     pub fn iter(&self) -> impl Iterator<Item = (u64, &V)> {
-        let recent = (self.first..).zip(&self.slots).filter_map(|(number, slot)| Some((number, slot.as_ref()?)));
+        let recent = (self.first..)
+            .zip(&self.slots)
+            .filter_map(|(number, slot)| Some((number, slot.as_ref()?)));
         self.stragglers.iter().map(|(number, value)| (*number, value)).chain(recent)
     }
 

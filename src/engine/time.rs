@@ -6,12 +6,16 @@ use std::ops::{Add, AddAssign, Div, Mul, Sub};
 use serde::{Deserialize, Serialize};
 
 /// An instant, in microseconds since the start of the simulation.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[serde(transparent)]
 pub struct SimTime(u64);
 
 /// A duration of simulated time, in microseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 #[serde(transparent)]
 pub struct SimDuration(u64);
 
@@ -217,7 +221,11 @@ fn parse_component(number: &str, unit: &str) -> Option<u64> {
 fn decimal(value: u64, unit: u64) -> String {
     let fraction = format!("{:0width$}", value % unit, width = unit.ilog10() as usize);
     let fraction = fraction.trim_end_matches('0');
-    if fraction.is_empty() { (value / unit).to_string() } else { format!("{}.{fraction}", value / unit) }
+    if fraction.is_empty() {
+        (value / unit).to_string()
+    } else {
+        format!("{}.{fraction}", value / unit)
+    }
 }
 
 #[cfg(test)]
@@ -250,6 +258,9 @@ mod tests {
         assert_eq!(read("1.5h"), Some(5_400_000_000));
         assert_eq!(read("500ms"), Some(500_000));
         assert_eq!(read(".5s"), Some(500_000));
-        assert_eq!((read("30"), read("s"), read(""), read("1 s"), read("1.2.3s")), (None, None, None, None, None));
+        assert_eq!(
+            (read("30"), read("s"), read(""), read("1 s"), read("1.2.3s")),
+            (None, None, None, None, None)
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The causal trace: each recorded action points to the one that caused it. The `why` command follows these parent links.
+//! The causal trace: each recorded action points to the one that caused it. The `why` command
+//! follows these parent links.
 
 use std::sync::Arc;
 
@@ -138,7 +139,14 @@ mod tests {
     use super::*;
 
     fn cause(parent: CauseId, verb: &'static str) -> Cause {
-        Cause { parent, at: SimTime::ZERO, actor: "test".into(), verb, object: "".into(), text: "".into() }
+        Cause {
+            parent,
+            at: SimTime::ZERO,
+            actor: "test".into(),
+            verb,
+            object: "".into(),
+            text: "".into(),
+        }
     }
 
     #[test]

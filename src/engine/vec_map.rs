@@ -1,5 +1,5 @@
-//! A small map backed by a sorted vector. A `BTreeMap` allocates space for eleven entries at once, and a cluster has hundreds
-//! of thousands of maps with one to four.
+//! A small map backed by a sorted vector. A `BTreeMap` allocates space for eleven entries at once,
+//! and a cluster has hundreds of thousands of maps with one to four.
 
 use std::borrow::Borrow;
 
@@ -33,7 +33,9 @@ impl<K, V> VecMap<K, V> {
         self.0.iter().map(pair)
     }
 
-    pub fn iter_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> + ExactSizeIterator {
+    pub fn iter_mut(
+        &mut self,
+    ) -> impl DoubleEndedIterator<Item = (&K, &mut V)> + ExactSizeIterator {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 
@@ -144,7 +146,8 @@ fn pair<K, V>(entry: &(K, V)) -> (&K, &V) {
 }
 
 /// The entries of a [`VecMap`] in order.
-pub type Iter<'a, K, V> = std::iter::Map<std::slice::Iter<'a, (K, V)>, fn(&'a (K, V)) -> (&'a K, &'a V)>;
+pub type Iter<'a, K, V> =
+    std::iter::Map<std::slice::Iter<'a, (K, V)>, fn(&'a (K, V)) -> (&'a K, &'a V)>;
 
 impl<'a, K, V> IntoIterator for &'a VecMap<K, V> {
     type Item = (&'a K, &'a V);
@@ -202,7 +205,10 @@ mod tests {
             match random.below(4) {
                 0 => assert_eq!(map.remove(&key), model.remove(&key)),
                 1 => assert_eq!(map.get(&key), model.get(&key)),
-                2 => assert_eq!(map.get_or_insert_with(key, || turn), model.entry(key).or_insert(turn)),
+                2 => assert_eq!(
+                    map.get_or_insert_with(key, || turn),
+                    model.entry(key).or_insert(turn)
+                ),
                 _ => assert_eq!(map.insert(key, turn), model.insert(key, turn)),
             }
             assert!(map.iter().eq(model.iter()));

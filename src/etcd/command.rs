@@ -88,9 +88,15 @@ impl<V: Value> StateMachine for Store<V> {
                 let puts = if txn.has_put() { Puts::Some } else { Puts::None };
                 self.txn(txn, &mut events).map(|response| ApplyResponse::Txn(response, puts))
             }
-            Action::Compact(revision) => self.compact(*revision).map(|()| ApplyResponse::Compacted(*revision)),
-            Action::Grant(id, ttl) => self.grant(*id, *ttl).map(|()| ApplyResponse::Granted(*id, *ttl)),
-            Action::Revoke(id) => self.revoke(*id, &mut events).map(|()| ApplyResponse::Revoked(*id)),
+            Action::Compact(revision) => {
+                self.compact(*revision).map(|()| ApplyResponse::Compacted(*revision))
+            }
+            Action::Grant(id, ttl) => {
+                self.grant(*id, *ttl).map(|()| ApplyResponse::Granted(*id, *ttl))
+            }
+            Action::Revoke(id) => {
+                self.revoke(*id, &mut events).map(|()| ApplyResponse::Revoked(*id))
+            }
             Action::RaiseAlarm(alarm) => {
                 self.raise_alarm(*alarm);
                 Ok(ApplyResponse::Alarms)

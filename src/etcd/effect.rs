@@ -1,5 +1,5 @@
-//! The outputs of a member. The cluster delivers `Send` to the peer (or drops it) and passes everything else to the API server
-//! connected to this member.
+//! The outputs of a member. The cluster delivers `Send` to the peer (or drops it) and passes
+//! everything else to the API server connected to this member.
 
 use std::sync::Arc;
 
@@ -14,16 +14,18 @@ use podlab_engine::SimDuration;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId(pub u64);
 
-/// An output of a member, in order of occurrence. When one is handled, the store may already reflect later effects of the same
-/// call.
+/// An output of a member, in order of occurrence. When one is handled, the store may already
+/// reflect later effects of the same call.
 #[derive(Clone, Debug)]
 pub enum Effect<V: Value> {
-    /// Deliver `message` to a peer. It may be lost, delayed, duplicated or reordered, but a healthy network should preserve
-    /// order, as TCP does.
+    /// Deliver `message` to a peer. It may be lost, delayed, duplicated or reordered, but a healthy
+    /// network should preserve order, as TCP does.
     Send { to: MemberId, message: Message<V> },
-    /// A transaction was applied on this member, or failed. One that timed out may still be applied later.
+    /// A transaction was applied on this member, or failed. One that timed out may still be applied
+    /// later.
     TxnDone { request: RequestId, result: Result<TxnResponse<V>, EtcdError> },
-    /// A linearizable read may proceed: the store holds everything committed before the read was requested.
+    /// A linearizable read may proceed: the store holds everything committed before the read was
+    /// requested.
     ReadReady {
         request: RequestId,
         /// The revision of the store.
@@ -31,10 +33,11 @@ pub enum Effect<V: Value> {
     },
     /// A lease, compaction, alarm or membership request completed.
     AdminDone { request: RequestId, result: Result<AdminResponse, EtcdError> },
-    /// The store advanced to `revision`; this feeds watches. Precedes the `TxnDone` of the transaction.
+    /// The store advanced to `revision`; this feeds watches. Precedes the `TxnDone` of the
+    /// transaction.
     Applied { revision: Revision, events: Arc<[Event<V>]> },
-    /// This member lagged too far and its store was replaced by the leader's snapshot. Consumers of `Applied` catch up with
-    /// `store().events(..)`, or relist.
+    /// This member lagged too far and its store was replaced by the leader's snapshot. Consumers of
+    /// `Applied` catch up with `store().events(..)`, or relist.
     SnapshotInstalled { revision: Revision },
     /// The role, term or leader changed.
     RoleChanged { role: Role, term: Term, leader: Option<MemberId> },

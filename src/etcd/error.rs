@@ -1,4 +1,5 @@
-//! etcd's errors, with the exact messages of `etcd/api/v3rpc/rpctypes/error.go`, which the API server passes on unchanged.
+//! etcd's errors, with the exact messages of `etcd/api/v3rpc/rpctypes/error.go`, which the API
+//! server passes on unchanged.
 
 use thiserror::Error;
 
@@ -27,7 +28,8 @@ pub enum EtcdError {
     /// The request is larger than 1.5 MiB.
     #[error("etcdserver: request is too large")]
     RequestTooLarge,
-    /// The database has reached its quota: only reads and deletes are accepted until the alarm is disarmed.
+    /// The database has reached its quota: only reads and deletes are accepted until the alarm is
+    /// disarmed.
     #[error("etcdserver: mvcc: database space exceeded")]
     NoSpace,
     #[error("etcdserver: mvcc: required revision has been compacted")]

@@ -1,5 +1,5 @@
-//! A copy-on-write list of `Arc` chunks. Cloning a Raft log or a watch history for a checkpoint costs one reference count per
-//! chunk, not one per element.
+//! A copy-on-write list of `Arc` chunks. Cloning a Raft log or a watch history for a checkpoint
+//! costs one reference count per chunk, not one per element.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -7,7 +7,8 @@ use std::sync::Arc;
 /// Elements per chunk: small enough that writing after a checkpoint copies little.
 const CHUNK_LEN: usize = 256;
 
-/// Elements have stable, consecutive positions. They are appended at the back and removed at either end.
+/// Elements have stable, consecutive positions. They are appended at the back and removed at either
+/// end.
 #[derive(Clone, Debug)]
 pub(super) struct SharedList<T> {
     chunks: VecDeque<Arc<Vec<T>>>,

@@ -22,18 +22,22 @@ const KEY_NAMES: &str = "enter enter enter esc esc tab tab space up down down do
                          a b c i j k o p u v z A B C D E F G L N P S T U V W X 容";
 const SCREEN_SIZES: [[u16; 2]; 6] = [[80, 24], [80, 24], [100, 30], [120, 36], [60, 16], [20, 6]];
 
-/// The name of the scenario that a seed plays, unless one is given: every lesson in turn, then the sandbox, an exam and a night.
+/// The name of the scenario that a seed plays, unless one is given: every lesson in turn, then the
+/// sandbox, an exam and a night.
 #[must_use]
 pub fn lesson_of_seed(seed: u64) -> String {
     let count = catalog::FILES.len() as u64 + 3;
     let round = seed / count;
 
     match catalog::FILES.get((seed % count) as usize) {
-        Some((file, _)) => file.trim_start_matches("scenarios/").trim_end_matches(".yaml").to_owned(),
+        Some((file, _)) => {
+            file.trim_start_matches("scenarios/").trim_end_matches(".yaml").to_owned()
+        }
         None if seed % count == count - 1 => "sandbox".to_owned(),
         None if seed % count == count - 2 => draw::night_name(round + 1),
         None => {
-            let paths: Vec<_> = learning_path::all().iter().filter(|path| path.pass_mark.is_some()).collect();
+            let paths: Vec<_> =
+                learning_path::all().iter().filter(|path| path.pass_mark.is_some()).collect();
             draw::exam_name(paths[(round % paths.len() as u64) as usize], round + 1)
         }
     }
@@ -53,17 +57,57 @@ enum Draw {
     Wait,
 }
 
-/// What a trial draws from; an entry that stands twice comes twice as often. Trials of different kinds go deeper than a mixture
-/// of everything would, and only a trial that does no lasting harm can be asked to recover.
+/// What a trial draws from; an entry that stands twice comes twice as often. Trials of different
+/// kinds go deeper than a mixture of everything would, and only a trial that does no lasting harm
+/// can be asked to recover.
 const MIXTURES: [&[Draw]; 5] = {
     use Draw::{Keys, Line, NewObject, Patch, Rewind, Solution, Wait};
     use Section::{Destructive, Faults, Reading, Routine};
     [
-        &[Line(Faults), Line(Faults), Line(Faults), Line(Routine), Line(Reading), Rewind, Wait, Wait],
-        &[Line(Destructive), Line(Destructive), Line(Destructive), Line(Routine), Line(Faults), Solution, Keys, Wait],
-        &[NewObject, NewObject, NewObject, NewObject, Patch, Patch, Line(Reading), Line(Routine), Keys],
+        &[
+            Line(Faults),
+            Line(Faults),
+            Line(Faults),
+            Line(Routine),
+            Line(Reading),
+            Rewind,
+            Wait,
+            Wait,
+        ],
+        &[
+            Line(Destructive),
+            Line(Destructive),
+            Line(Destructive),
+            Line(Routine),
+            Line(Faults),
+            Solution,
+            Keys,
+            Wait,
+        ],
+        &[
+            NewObject,
+            NewObject,
+            NewObject,
+            NewObject,
+            Patch,
+            Patch,
+            Line(Reading),
+            Line(Routine),
+            Keys,
+        ],
         &[Patch, Patch, Patch, Patch, NewObject, Line(Routine), Line(Routine), Line(Reading), Keys],
-        &[Keys, Keys, Solution, Solution, Line(Destructive), Line(Faults), NewObject, Patch, Rewind, Wait],
+        &[
+            Keys,
+            Keys,
+            Solution,
+            Solution,
+            Line(Destructive),
+            Line(Faults),
+            NewObject,
+            Patch,
+            Rewind,
+            Wait,
+        ],
     ]
 };
 
@@ -85,8 +129,10 @@ impl Generator {
         let scripts: Vec<_> = solutions.chain(spec.wrong.iter().map(|wrong| &wrong.run)).collect();
         let lines = random.choose(&scripts).into_iter().flat_map(|script| script.iter());
         // A `--do` file has no way to write a command of several lines.
-        let is_one_line = |command: &Command| !matches!(command, Command::Kubectl(line) if line.contains('\n'));
-        let solution = lines.filter_map(|line| Command::parse(line).ok()).filter(is_one_line).collect();
+        let is_one_line =
+            |command: &Command| !matches!(command, Command::Kubectl(line) if line.contains('\n'));
+        let solution =
+            lines.filter_map(|line| Command::parse(line).ok()).filter(is_one_line).collect();
 
         Self { random, mixture, draws_left: DRAWS, solution, queue: VecDeque::new() }
     }
@@ -109,7 +155,9 @@ impl Generator {
             Draw::NewObject => self.draw_new_object(),
             Draw::Patch => self.draw_patch(cluster),
             Draw::Keys => self.draw_keys(),
-            Draw::Rewind => self.queue.push_back(Step::Rewind(SimDuration::from_millis(self.random.below(20_000)))),
+            Draw::Rewind => self
+                .queue
+                .push_back(Step::Rewind(SimDuration::from_millis(self.random.below(20_000)))),
             Draw::Wait => {
                 // The longest lets a node be declared lost.
                 let seconds = *self.random.pick(&[1, 1, 2, 5, 12, 20, 55]);
@@ -144,9 +192,11 @@ impl Generator {
     }
 
     fn draw_patch(&mut self, cluster: &Cluster) {
-        // Kinds are chosen by their numeric fields, or else Pods and workloads would be as rare as Roles.
+        // Kinds are chosen by their numeric fields, or else Pods and workloads would be as rare as
+        // Roles.
         let kinds = Kind::all().filter(|kind| cluster.count_of(*kind) > 0);
-        let weighted: Vec<Kind> = kinds.flat_map(|kind| std::iter::repeat_n(kind, numbers::weight(kind))).collect();
+        let weighted: Vec<Kind> =
+            kinds.flat_map(|kind| std::iter::repeat_n(kind, numbers::weight(kind))).collect();
         let Some(kind) = self.random.choose(&weighted) else { return };
         let objects = cluster.objects(*kind);
         let Some(object) = self.random.choose(&objects) else { return };

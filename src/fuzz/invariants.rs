@@ -20,7 +20,10 @@ type Violation = String;
 impl Invariants {
     pub(crate) fn check(&mut self, session: &Session) -> Result<(), Violation> {
         let cluster = session.cluster();
-        let previous = self.previous.replace(cluster.clone()).filter(|previous| is_earlier_state(previous, cluster));
+        let previous = self
+            .previous
+            .replace(cluster.clone())
+            .filter(|previous| is_earlier_state(previous, cluster));
 
         check_causes(cluster, previous.as_ref().map_or(0, |previous| previous.trace().len()))?;
 
@@ -37,7 +40,8 @@ impl Invariants {
 /// False after a rewind, a fork or a restart.
 fn is_earlier_state(previous: &Cluster, cluster: &Cluster) -> bool {
     let last = previous.trace().iter().next_back();
-    previous.now() <= cluster.now() && last.is_none_or(|(id, cause)| cluster.trace().get(id) == Some(cause))
+    previous.now() <= cluster.now()
+        && last.is_none_or(|(id, cause)| cluster.trace().get(id) == Some(cause))
 }
 
 fn has_touched_etcd(session: &Session) -> bool {
@@ -53,7 +57,10 @@ fn check_causes(cluster: &Cluster, already_checked: usize) -> Result<(), Violati
     for (id, cause) in cluster.trace().iter_from(already_checked) {
         let is_in_order = cause.parent == CauseId::NONE || cause.parent.number() < id.number();
         if !is_in_order || cause.at > cluster.now() {
-            return Err(format!("`{} {} {}` is out of order in the trace", cause.actor, cause.verb, cause.object));
+            return Err(format!(
+                "`{} {} {}` is out of order in the trace",
+                cause.actor, cause.verb, cause.object
+            ));
         }
     }
     Ok(())
@@ -76,11 +83,15 @@ fn check_service_addresses(cluster: &Cluster) -> Result<(), Violation> {
 
     for service in cluster.all::<Service>() {
         let Some(spec) = &service.spec else { continue };
-        let cluster_ip = spec.cluster_ip.clone().filter(|address| !address.is_empty() && address != "None");
-        let node_ports = spec.ports.iter().flatten().filter_map(|port| port.node_port).filter(|port| *port != 0);
+        let cluster_ip =
+            spec.cluster_ip.clone().filter(|address| !address.is_empty() && address != "None");
+        let node_ports =
+            spec.ports.iter().flatten().filter_map(|port| port.node_port).filter(|port| *port != 0);
 
         let name = format!("{}/{}", service.metadata.namespace(), service.metadata.name());
-        for address in cluster_ip.into_iter().chain(node_ports.map(|port| format!("node port {port}"))) {
+        for address in
+            cluster_ip.into_iter().chain(node_ports.map(|port| format!("node port {port}")))
+        {
             let owner = owners.entry(address.clone()).or_insert_with(|| name.clone());
             if *owner != name {
                 return Err(format!("the Services {owner} and {name} share {address}"));
@@ -93,7 +104,8 @@ fn check_service_addresses(cluster: &Cluster) -> Result<(), Violation> {
 /// A Pod has a UID of its own, keeps its node, and stays deleted. Its resource version never falls.
 fn check_pods(previous: &Cluster, cluster: &Cluster) -> Result<(), Violation> {
     let previous_pods = previous.all::<Pod>();
-    let by_uid: BTreeMap<&str, &Pod> = previous_pods.iter().map(|pod| (pod.metadata.uid(), &**pod)).collect();
+    let by_uid: BTreeMap<&str, &Pod> =
+        previous_pods.iter().map(|pod| (pod.metadata.uid(), &**pod)).collect();
     let mut uids = BTreeSet::new();
 
     for pod in &cluster.all::<Pod>() {

@@ -1,11 +1,12 @@
 //! Seeded sessions that try to break podlab itself, for `podlab fuzz`.
 //!
-//! A [`trial`] plays [`Step`]s in the app: commands, faults, keys, rewinds and waits. They come from a seed or from a file.
-//! After each step the invariants must hold. At the end a replay must give the same history, and the cluster must settle
-//! once its faults are repaired. A panic ends the process, so the caller runs trials in a process of their own.
+//! A [`trial`] plays [`Step`]s in the app: commands, faults, keys, rewinds and waits. They come
+//! from a seed or from a file. After each step the invariants must hold. At the end a replay must
+//! give the same history, and the cluster must settle once its faults are repaired. A panic ends
+//! the process, so the caller runs trials in a process of their own.
 //!
-//! Reading order: [`step`], [`trial`], [`player`]; what is played: [`generator`], [`template`], [`numbers`]; what is checked:
-//! [`invariants`], [`settling`]; then [`mod@shrink`].
+//! Reading order: [`step`], [`trial`], [`player`]; what is played: [`generator`], [`template`],
+//! [`numbers`]; what is checked: [`invariants`], [`settling`]; then [`mod@shrink`].
 
 mod choice;
 mod generator;

@@ -1,4 +1,5 @@
-//! Extreme values for every numeric field of every kind. The fields come from the table of the API's types.
+//! Extreme values for every numeric field of every kind. The fields come from the table of the
+//! API's types.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -16,12 +17,32 @@ pub(crate) const INTEGERS: [i32; 10] =
 /// 9,223,372,037 seconds are the first that do not fit into a Go duration.
 pub(crate) const LONGS: [i64; 10] =
     [0, 1, -1, i32::MAX as i64, 1 << 32, 9_223_372_037, 1 << 53, i64::MAX - 1, i64::MAX, i64::MIN];
-pub(crate) const QUANTITIES: [&str; 12] =
-    ["0", "1n", "1m", "1", "-1", "4Pi", "9223372036854775", "7Ei", "7Ei", "8Ei", "9223372036854775807", "1e30"];
+pub(crate) const QUANTITIES: [&str; 12] = [
+    "0",
+    "1n",
+    "1m",
+    "1",
+    "-1",
+    "4Pi",
+    "9223372036854775",
+    "7Ei",
+    "7Ei",
+    "8Ei",
+    "9223372036854775807",
+    "1e30",
+];
 const PERCENTAGES: [&str; 5] = ["0%", "100%", "1000%", "2147483647%", "9223372036854775807%"];
 /// Keys for maps of quantities.
-const RESOURCES: [&str; 8] =
-    ["cpu", "memory", "ephemeral-storage", "storage", "pods", "hugepages-2Mi", "example.com/gpu", "requests.cpu"];
+const RESOURCES: [&str; 8] = [
+    "cpu",
+    "memory",
+    "ephemeral-storage",
+    "storage",
+    "pods",
+    "hugepages-2Mi",
+    "example.com/gpu",
+    "requests.cpu",
+];
 
 /// Valid objects, so that a changed number gets past the validation of the other fields.
 static SAMPLES: LazyLock<Vec<Value>> = LazyLock::new(|| {
@@ -67,7 +88,12 @@ struct Change {
     value: Value,
 }
 
-fn collect(message: MessageId, path: &[Segment], parents: &[MessageId], found: &mut Vec<NumericField>) {
+fn collect(
+    message: MessageId,
+    path: &[Segment],
+    parents: &[MessageId],
+    found: &mut Vec<NumericField>,
+) {
     // The schemas of custom resources contain themselves.
     if parents.contains(&message) {
         return;
@@ -89,7 +115,10 @@ fn collect(message: MessageId, path: &[Segment], parents: &[MessageId], found: &
             Type::Message((_, "Quantity")) => NumberType::Quantity,
             Type::Message((_, "IntOrString")) => NumberType::IntOrPercentage,
             // These are texts in JSON.
-            Type::Message((_, "Time" | "MicroTime" | "Duration")) | Type::Text | Type::Bool | Type::Bytes => continue,
+            Type::Message((_, "Time" | "MicroTime" | "Duration"))
+            | Type::Text
+            | Type::Bool
+            | Type::Bytes => continue,
             Type::Message(inner) => {
                 collect(inner, &path, &parents, found);
                 continue;
@@ -106,11 +135,13 @@ pub(crate) fn weight(kind: Kind) -> usize {
 
 /// A sample, with up to two of its numeric fields made extreme.
 pub(crate) fn new_object(random: &mut Stream) -> Value {
-    let samples: Vec<&Value> = SAMPLES.iter().flat_map(|it| std::iter::repeat_n(it, weight(kind_of(it)))).collect();
+    let samples: Vec<&Value> =
+        SAMPLES.iter().flat_map(|it| std::iter::repeat_n(it, weight(kind_of(it)))).collect();
     let mut object = (*random.pick(&samples)).clone();
 
     let kind = kind_of(&object);
-    let settable: Vec<&NumericField> = FIELDS[&kind].iter().filter(|field| !field.is_in_status()).collect();
+    let settable: Vec<&NumericField> =
+        FIELDS[&kind].iter().filter(|field| !field.is_in_status()).collect();
     for _ in 0..*random.pick(&[0, 1, 1, 1, 1, 2]) {
         for change in draw_changes(&object, &settable, random) {
             change.apply(&mut object);
@@ -121,16 +152,22 @@ pub(crate) fn new_object(random: &mut Stream) -> Value {
 
 /// The flags of a `kubectl patch` that makes a numeric field extreme.
 pub(crate) fn patch(object: &Object, random: &mut Stream) -> String {
-    let is_worth_trying = |field: &&NumericField| object.kind() != Kind::Pod || field.is_mutable_in_a_pod();
-    let fields: Vec<&NumericField> = FIELDS[&object.kind()].iter().filter(is_worth_trying).collect();
+    let is_worth_trying =
+        |field: &&NumericField| object.kind() != Kind::Pod || field.is_mutable_in_a_pod();
+    let fields: Vec<&NumericField> =
+        FIELDS[&object.kind()].iter().filter(is_worth_trying).collect();
     let changes = draw_changes(&object.to_value(), &fields, random);
 
     let subresource = match changes.first() {
         Some(change) if change.pointer.starts_with("/status") => "--subresource=status ",
-        Some(change) if object.kind() == Kind::Pod && change.pointer.contains("/resources") => "--subresource=resize ",
+        Some(change) if object.kind() == Kind::Pod && change.pointer.contains("/resources") => {
+            "--subresource=resize "
+        }
         _ => "",
     };
-    let operations = changes.iter().map(|change| json!({"op": "add", "path": change.pointer, "value": change.value}));
+    let operations = changes
+        .iter()
+        .map(|change| json!({"op": "add", "path": change.pointer, "value": change.value}));
     format!("{subresource}--type=json -p '{}'", operations.collect::<Value>())
 }
 
@@ -141,12 +178,18 @@ fn kind_of(sample: &Value) -> Kind {
 
 fn draw_changes(object: &Value, fields: &[&NumericField], random: &mut Stream) -> Vec<Change> {
     // A field whose parent is absent mostly lacks required neighbours, and is refused for that.
-    let near: Vec<&NumericField> = fields.iter().copied().filter(|field| field.has_parent_in(object)).collect();
-    let field = if near.is_empty() || random.one_in(8) { *random.pick(fields) } else { *random.pick(&near) };
+    let near: Vec<&NumericField> =
+        fields.iter().copied().filter(|field| field.has_parent_in(object)).collect();
+    let field = if near.is_empty() || random.one_in(8) {
+        *random.pick(fields)
+    } else {
+        *random.pick(&near)
+    };
     let value = field.type_.draw(random);
     let change = field.change(object, value.clone(), random);
 
-    // The same value in all fields of that name makes sums overflow, and keeps requests equal to limits.
+    // The same value in all fields of that name makes sums overflow, and keeps requests equal to
+    // limits.
     let mut everywhere = Vec::new();
     if random.one_in(2) && !field.is_in_status() {
         let name = change.pointer.rsplit('/').next().expect("a split has a last part");
@@ -206,7 +249,9 @@ impl NumericField {
 
     fn is_mutable_in_a_pod(&self) -> bool {
         let mutable = ["metadata", "status", "resources", "tolerations", "activeDeadlineSeconds"];
-        self.path.iter().any(|segment| matches!(segment, Segment::Key(key) if mutable.contains(key)))
+        self.path
+            .iter()
+            .any(|segment| matches!(segment, Segment::Key(key) if mutable.contains(key)))
     }
 
     fn has_parent_in(&self, object: &Value) -> bool {
@@ -246,7 +291,8 @@ impl Segment {
                 random.choose(&fitting).unwrap_or(&0).to_string()
             }
             Self::AnyEntry => {
-                let keys: Vec<&String> = parent.as_object().into_iter().flat_map(|map| map.keys()).collect();
+                let keys: Vec<&String> =
+                    parent.as_object().into_iter().flat_map(|map| map.keys()).collect();
                 match random.choose(&keys) {
                     Some(key) if !random.one_in(5) => (*key).clone(),
                     _ => (*random.pick(&RESOURCES)).to_owned(),
@@ -261,7 +307,9 @@ fn exists(value: &Value, path: &[Segment]) -> bool {
     match (first, value) {
         (Segment::Key(key), _) => value.get(key).is_some_and(|inner| exists(inner, rest)),
         (Segment::AnyItem, Value::Array(items)) => items.iter().any(|item| exists(item, rest)),
-        (Segment::AnyEntry, Value::Object(entries)) => entries.values().any(|entry| exists(entry, rest)),
+        (Segment::AnyEntry, Value::Object(entries)) => {
+            entries.values().any(|entry| exists(entry, rest))
+        }
         _ => false,
     }
 }
@@ -301,16 +349,20 @@ mod tests {
             run.run(&Command::Kubectl("create -f a.json --dry-run=server".into()));
         }
 
-        let refusals: Vec<_> = run.transcript().iter().filter(|entry| entry.code != 0).map(|it| &it.output).collect();
+        let refusals: Vec<_> =
+            run.transcript().iter().filter(|entry| entry.code != 0).map(|it| &it.output).collect();
         assert!(refusals.is_empty(), "{refusals:#?}");
     }
 
     #[test]
     fn every_kind_with_a_number_of_its_own_has_a_sample() {
-        let has_own_number = |kind: &Kind| FIELDS[kind].iter().any(|field| field.path[0] != Segment::Key("metadata"));
+        let has_own_number = |kind: &Kind| {
+            FIELDS[kind].iter().any(|field| field.path[0] != Segment::Key("metadata"))
+        };
         let has_sample = |kind: &Kind| SAMPLES.iter().any(|sample| kind_of(sample) == *kind);
 
-        let missing: Vec<Kind> = Kind::all().filter(has_own_number).filter(|kind| !has_sample(kind)).collect();
+        let missing: Vec<Kind> =
+            Kind::all().filter(has_own_number).filter(|kind| !has_sample(kind)).collect();
         assert_eq!(missing, []);
     }
 }

@@ -18,7 +18,8 @@ use crate::step::Step;
 
 /// A command that takes longer is interrupted.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(10);
-/// Time passes in the same slices as in `podlab run`, so that a script gives the same history there.
+/// Time passes in the same slices as in `podlab run`, so that a script gives the same history
+/// there.
 const SLICE: SimDuration = SimDuration::from_millis(100);
 
 pub(crate) struct Player {
@@ -27,7 +28,8 @@ pub(crate) struct Player {
 
 impl Player {
     pub(crate) fn new(session: Session) -> Self {
-        let lessons = LessonList::open(vec![Arc::clone(session.scenario())], None).expect("there is no store to fail");
+        let lessons = LessonList::open(vec![Arc::clone(session.scenario())], None)
+            .expect("there is no store to fail");
         let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
         let language = Language::ALL[(session.seed() % Language::ALL.len() as u64) as usize];
         let start = Start { seed: session.seed(), speed: 1_000 };
@@ -72,7 +74,11 @@ impl Player {
 
     fn press(&mut self, name: &str, columns: u16, rows: u16) {
         let before = self.session().clone();
-        run_keys(&mut self.app, Keys::parse(name).expect("keys are checked when they are read"), (columns, rows));
+        run_keys(
+            &mut self.app,
+            Keys::parse(name).expect("keys are checked when they are read"),
+            (columns, rows),
+        );
 
         // A key may quit or go home. The trial goes on in its session.
         if self.app.is_over() || self.app.session().is_none() {
@@ -85,7 +91,9 @@ impl Player {
         let session = self.session_mut();
         match command {
             Command::Kubectl(line) => kubectl(session, line, must_stop),
-            Command::Wait(span) => run_until(session, *span, &|session| must_stop(session.cluster())),
+            Command::Wait(span) => {
+                run_until(session, *span, &|session| must_stop(session.cluster()))
+            }
             Command::WaitGoal(span) => {
                 let step = session.lesson().current();
                 run_until(session, *span, &|session| {
@@ -114,7 +122,9 @@ fn kubectl(session: &mut Session, line: &str, must_stop: &dyn Fn(&Cluster) -> bo
 
     let invocation = session.kubectl(&line);
     let has_ended = |session: &Session| session.cluster().outcome_of(invocation).is_some();
-    run_until(session, COMMAND_TIME_MAX, &|session| has_ended(session) || must_stop(session.cluster()));
+    run_until(session, COMMAND_TIME_MAX, &|session| {
+        has_ended(session) || must_stop(session.cluster())
+    });
 
     if !has_ended(session) {
         session.interrupt(invocation);

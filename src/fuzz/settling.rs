@@ -1,7 +1,8 @@
 //! Repairs the faults of a trial and checks that the cluster settles.
 //!
-//! Every cluster must calm down: no components may write in a circle for ever. One that has seen only repairable faults and routine
-//! commands must also recover, as far as it was healthy when the learner arrived.
+//! Every cluster must calm down: no components may write in a circle for ever. One that has seen
+//! only repairable faults and routine commands must also recover, as far as it was healthy when the
+//! learner arrived.
 
 use std::sync::Arc;
 
@@ -17,9 +18,11 @@ use crate::template;
 
 /// Writes are counted over this span.
 const WINDOW: SimDuration = SimDuration::from_secs(5);
-/// Enough for the longest waits one after another: 5 minutes until eviction, 6 until a forced detach, 5 of back-off.
+/// Enough for the longest waits one after another: 5 minutes until eviction, 6 until a forced
+/// detach, 5 of back-off.
 const TIME_MAX: SimDuration = SimDuration::from_secs(20 * 60);
-/// The writes of a calm cluster in one window, besides two for each Node and Pod: Leases, Events, a few short-lived Pods.
+/// The writes of a calm cluster in one window, besides two for each Node and Pod: Leases, Events, a
+/// few short-lived Pods.
 const CALM_WRITES: u64 = 40;
 /// The time of an etcd write on a healthy disk.
 const DISK_MILLIS: u64 = 2;
@@ -31,8 +34,13 @@ pub(crate) struct Unsettled(pub String);
 
 type Check = fn(&Cluster) -> Result<(), Unsettled>;
 
-const RECOVERY_CHECKS: [Check; 5] =
-    [leaders_are_elected, nodes_are_ready, deployments_are_observed, replica_sets_are_full, pods_are_handled];
+const RECOVERY_CHECKS: [Check; 5] = [
+    leaders_are_elected,
+    nodes_are_ready,
+    deployments_are_observed,
+    replica_sets_are_full,
+    pods_are_handled,
+];
 
 /// Gives up without a verdict once `must_stop` holds.
 pub(crate) fn check(
@@ -40,7 +48,8 @@ pub(crate) fn check(
     arrival: &Cluster,
     must_stop: &dyn Fn(&Cluster) -> bool,
 ) -> Result<(), Unsettled> {
-    let inputs: Vec<&Input> = session.journal().entries().iter().map(|entry| &entry.input).collect();
+    let inputs: Vec<&Input> =
+        session.journal().entries().iter().map(|entry| &entry.input).collect();
     let mut checks = Vec::new();
     if inputs.iter().all(|input| is_recoverable(input)) {
         checks.extend(RECOVERY_CHECKS.into_iter().filter(|check| check(arrival).is_ok()));
@@ -62,7 +71,8 @@ pub(crate) fn check(
         let revision = cluster.revision();
         cluster.run_until(cluster.now() + WINDOW);
 
-        let verdict = is_calm(&cluster, revision).and_then(|()| checks.iter().try_for_each(|check| check(&cluster)));
+        let verdict = is_calm(&cluster, revision)
+            .and_then(|()| checks.iter().try_for_each(|check| check(&cluster)));
         if verdict.is_ok() || cluster.now() >= end {
             return verdict;
         }
@@ -76,10 +86,15 @@ fn is_recoverable(input: &Input) -> bool {
             is_read_only(line) || template::is_routine(line)
         }
         // What was sent over a very slow link or disk still takes its time after the repair.
-        Input::Fault(Fault::SlowNetwork { millis, .. } | Fault::SlowDisk { millis, .. }) => *millis <= 60_000,
+        Input::Fault(Fault::SlowNetwork { millis, .. } | Fault::SlowDisk { millis, .. }) => {
+            *millis <= 60_000
+        }
         Input::Fault(fault) => !matches!(
             fault,
-            Fault::LoseEtcdData { .. } | Fault::FillEtcd | Fault::AgeCertificates { .. } | Fault::BreakServer { .. }
+            Fault::LoseEtcdData { .. }
+                | Fault::FillEtcd
+                | Fault::AgeCertificates { .. }
+                | Fault::BreakServer { .. }
         ),
         Input::Note(_) | Input::Interrupt { .. } | Input::StartLoad { .. } => true,
         _ => false,
@@ -88,7 +103,8 @@ fn is_recoverable(input: &Input) -> bool {
 
 fn repair(cluster: &mut Cluster, fault: &Fault) {
     // A fault may name its machine by a Pod that has gone, so repairs go to every machine.
-    let machines: Vec<String> = template::machines(cluster).into_iter().map(str::to_owned).collect();
+    let machines: Vec<String> =
+        template::machines(cluster).into_iter().map(str::to_owned).collect();
     let everywhere = |repair: fn(String) -> Fault| machines.iter().cloned().map(repair).collect();
 
     let repairs: Vec<Fault> = match fault {
@@ -98,14 +114,18 @@ fn repair(cluster: &mut Cluster, fault: &Fault) {
         | Fault::SmallPackets { .. } => {
             vec![Fault::Heal]
         }
-        Fault::StopComponent { component, .. } => vec![Fault::StartComponent { component: *component, node: None }],
+        Fault::StopComponent { component, .. } => {
+            vec![Fault::StartComponent { component: *component, node: None }]
+        }
         Fault::EquipmentDown { unit } => vec![Fault::EquipmentUp { unit: unit.clone() }],
         Fault::RegistryDown { .. }
         | Fault::RegistryTimesOut { .. }
         | Fault::RegistrySlow { .. }
         | Fault::RegistryRateLimited { .. }
         | Fault::RegistryPrivate { .. } => vec![Fault::RegistryUp { registry: None }],
-        Fault::FillDisk { .. } | Fault::FillInodes { .. } => everywhere(|node| Fault::FreeDisk { node }),
+        Fault::FillDisk { .. } | Fault::FillInodes { .. } => {
+            everywhere(|node| Fault::FreeDisk { node })
+        }
         Fault::LoseNetworkPlugin { .. } | Fault::BreakNetworkPlugin { .. } => {
             everywhere(|node| Fault::MendNetworkPlugin { node })
         }
@@ -119,7 +139,8 @@ fn power_on(cluster: &mut Cluster) {
     // Equipment that has lost both feeds stays switched off.
     let hall = cluster.hall();
     let units = hall.map(|hall| hall.units().into_iter().filter(|unit| !hall.works(*unit)));
-    let lines: Vec<String> = units.into_iter().flatten().map(|unit| format!("dcim power on {unit}")).collect();
+    let lines: Vec<String> =
+        units.into_iter().flatten().map(|unit| format!("dcim power on {unit}")).collect();
     for (line, number) in lines.into_iter().zip(0..) {
         let invocation = REPAIR_INVOCATIONS + cluster.steps() + number;
         cluster.submit(Input::Kubectl { invocation, line, files: Arc::default(), stdin: None });
@@ -145,14 +166,21 @@ fn is_calm(cluster: &Cluster, revision_before: u64) -> Result<(), Unsettled> {
         return Ok(());
     }
 
-    let last = cluster.trace().iter().next_back().map(|(_, cause)| format!("{} {}", cause.actor, cause.verb));
+    let last = cluster
+        .trace()
+        .iter()
+        .next_back()
+        .map(|(_, cause)| format!("{} {}", cause.actor, cause.verb));
     Err(Unsettled(format!("{writes} writes in {WINDOW}, at last by {}", last.unwrap_or_default())))
 }
 
 fn leaders_are_elected(cluster: &Cluster) -> Result<(), Unsettled> {
     let states = cluster.components();
-    for component in [ComponentName::Etcd, ComponentName::KubeScheduler, ComponentName::KubeControllerManager] {
-        let leaders = states.iter().filter(|state| state.component == component && state.is_leader).count();
+    for component in
+        [ComponentName::Etcd, ComponentName::KubeScheduler, ComponentName::KubeControllerManager]
+    {
+        let leaders =
+            states.iter().filter(|state| state.component == component && state.is_leader).count();
         if leaders != 1 {
             return Err(Unsettled(format!("{} has {leaders} leaders", component.as_str())));
         }
@@ -162,15 +190,22 @@ fn leaders_are_elected(cluster: &Cluster) -> Result<(), Unsettled> {
 
 fn nodes_are_ready(cluster: &Cluster) -> Result<(), Unsettled> {
     for node in cluster.all::<Node>() {
-        let mut conditions = node.status.iter().flat_map(|status| status.conditions.iter().flatten());
+        let mut conditions =
+            node.status.iter().flat_map(|status| status.conditions.iter().flatten());
         if !conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True") {
             return Err(Unsettled(format!("the Node {} is not ready", node.metadata.name())));
         }
 
         let mut taints = node.spec.iter().flat_map(|spec| spec.taints.iter().flatten());
-        let is_stale = |key: &str| key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/unschedulable";
+        let is_stale = |key: &str| {
+            key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/unschedulable"
+        };
         if let Some(taint) = taints.find(|taint| is_stale(&taint.key)) {
-            return Err(Unsettled(format!("the Node {} keeps the taint {}", node.metadata.name(), taint.key)));
+            return Err(Unsettled(format!(
+                "the Node {} keeps the taint {}",
+                node.metadata.name(),
+                taint.key
+            )));
         }
     }
     Ok(())
@@ -194,31 +229,45 @@ fn replica_sets_are_full(cluster: &Cluster) -> Result<(), Unsettled> {
     let pods = cluster.all::<Pod>();
 
     for set in cluster.all::<ReplicaSet>() {
-        let is_owned = |pod: &Pod| pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid());
+        let is_owned = |pod: &Pod| {
+            pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid())
+        };
         let count = pods.iter().filter(|pod| pod.is_active() && is_owned(pod)).count();
         let wanted = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
 
-        let mut conditions = set.status.iter().flat_map(|status| status.conditions.iter().flatten());
+        let mut conditions =
+            set.status.iter().flat_map(|status| status.conditions.iter().flatten());
         let has_failure = conditions.any(|condition| condition.type_ == "ReplicaFailure");
         if usize::try_from(wanted) != Ok(count) && !has_failure {
-            return Err(Unsettled(format!("the ReplicaSet {} has {count} of {wanted} Pods", set.metadata.name())));
+            return Err(Unsettled(format!(
+                "the ReplicaSet {} has {count} of {wanted} Pods",
+                set.metadata.name()
+            )));
         }
     }
     Ok(())
 }
 
-/// The scheduler has looked at every Pod, a kubelet at every bound one, and no Pod outlives its grace period.
+/// The scheduler has looked at every Pod, a kubelet at every bound one, and no Pod outlives its
+/// grace period.
 fn pods_are_handled(cluster: &Cluster) -> Result<(), Unsettled> {
     for pod in cluster.all::<Pod>() {
         let metadata = pod.metadata.common();
-        let is_due = metadata.deletion_timestamp.as_ref().is_some_and(|at| time::sim_time(at.0) < cluster.now());
-        let has_finalizers = metadata.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
+        let is_due = metadata
+            .deletion_timestamp
+            .as_ref()
+            .is_some_and(|at| time::sim_time(at.0) < cluster.now());
+        let has_finalizers =
+            metadata.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
 
         let problem = if is_due && !has_finalizers {
             "stays Terminating"
         } else if pod.node_name().is_empty() && pod.condition("PodScheduled").is_none() {
             "is ignored by the scheduler"
-        } else if !pod.node_name().is_empty() && pod.is_active() && pod.container_statuses().is_empty() {
+        } else if !pod.node_name().is_empty()
+            && pod.is_active()
+            && pod.container_statuses().is_empty()
+        {
             "is ignored by its kubelet"
         } else {
             continue;

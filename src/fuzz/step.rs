@@ -10,7 +10,8 @@ use podlab_tui::screenshot::Keys;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     Command(Command),
-    /// `keys 80x24 g down w`: key presses in a terminal of that size. The names are those of `podlab shot`.
+    /// `keys 80x24 g down w`: key presses in a terminal of that size. The names are those of
+    /// `podlab shot`.
     Keys {
         columns: u16,
         rows: u16,
@@ -24,10 +25,16 @@ pub enum Step {
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Command(Command::Fault(fault)) => write!(f, "fault {}", fault_syntax::to_text(fault)),
-            Self::Command(Command::Write { name, text }) => write!(f, "write {name} <<END\n{text}END"),
+            Self::Command(Command::Fault(fault)) => {
+                write!(f, "fault {}", fault_syntax::to_text(fault))
+            }
+            Self::Command(Command::Write { name, text }) => {
+                write!(f, "write {name} <<END\n{text}END")
+            }
             Self::Command(command) => command.fmt(f),
-            Self::Keys { columns, rows, names } => write!(f, "keys {columns}x{rows} {}", names.join(" ")),
+            Self::Keys { columns, rows, names } => {
+                write!(f, "keys {columns}x{rows} {}", names.join(" "))
+            }
             Self::Rewind(span) => write!(f, "rewind {span}"),
         }
     }
@@ -89,7 +96,9 @@ fn parse_keys(text: &str) -> Result<Step, String> {
 }
 
 fn parse_rewind(text: &str) -> Result<Step, String> {
-    SimDuration::parse(text.trim()).map(Step::Rewind).ok_or_else(|| "write it like `rewind 10s`".to_owned())
+    SimDuration::parse(text.trim())
+        .map(Step::Rewind)
+        .ok_or_else(|| "write it like `rewind 10s`".to_owned())
 }
 
 #[cfg(test)]
@@ -98,9 +107,9 @@ mod tests {
 
     #[test]
     fn steps_are_written_as_they_are_read() {
-        let script =
-            "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
-        let steps: Vec<String> = parse_script(script).unwrap().iter().map(Step::to_string).collect();
+        let script = "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
+        let steps: Vec<String> =
+            parse_script(script).unwrap().iter().map(Step::to_string).collect();
         assert_eq!(steps.join("\n"), script);
     }
 

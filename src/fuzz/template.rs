@@ -30,15 +30,21 @@ impl Section {
     }
 }
 
-/// Whether a kubectl line is one of [`Section::Routine`], by the words before its first placeholder.
+/// Whether a kubectl line is one of [`Section::Routine`], by the words before its first
+/// placeholder.
 pub(crate) fn is_routine(line: &str) -> bool {
     Section::Routine.lines().iter().any(|template| {
-        let start = template.trim_start_matches("kubectl ").split('<').next().expect("a split has a first part");
+        let start = template
+            .trim_start_matches("kubectl ")
+            .split('<')
+            .next()
+            .expect("a split has a first part");
         line.starts_with(start)
     })
 }
 
-/// `None` if the cluster has no object that the line asks for, or if a number is too large for a fault.
+/// `None` if the cluster has no object that the line asks for, or if a number is too large for a
+/// fault.
 pub(crate) fn draw(section: Section, cluster: &Cluster, random: &mut Stream) -> Option<Command> {
     let template = *random.pick(&section.lines());
     Command::parse(&fill(template, cluster, random)?).ok()

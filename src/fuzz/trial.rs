@@ -15,7 +15,8 @@ use crate::player::Player;
 use crate::settling::{self, Unsettled};
 use crate::step::Step;
 
-/// A trial ends once the cluster has gained this many Pods, because more of the same only costs time.
+/// A trial ends once the cluster has gained this many Pods, because more of the same only costs
+/// time.
 const NEW_PODS_MAX: usize = 150;
 
 /// Where the steps come from.
@@ -74,7 +75,9 @@ fn check(
 ) -> Result<(), Finding> {
     let arrival = session.cluster().clone();
     let pods_max = arrival.count_of(Kind::Pod) + NEW_PODS_MAX;
-    let is_overgrown = |cluster: &Cluster| cluster.count_of(Kind::Pod) > pods_max || cluster.exceeded_limit().is_some();
+    let is_overgrown = |cluster: &Cluster| {
+        cluster.count_of(Kind::Pod) > pods_max || cluster.exceeded_limit().is_some()
+    };
 
     let mut player = Player::new(session);
     let mut invariants = Invariants::default();
@@ -90,12 +93,14 @@ fn check(
 
     let session = player.finish();
     check_replay(&session)?;
-    settling::check(&session, &arrival, &is_overgrown).map_err(|Unsettled(reason)| Finding::Unsettled(reason))
+    settling::check(&session, &arrival, &is_overgrown)
+        .map_err(|Unsettled(reason)| Finding::Unsettled(reason))
 }
 
 /// The attempt, written and read again, must give the same history.
 fn check_replay(session: &Session) -> Result<(), Finding> {
-    let attempt = Attempt::parse("attempt", &session.attempt_text()).map_err(Finding::UnreadableAttempt)?;
+    let attempt =
+        Attempt::parse("attempt", &session.attempt_text()).map_err(Finding::UnreadableAttempt)?;
     let replay = attempt.replay().map_err(|error| Finding::UnreadableAttempt(error.to_string()))?;
     let replayed = replay.without_checkpoints().finish();
 

@@ -26,7 +26,8 @@ fn header(path: &str, size: usize) -> Option<[u8; BLOCK_SIZE]> {
     let mut put = |at: usize, text: &[u8]| block[at..at + text.len()].copy_from_slice(text);
     if path.len() > NAME_MAX {
         // The leading directories of a long path go into the `prefix` field.
-        let cut = path.match_indices('/').map(|(at, _)| at).find(|at| path.len() - at - 1 <= NAME_MAX)?;
+        let cut =
+            path.match_indices('/').map(|(at, _)| at).find(|at| path.len() - at - 1 <= NAME_MAX)?;
         if cut > 155 {
             return None;
         }
@@ -67,7 +68,10 @@ pub fn unpack(archive: &[u8]) -> Files {
         if matches!(block[156], b'0' | 0) {
             let prefix = text(345, 500);
             let name = text(0, NAME_MAX);
-            files.push((if prefix.is_empty() { name } else { format!("{prefix}/{name}") }, bytes.to_vec()));
+            files.push((
+                if prefix.is_empty() { name } else { format!("{prefix}/{name}") },
+                bytes.to_vec(),
+            ));
         }
         rest = after.get(size.next_multiple_of(BLOCK_SIZE)..).unwrap_or_default();
     }
@@ -85,7 +89,10 @@ mod tests {
         let archive = pack(files).unwrap();
         assert_eq!(archive.len() % BLOCK_SIZE, 0);
         let out = unpack(&archive);
-        assert_eq!(out.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect::<Vec<_>>(), files);
+        assert_eq!(
+            out.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect::<Vec<_>>(),
+            files
+        );
         assert_eq!(unpack(&archive[..700]).len(), 1);
         assert_eq!(pack([("x".repeat(200).as_str(), &b""[..])]), None);
     }

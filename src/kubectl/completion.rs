@@ -9,7 +9,8 @@ use super::commands::{self, Command};
 pub type Lister<'l> = &'l dyn Fn(Kind, &str) -> Vec<String>;
 
 const WITH_ROLLOUTS: &[Kind] = &[Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
-const SCALABLE: &[Kind] = &[Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::ReplicationController];
+const SCALABLE: &[Kind] =
+    &[Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::ReplicationController];
 
 /// What the arguments of a command are.
 enum Arguments {
@@ -26,11 +27,16 @@ fn arguments(command: &Command) -> Arguments {
         "cordon" | "uncordon" | "drain" | "top node" => return Arguments::Name(Kind::Node),
         "create token" => return Arguments::Name(Kind::ServiceAccount),
         "rolling-update" => return Arguments::Name(Kind::ReplicationController),
-        "get" | "describe" | "delete" | "edit" | "label" | "annotate" | "patch" | "explain" | "wait" => {
-            Kind::all().collect()
-        }
+        "get" | "describe" | "delete" | "edit" | "label" | "annotate" | "patch" | "explain"
+        | "wait" => Kind::all().collect(),
         "scale" | "autoscale" => SCALABLE.to_vec(),
-        "expose" => vec![Kind::Pod, Kind::Service, Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController],
+        "expose" => vec![
+            Kind::Pod,
+            Kind::Service,
+            Kind::Deployment,
+            Kind::ReplicaSet,
+            Kind::ReplicationController,
+        ],
         "taint" => vec![Kind::Node],
         "rollout pause" | "rollout resume" => vec![Kind::Deployment],
         "set selector" => vec![Kind::Service],
@@ -40,7 +46,8 @@ fn arguments(command: &Command) -> Arguments {
     })
 }
 
-/// Sorted completions for the word that ends at byte offset `cursor`. `namespace` is that of the current context.
+/// Sorted completions for the word that ends at byte offset `cursor`. `namespace` is that of the
+/// current context.
 #[must_use]
 pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) -> Vec<String> {
     let mut cursor = cursor.min(line.len());
@@ -49,8 +56,11 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
     }
     let typed = &line[..cursor];
     let mut words: Vec<&str> = typed.split_whitespace().collect();
-    let current =
-        if typed.ends_with(char::is_whitespace) || typed.is_empty() { "" } else { words.pop().unwrap_or_default() };
+    let current = if typed.ends_with(char::is_whitespace) || typed.is_empty() {
+        ""
+    } else {
+        words.pop().unwrap_or_default()
+    };
     if words.first().is_some_and(|first| matches!(*first, "kubectl" | "k")) {
         words.remove(0);
     }
@@ -72,7 +82,10 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
     }
     let path = positional_args(words, &[]);
     if path.is_empty() {
-        return commands::all().filter_map(|command| command.path.split(' ').next()).map(str::to_owned).collect();
+        return commands::all()
+            .filter_map(|command| command.path.split(' ').next())
+            .map(str::to_owned)
+            .collect();
     }
     let children: Vec<String> = commands::children(&path.join(" ")).map(str::to_owned).collect();
     let Some((command, depth)) = commands::find(&path) else { return children };
@@ -97,10 +110,15 @@ fn flag_with_value<'f>(flags: &'f [FlagHelp], word: &str) -> Option<&'f FlagHelp
 }
 
 /// Completes `--flag` or `--flag=value`.
-fn flag_candidates(flags: &[FlagHelp], current: &str, names: &dyn Fn(Kind) -> Vec<String>) -> Vec<String> {
+fn flag_candidates(
+    flags: &[FlagHelp],
+    current: &str,
+    names: &dyn Fn(Kind) -> Vec<String>,
+) -> Vec<String> {
     let mut flags = flags.iter().filter(|flag| flag.is_modelled());
     let Some((word, _)) = current.split_once('=') else {
-        let own = flags.map(|flag| format!("--{}{}", flag.name, if flag.value.is_empty() { "" } else { "=" }));
+        let own = flags
+            .map(|flag| format!("--{}{}", flag.name, if flag.value.is_empty() { "" } else { "=" }));
         return own.chain(["--help", "--as=", "--as-group="].map(str::to_owned)).collect();
     };
     let Some(flag) = flags.find(|flag| flag.is_spelled(word)) else { return Vec::new() };
@@ -122,7 +140,8 @@ fn object_candidates(
     names: &dyn Fn(Kind) -> Vec<String>,
 ) -> Vec<String> {
     let names_of = |word: &str| {
-        let kind = Kind::from_word(word).filter(|kind| kinds.contains(kind) && command.path != "explain");
+        let kind =
+            Kind::from_word(word).filter(|kind| kinds.contains(kind) && command.path != "explain");
         kind.map(names).unwrap_or_default()
     };
     if let Some((word, _)) = current.split_once('/') {
@@ -131,12 +150,18 @@ fn object_candidates(
     match rest {
         [] => {
             let begun = kinds.iter().filter(|kind| kind.plural().starts_with(current));
-            let (absent, present): (Vec<Kind>, Vec<Kind>) = begun.partition(|kind| names(**kind).is_empty());
-            let offered =
-                if present.is_empty() && matches!(command.path, "get" | "explain") { absent } else { present };
+            let (absent, present): (Vec<Kind>, Vec<Kind>) =
+                begun.partition(|kind| names(**kind).is_empty());
+            let offered = if present.is_empty() && matches!(command.path, "get" | "explain") {
+                absent
+            } else {
+                present
+            };
             offered.iter().map(|kind| kind.plural().to_owned()).collect()
         }
-        [kind, given @ ..] if given.is_empty() || matches!(command.path, "get" | "describe" | "delete") => {
+        [kind, given @ ..]
+            if given.is_empty() || matches!(command.path, "get" | "describe" | "delete") =>
+        {
             names_of(kind).into_iter().filter(|name| !given.contains(name)).collect()
         }
         _ => Vec::new(),
@@ -179,7 +204,15 @@ mod tests {
 
     #[test]
     fn only_what_can_work_is_offered() {
-        for line in ["plug", "get pods --kubec", "delete --inter", "scale ", "scale pod/", "exec db -- ", "logs db "] {
+        for line in [
+            "plug",
+            "get pods --kubec",
+            "delete --inter",
+            "scale ",
+            "scale pod/",
+            "exec db -- ",
+            "logs db ",
+        ] {
             assert_eq!(completed(line), [""; 0], "{line}");
         }
         assert_eq!(completed("delete "), ["namespaces", "pods"]);
@@ -198,7 +231,10 @@ mod tests {
         assert_eq!(completed("get -n shop pod "), ["cart"]);
         assert_eq!(completed("get pod/w"), ["pod/web-1"]);
         assert_eq!(completed("get pods -n s"), ["shop"]);
-        assert_eq!(completed("get pods --all"), ["--all-namespaces", "--allow-missing-template-keys"]);
+        assert_eq!(
+            completed("get pods --all"),
+            ["--all-namespaces", "--allow-missing-template-keys"]
+        );
         assert_eq!(completed("create secret "), ["docker-registry", "generic", "tls"]);
         assert_eq!(completed("get nothing x"), [""; 0]);
         assert_eq!(complete("get pöds", 7, "", &|_, _| Vec::new()), [""; 0]);

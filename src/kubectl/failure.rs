@@ -74,7 +74,11 @@ impl Failure {
     /// Prefixes the message with the file that the object came from (`AddSourceToErr`).
     #[must_use]
     pub fn with_source(self, action: &str, source: &str) -> Self {
-        if source.is_empty() { self } else { self.with_context(&format!("error when {action} {source:?}")) }
+        if source.is_empty() {
+            self
+        } else {
+            self.with_context(&format!("error when {action} {source:?}"))
+        }
     }
 
     /// The bare message, for embedding in another message.
@@ -84,7 +88,9 @@ impl Failure {
             Self::Suspended | Self::Exit(_) => String::new(),
             Self::Server(status) => status.message.clone(),
             Self::Client(text) | Self::Plain(text) => text.clone(),
-            Self::Aggregate(failures) => failures.iter().map(Self::message).collect::<Vec<_>>().join(", "),
+            Self::Aggregate(failures) => {
+                failures.iter().map(Self::message).collect::<Vec<_>>().join(", ")
+            }
         }
     }
 
@@ -106,7 +112,9 @@ impl Failure {
             Self::Client(text) if text.starts_with("error: ") => text.clone(),
             Self::Client(text) => format!("error: {text}"),
             Self::Plain(text) => text.clone(),
-            Self::Aggregate(failures) => failures.iter().map(Self::aggregate_line).collect::<Vec<_>>().join("\n"),
+            Self::Aggregate(failures) => {
+                failures.iter().map(Self::aggregate_line).collect::<Vec<_>>().join("\n")
+            }
         };
         if text.ends_with('\n') { text } else { text + "\n" }
     }
@@ -122,11 +130,15 @@ impl Failure {
 
 fn standard_error_message(status: &Status) -> String {
     match status.reason {
-        Reason::Unauthorized => format!("error: You must be logged in to the server ({})", status.message),
+        Reason::Unauthorized => {
+            format!("error: You must be logged in to the server ({})", status.message)
+        }
         Reason::NoConnection if status.message.contains("connection refused") => {
             let server = status.message.split_whitespace().find(|word| word.contains(':'));
             let host = server.map_or("localhost:6443", |server| server.trim_end_matches(':'));
-            format!("The connection to the server {host} was refused - did you specify the right host or port?")
+            format!(
+                "The connection to the server {host} was refused - did you specify the right host or port?"
+            )
         }
         Reason::NoConnection => format!("Unable to connect to the server: {}", status.message),
         reason if reason.as_str().is_empty() => format!("Error from server: {}", status.message),
@@ -157,6 +169,8 @@ fn invalid_error_message(status: &Status) -> String {
     match causes.as_slice() {
         [] => text,
         [one] => format!("{text}: {one}"),
-        several => several.iter().fold(format!("{text}: "), |text, cause| format!("{text}\n* {cause}")),
+        several => {
+            several.iter().fold(format!("{text}: "), |text, cause| format!("{text}\n* {cause}"))
+        }
     }
 }

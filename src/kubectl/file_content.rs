@@ -1,7 +1,7 @@
 //! Files of any bytes in a workspace, whose files are strings because they are journalled as JSON.
 //!
-//! A file of UTF-8 is held as it is, any other as base64 behind a prefix. Each flag then takes what it needs: `-f` the text,
-//! `--from-file` the bytes.
+//! A file of UTF-8 is held as it is, any other as base64 behind a prefix. Each flag then takes what
+//! it needs: `-f` the text, `--from-file` the bytes.
 
 use std::borrow::Cow;
 

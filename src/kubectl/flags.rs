@@ -1,8 +1,8 @@
 //! Flag parsing with the behaviour and error messages of pflag and cobra.
 //!
-//! A flag is declared by a short string: an optional shorthand letter, a type sigil, the name, and optionally `=value`, the
-//! value implied when none is given. Sigils: `!` bool, `:` string, `#` integer, `~` duration, `+` list, `?` string with an
-//! optional value.
+//! A flag is declared by a short string: an optional shorthand letter, a type sigil, the name, and
+//! optionally `=value`, the value implied when none is given. Sigils: `!` bool, `:` string, `#`
+//! integer, `~` duration, `+` list, `?` string with an optional value.
 
 use std::collections::BTreeMap;
 
@@ -50,7 +50,8 @@ struct FlagSpec {
 impl FlagSpec {
     fn parse(text: &'static str) -> Option<Self> {
         let sigil_at = text.find(['!', ':', '#', '~', '+', '?'])?;
-        let (name, implied) = text[sigil_at + 1..].split_once('=').unwrap_or((&text[sigil_at + 1..], ""));
+        let (name, implied) =
+            text[sigil_at + 1..].split_once('=').unwrap_or((&text[sigil_at + 1..], ""));
         let sigil = text[sigil_at..].chars().next()?;
         let implied = if sigil == '!' { "true" } else { implied };
         Some(Self { shorthand: text[..sigil_at].chars().next(), sigil, name, implied })
@@ -66,9 +67,16 @@ impl Flags {
     ///
     /// # Errors
     /// For unknown flags, missing values and values of the wrong type.
-    pub fn parse(command: &str, known: &'static [&'static str], words: &[String]) -> Result<Self, Failure> {
-        let declared: Vec<FlagSpec> = known.iter().chain(GLOBAL).filter_map(|text| FlagSpec::parse(text)).collect();
-        let usage_error = |text: String| Failure::client(format!("{text}\nSee 'kubectl {command} --help' for usage."));
+    pub fn parse(
+        command: &str,
+        known: &'static [&'static str],
+        words: &[String],
+    ) -> Result<Self, Failure> {
+        let declared: Vec<FlagSpec> =
+            known.iter().chain(GLOBAL).filter_map(|text| FlagSpec::parse(text)).collect();
+        let usage_error = |text: String| {
+            Failure::client(format!("{text}\nSee 'kubectl {command} --help' for usage."))
+        };
         let mut flags = Self::default();
         let mut words = words.iter();
         while let Some(word) = words.next() {
@@ -93,7 +101,8 @@ impl Flags {
         declared: &[FlagSpec],
         words: &mut impl Iterator<Item = &'w String>,
     ) -> Result<(), String> {
-        let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
+        let (name, value) =
+            long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
         if name.is_empty() {
             return Err(format!("bad flag syntax: --{long}"));
         }
@@ -102,7 +111,9 @@ impl Flags {
         let value = match value {
             Some(value) => value.to_owned(),
             None if flag.is_value_optional() => flag.implied.to_owned(),
-            None => words.next().cloned().ok_or_else(|| format!("flag needs an argument: --{name}"))?,
+            None => {
+                words.next().cloned().ok_or_else(|| format!("flag needs an argument: --{name}"))?
+            }
         };
         self.set(flag, &value, &format!("--{name}"))
     }
@@ -118,7 +129,8 @@ impl Flags {
             let spelling = rest;
             rest = &rest[letter.len_utf8()..];
             let known = declared.iter().find(|flag| flag.shorthand == Some(letter));
-            let flag = known.ok_or_else(|| format!("unknown shorthand flag: {letter:?} in -{spelling}"))?;
+            let flag = known
+                .ok_or_else(|| format!("unknown shorthand flag: {letter:?} in -{spelling}"))?;
             let value = if let Some(value) = rest.strip_prefix('=') {
                 rest = "";
                 value.to_owned()
@@ -127,7 +139,10 @@ impl Flags {
             } else if !rest.is_empty() {
                 std::mem::take(&mut rest).to_owned()
             } else {
-                words.next().cloned().ok_or_else(|| format!("flag needs an argument: {letter:?} in -{spelling}"))?
+                words
+                    .next()
+                    .cloned()
+                    .ok_or_else(|| format!("flag needs an argument: {letter:?} in -{spelling}"))?
             };
             self.set(flag, &value, &format!("-{letter}, --{}", flag.name))?;
         }
@@ -135,15 +150,22 @@ impl Flags {
     }
 
     fn set(&mut self, flag: &FlagSpec, value: &str, spelling: &str) -> Result<(), String> {
-        let invalid = |why: String| Err(format!("invalid argument {value:?} for \"{spelling}\" flag: {why}"));
+        let invalid =
+            |why: String| Err(format!("invalid argument {value:?} for \"{spelling}\" flag: {why}"));
         match flag.sigil {
-            '!' if !matches!(value, "true" | "false" | "1" | "0" | "t" | "f" | "T" | "F" | "True" | "False") => {
+            '!' if !matches!(
+                value,
+                "true" | "false" | "1" | "0" | "t" | "f" | "T" | "F" | "True" | "False"
+            ) =>
+            {
                 return invalid(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"));
             }
             '#' if value.parse::<i64>().is_err() => {
                 return invalid(format!("strconv.ParseInt: parsing {value:?}: invalid syntax"));
             }
-            '~' if parse_duration(value).is_none() => return invalid(format!("time: invalid duration {value:?}")),
+            '~' if parse_duration(value).is_none() => {
+                return invalid(format!("time: invalid duration {value:?}"));
+            }
             _ => {}
         }
         self.values.entry(flag.name).or_default().push(value.to_owned());
@@ -195,7 +217,11 @@ impl Flags {
     /// All values given, split at commas.
     #[must_use]
     pub fn list(&self, name: &str) -> Vec<&str> {
-        self.all(name).iter().flat_map(|value| value.split(',')).filter(|part| !part.is_empty()).collect()
+        self.all(name)
+            .iter()
+            .flat_map(|value| value.split(','))
+            .filter(|part| !part.is_empty())
+            .collect()
     }
 
     #[must_use]
@@ -212,7 +238,8 @@ impl Flags {
 /// Parses a Go duration: `30s`, `1m30s`, `1.5h`, `500ms`. Negative durations become zero.
 #[must_use]
 pub fn parse_duration(text: &str) -> Option<SimDuration> {
-    let text = text.strip_prefix('-').map_or(Some(text), |rest| (!rest.is_empty()).then_some("0"))?;
+    let text =
+        text.strip_prefix('-').map_or(Some(text), |rest| (!rest.is_empty()).then_some("0"))?;
     if text == "0" {
         return Some(SimDuration::ZERO);
     }
@@ -220,7 +247,9 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
     let mut rest = text;
     while !rest.is_empty() {
         let digits = rest.find(|letter: char| !letter.is_ascii_digit() && letter != '.')?;
-        let unit_end = rest[digits..].find(|letter: char| letter.is_ascii_digit()).map_or(rest.len(), |at| digits + at);
+        let unit_end = rest[digits..]
+            .find(|letter: char| letter.is_ascii_digit())
+            .map_or(rest.len(), |at| digits + at);
         let unit: u64 = match &rest[digits..unit_end] {
             "h" => 3_600_000_000,
             "m" => 60_000_000,
@@ -237,7 +266,9 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
         let part = part.get(..part.len().min(6))?;
         let scale = 10_u64.pow(u32::try_from(part.len()).ok()?);
         let part: u64 = if part.is_empty() { 0 } else { part.parse().ok()? };
-        micros = micros.checked_add(whole.checked_mul(unit)?)?.checked_add(part.checked_mul(unit)? / scale)?;
+        micros = micros
+            .checked_add(whole.checked_mul(unit)?)?
+            .checked_add(part.checked_mul(unit)? / scale)?;
         rest = &rest[unit_end..];
     }
     Some(SimDuration::from_micros(micros)).filter(|_| !text.is_empty())
@@ -247,8 +278,14 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
 mod tests {
     use super::*;
 
-    const KNOWN: &[&str] =
-        &["o:output", "A!all-namespaces", "f+filename", "#replicas", "~timeout", "?dry-run=unchanged"];
+    const KNOWN: &[&str] = &[
+        "o:output",
+        "A!all-namespaces",
+        "f+filename",
+        "#replicas",
+        "~timeout",
+        "?dry-run=unchanged",
+    ];
 
     fn parse(line: &str) -> Result<Flags, String> {
         let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
@@ -257,8 +294,10 @@ mod tests {
 
     #[test]
     fn every_flag_syntax_is_parsed() {
-        let flags =
-            parse("pods -Ao yaml -nkube-system --replicas=3 --dry-run -f a,b -f=c --timeout 1m30s -- -x").unwrap();
+        let flags = parse(
+            "pods -Ao yaml -nkube-system --replicas=3 --dry-run -f a,b -f=c --timeout 1m30s -- -x",
+        )
+        .unwrap();
         assert_eq!(flags.args, ["pods", "-x"]);
         assert_eq!(flags.dash, Some(1));
         assert!(flags.is_true("all-namespaces"));
@@ -278,8 +317,7 @@ mod tests {
         assert_eq!(refused("-x"), format!("error: unknown shorthand flag: 'x' in -x{help}"));
         assert_eq!(refused("--output"), format!("error: flag needs an argument: --output{help}"));
         assert_eq!(refused("-o"), format!("error: flag needs an argument: 'o' in -o{help}"));
-        let number =
-            "error: invalid argument \"x\" for \"--replicas\" flag: strconv.ParseInt: parsing \"x\": invalid syntax";
+        let number = "error: invalid argument \"x\" for \"--replicas\" flag: strconv.ParseInt: parsing \"x\": invalid syntax";
         assert_eq!(refused("--replicas=x"), format!("{number}{help}"));
         for invalid in ["", "s", "5", "5x", "1..5s", "99999999999999999999s"] {
             assert_eq!(parse_duration(invalid), None, "{invalid}");

@@ -50,7 +50,8 @@ pub enum StreamName {
 /// An action that the host performs for a command. Ids are local to the invocation.
 #[derive(Clone, Debug)]
 pub enum Step {
-    /// Send a request; answer with [`Reply::Response`], followed by any watch events or stream chunks.
+    /// Send a request; answer with [`Reply::Response`], followed by any watch events or stream
+    /// chunks.
     Request {
         id: u64,
         request: Box<Request>,
@@ -158,7 +159,13 @@ impl Invocation {
     /// A command that has not started. A leading `kubectl` or `k` is dropped.
     pub fn new(line: impl Into<Arc<str>>, workspace: Workspace, defaults: Defaults) -> Self {
         let journal = Journal::default();
-        Self { line: line.into(), workspace: Arc::new(workspace), defaults, journal, is_done: false }
+        Self {
+            line: line.into(),
+            workspace: Arc::new(workspace),
+            defaults,
+            journal,
+            is_done: false,
+        }
     }
 
     pub fn set_versions(&mut self, client: Version, server: Version) {
@@ -218,7 +225,8 @@ impl Invocation {
 
     fn finish(&mut self, code: i32, mut steps: Vec<Step>) -> Vec<Step> {
         self.is_done = true;
-        steps.extend(std::mem::take(&mut self.journal).open_streams().map(|id| Step::Cancel { id }));
+        steps
+            .extend(std::mem::take(&mut self.journal).open_streams().map(|id| Step::Cancel { id }));
         steps.push(Step::Exit { code });
         steps
     }

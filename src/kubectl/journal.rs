@@ -1,4 +1,5 @@
-//! The journal from which a suspended command is replayed: its requests, their replies and how much it has printed.
+//! The journal from which a suspended command is replayed: its requests, their replies and how much
+//! it has printed.
 
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

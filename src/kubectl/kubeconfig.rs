@@ -42,7 +42,11 @@ impl AuthInfo {
             (None, Some(token)) => (Arc::default(), Some(token.into())),
             (None, None) => (Arc::new(User::anonymous()), None),
         };
-        Credentials { user, bearer, impersonate: self.act_as.as_ref().map(|name| Arc::new(User::new(name, &[]))) }
+        Credentials {
+            user,
+            bearer,
+            impersonate: self.act_as.as_ref().map(|name| Arc::new(User::new(name, &[]))),
+        }
     }
 }
 
@@ -52,7 +56,11 @@ impl Kubeconfig {
         let certificate = Some(Arc::new(User::new(ADMIN, &[User::MASTERS, User::AUTHENTICATED])));
         Self {
             current: CLUSTER.into(),
-            contexts: [(CLUSTER.into(), Context { user: ADMIN.into(), namespace: namespace.into() })].into(),
+            contexts: [(
+                CLUSTER.into(),
+                Context { user: ADMIN.into(), namespace: namespace.into() },
+            )]
+            .into(),
             users: [(ADMIN.into(), AuthInfo { certificate, ..AuthInfo::default() })].into(),
         }
     }
@@ -60,11 +68,13 @@ impl Kubeconfig {
     /// Adds a user and a context of the same name.
     pub fn add(&mut self, name: &str, user: AuthInfo, namespace: &str) {
         self.users.insert(name.into(), user);
-        self.contexts.insert(name.into(), Context { user: name.into(), namespace: namespace.into() });
+        self.contexts
+            .insert(name.into(), Context { user: name.into(), namespace: namespace.into() });
     }
 
     pub fn set_namespace(&mut self, namespace: &str) {
-        self.contexts.get_mut(&self.current).expect("the current context exists").namespace = namespace.into();
+        self.contexts.get_mut(&self.current).expect("the current context exists").namespace =
+            namespace.into();
     }
 
     #[must_use]

@@ -1,18 +1,20 @@
 //! An in-process kubectl whose commands can suspend while they wait for the API server.
 //!
-//! Input: a command line and a [`Workspace`] of files, then a [`Reply`] for each request. Output: [`Step`]s (requests, timers,
-//! text to print, text to edit, the exit code).
+//! Input: a command line and a [`Workspace`] of files, then a [`Reply`] for each request. Output:
+//! [`Step`]s (requests, timers, text to print, text to edit, the exit code).
 //!
-//! **How a verb waits.** A verb is an ordinary function over a [`Session`]. A call whose response has not arrived returns
-//! [`Failure::Suspended`]. When the response arrives it is appended to a journal and the function runs again from the start:
-//! earlier calls are answered from the journal, and output is not repeated. The whole state of a running command is therefore
-//! its command line and its journal, which is `Clone` and deterministic.
+//! **How a verb waits.** A verb is an ordinary function over a [`Session`]. A call whose response
+//! has not arrived returns [`Failure::Suspended`]. When the response arrives it is appended to a
+//! journal and the function runs again from the start: earlier calls are answered from the journal,
+//! and output is not repeated. The whole state of a running command is therefore its command line
+//! and its journal, which is `Clone` and deterministic.
 //!
 //! Behaviour and texts are those of kubectl v1.36. **Not modelled:** plugins, proxy, port-forward,
 //! certificates, more than one context; each says so.
 //!
-//! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`], [`commands`], [`manifests`],
-//! [`workspace`], [`file_content`], `kustomize`, [`resources`], [`output`], [`go_template`], [`verbs`], [`completion`].
+//! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`],
+//! [`commands`], [`manifests`], [`workspace`], [`file_content`], `kustomize`, [`resources`],
+//! [`output`], [`go_template`], [`verbs`], [`completion`].
 
 pub mod archive;
 pub mod commands;

@@ -49,11 +49,15 @@ pub fn has_file_flags(flags: &Flags) -> bool {
     flags.has("filename") || flags.has("kustomize")
 }
 
-/// Reads the objects that `-f` and `-l` select. Errors in single documents are returned next to the valid objects.
+/// Reads the objects that `-f` and `-l` select. Errors in single documents are returned next to the
+/// valid objects.
 ///
 /// # Errors
 /// When a file does not exist or cannot be read.
-pub fn read(session: &mut Session<'_>, flags: &Flags) -> Result<(Arc<[Manifest]>, Vec<Failure>), Failure> {
+pub fn read(
+    session: &mut Session<'_>,
+    flags: &Flags,
+) -> Result<(Arc<[Manifest]>, Vec<Failure>), Failure> {
     session.once(|session| {
         let documents = session.once(|session| documents(session, flags))?;
         let mut failures = Vec::new();
@@ -87,12 +91,18 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
     }
     if files.is_empty() {
         let (paths, extensions) = (paths.join(" "), EXTENSIONS.join(" "));
-        return Err(Failure::client(format!("error reading [{paths}]: recognized file extensions are [{extensions}]")));
+        return Err(Failure::client(format!(
+            "error reading [{paths}]: recognized file extensions are [{extensions}]"
+        )));
     }
     let mut reader = yaml::Reader::default();
     for (source, held) in files {
-        match file_content::text(&source, &held).and_then(|text| objects(&mut reader, &source, &text)) {
-            Ok(objects) => all.extend(objects.into_iter().map(|object| Ok((source.clone(), object)))),
+        match file_content::text(&source, &held)
+            .and_then(|text| objects(&mut reader, &source, &text))
+        {
+            Ok(objects) => {
+                all.extend(objects.into_iter().map(|object| Ok((source.clone(), object))))
+            }
             Err(error) => all.push(Err(Failure::client(error))),
         }
     }
@@ -104,12 +114,19 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
 pub(crate) fn warn_of_losses(session: &mut Session<'_>, reader: &yaml::Reader) {
     for yaml::Loss { file, place, kind } in reader.losses() {
         let yaml::Place { line, column, .. } = place;
-        session.warn(&format!("podlab: {file}:{line}:{column}: {kind}, as in the real kubectl; {}", kind.remedy()));
+        session.warn(&format!(
+            "podlab: {file}:{line}:{column}: {kind}, as in the real kubectl; {}",
+            kind.remedy()
+        ));
     }
 }
 
 /// The first document of a patch or of an editor's text; `null` if there is none.
-pub(crate) fn first_document(session: &mut Session<'_>, source: &str, text: &str) -> Result<Value, yaml::ReadError> {
+pub(crate) fn first_document(
+    session: &mut Session<'_>,
+    source: &str,
+    text: &str,
+) -> Result<Value, yaml::ReadError> {
     let mut reader = yaml::Reader::default();
     let documents = reader.read(source, text)?;
     warn_of_losses(session, &reader);
@@ -117,29 +134,45 @@ pub(crate) fn first_document(session: &mut Session<'_>, source: &str, text: &str
 }
 
 /// The objects of a file, with lists replaced by their items.
-pub(crate) fn objects(reader: &mut yaml::Reader, source: &str, text: &str) -> Result<Vec<Value>, String> {
+pub(crate) fn objects(
+    reader: &mut yaml::Reader,
+    source: &str,
+    text: &str,
+) -> Result<Vec<Value>, String> {
     let documents = reader.read(source, text).map_err(|error| error.to_string())?;
     Ok(documents.into_iter().flat_map(|document| flatten(document.value)).collect())
 }
 
 fn select(mut manifests: Vec<Manifest>, flags: &Flags) -> Result<Vec<Manifest>, Failure> {
     if let Some(text) = flags.text("selector") {
-        let selector = Selector::parse(text)
-            .map_err(|error| Failure::client(format!("the provided selector {text:?} is not valid: {error}")))?;
+        let selector = Selector::parse(text).map_err(|error| {
+            Failure::client(format!("the provided selector {text:?} is not valid: {error}"))
+        })?;
         manifests.retain(|manifest| {
             let labels = manifest.value["metadata"]["labels"].as_object().into_iter().flatten();
-            selector
-                .matches(&labels.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect())
+            selector.matches(
+                &labels
+                    .filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())))
+                    .collect(),
+            )
         });
     }
     Ok(manifests)
 }
 
 /// The names and contents of the files that one `-f` value refers to.
-fn resolve_path(session: &Session<'_>, path: &str, is_recursive: bool) -> Result<Vec<(String, Arc<str>)>, Failure> {
+fn resolve_path(
+    session: &Session<'_>,
+    path: &str,
+    is_recursive: bool,
+) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let workspace = session.workspace();
     if path == "-" {
-        let no_stdin = || Failure::client("standard input is empty: type the manifest into a file and name it with -f");
+        let no_stdin = || {
+            Failure::client(
+                "standard input is empty: type the manifest into a file and name it with -f",
+            )
+        };
         return Ok(vec![(STDIN.into(), workspace.stdin.clone().ok_or_else(no_stdin)?)]);
     }
     if path.starts_with("http://") || path.starts_with("https://") {
@@ -148,8 +181,11 @@ fn resolve_path(session: &Session<'_>, path: &str, is_recursive: bool) -> Result
     if let Some(text) = workspace.file(path) {
         return Ok(vec![(path.to_owned(), Arc::clone(text))]);
     }
-    let inside = workspace.folder(path).ok_or_else(|| Failure::client(format!("the path {path:?} does not exist")))?;
-    let manifests = inside.into_iter().filter(|(name, _)| Reading::Manifests { is_recursive }.includes(name));
+    let inside = workspace
+        .folder(path)
+        .ok_or_else(|| Failure::client(format!("the path {path:?} does not exist")))?;
+    let manifests =
+        inside.into_iter().filter(|(name, _)| Reading::Manifests { is_recursive }.includes(name));
     Ok(manifests.map(|(name, text)| (join(path, name), Arc::clone(text))).collect())
 }
 
@@ -167,22 +203,26 @@ fn parse_manifest(
     source: &str,
     mut value: Value,
 ) -> Result<Manifest, Failure> {
-    let text = |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let text =
+        |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let (version, kind) = (text("apiVersion"), text("kind"));
     let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
         .into_iter()
         .filter_map(|(message, value)| value.is_empty().then_some(message))
         .collect();
     if !unset.is_empty() {
-        let unset = if unset.len() > 1 { format!("[{}]", unset.join(", ")) } else { unset.concat() };
+        let unset =
+            if unset.len() > 1 { format!("[{}]", unset.join(", ")) } else { unset.concat() };
         return Err(Failure::client(format!(
             "error validating {source:?}: error validating data: {unset}; if you choose to ignore these errors, turn \
              validation off with --validate=false"
         )));
     }
-    let string_at = |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let string_at =
+        |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let (name, given_namespace) = (string_at("/metadata/name"), string_at("/metadata/namespace"));
-    let beta = podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
+    let beta =
+        podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
     if let Some((kind, warning)) = &beta {
         value["apiVersion"] = kind.api_version().into();
         warning.iter().for_each(|warning| session.warn(warning));
@@ -201,16 +241,26 @@ fn parse_manifest(
         ))
     })?;
     if !known.is_namespaced() {
-        return Ok(Manifest { kind: known, namespace: "".into(), name, source: source.to_owned(), value });
+        return Ok(Manifest {
+            kind: known,
+            namespace: "".into(),
+            name,
+            source: source.to_owned(),
+            value,
+        });
     }
-    if flags.has("namespace") && !given_namespace.is_empty() && *given_namespace != *session.namespace() {
+    if flags.has("namespace")
+        && !given_namespace.is_empty()
+        && *given_namespace != *session.namespace()
+    {
         let here = session.namespace();
         return Err(Failure::client(format!(
             "the namespace from the provided object {given_namespace:?} does not match the namespace {here:?}. You must pass \
              '--namespace={given_namespace}' to perform this operation."
         )));
     }
-    let namespace: Arc<str> = if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
+    let namespace: Arc<str> =
+        if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
     if let Some(fields) = value.as_object_mut() {
         let meta = fields.entry("metadata").or_insert_with(|| json!({}));
         if let Some(meta) = meta.as_object_mut() {

@@ -37,14 +37,18 @@ impl Format {
     /// # Errors
     /// For unknown or unsupported formats and invalid templates.
     pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
-        let Some(text) = flags.text("output").or(flags.has("template").then_some("go-template")) else {
+        let Some(text) = flags.text("output").or(flags.has("template").then_some("go-template"))
+        else {
             return Ok(Self::Human);
         };
-        let (name, argument) = text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
+        let (name, argument) =
+            text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
         let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
         let source = || {
-            let argument = argument.or_else(|| flags.text("template")).filter(|text| !text.is_empty());
-            argument.ok_or_else(|| Failure::client("template format specified but no template given"))
+            let argument =
+                argument.or_else(|| flags.text("template")).filter(|text| !text.is_empty());
+            argument
+                .ok_or_else(|| Failure::client("template format specified but no template given"))
         };
         let template = || Template::parse(source()?).map_err(|error| to_failure(&error));
         Ok(match name {
@@ -56,13 +60,16 @@ impl Format {
             "jsonpath" => Self::JsonPath(template()?),
             "jsonpath-as-json" => Self::JsonPathAsJson(template()?),
             "custom-columns" => {
-                let missing = || Failure::client("custom-columns format specified but no custom columns given");
+                let missing = || {
+                    Failure::client("custom-columns format specified but no custom columns given")
+                };
                 let spec = argument.filter(|spec| !spec.is_empty()).ok_or_else(missing)?;
                 Self::CustomColumns(CustomColumns::parse(spec).map_err(|error| to_failure(&error))?)
             }
-            "go-template" | "template" => {
-                Self::GoTemplate(GoTemplate::parse(source()?, flags.is_true_or_unset("allow-missing-template-keys"))?)
-            }
+            "go-template" | "template" => Self::GoTemplate(GoTemplate::parse(
+                source()?,
+                flags.is_true_or_unset("allow-missing-template-keys"),
+            )?),
             "kyaml" => {
                 return Err(Failure::not_modelled(&format!("-o {name}")));
             }
@@ -82,25 +89,36 @@ impl Format {
     }
 }
 
-/// For `-o jsonpath-file=PATH` and its like: the format that takes the template itself, and the path.
+/// For `-o jsonpath-file=PATH` and its like: the format that takes the template itself, and the
+/// path.
 pub(crate) fn template_file(flags: &Flags) -> Option<(&str, &str)> {
     let output = flags.text("output")?;
     let (name, path) = output.split_once('=').unwrap_or((output, flags.text_or_empty("template")));
-    let is_file = matches!(name, "go-template-file" | "templatefile" | "jsonpath-file" | "custom-columns-file");
+    let is_file = matches!(
+        name,
+        "go-template-file" | "templatefile" | "jsonpath-file" | "custom-columns-file"
+    );
     is_file.then(|| (name.trim_end_matches("file").trim_end_matches('-'), path))
 }
 
-pub(crate) fn with_template_inline(mut flags: Flags, workspace: &Workspace) -> Result<Flags, Failure> {
+pub(crate) fn with_template_inline(
+    mut flags: Flags,
+    workspace: &Workspace,
+) -> Result<Flags, Failure> {
     let Some((format, path)) = template_file(&flags) else { return Ok(flags) };
-    let missing =
-        || Failure::client(format!("error reading --template {path}, open {path}: no such file or directory"));
-    let mut template =
-        crate::file_content::text(path, workspace.file(path).ok_or_else(missing)?).map_err(Failure::client)?;
+    let missing = || {
+        Failure::client(format!(
+            "error reading --template {path}, open {path}: no such file or directory"
+        ))
+    };
+    let mut template = crate::file_content::text(path, workspace.file(path).ok_or_else(missing)?)
+        .map_err(Failure::client)?;
     if format == "custom-columns" {
         // A line of headers, and a line of paths.
         let (headers, paths) = template.split_once('\n').unwrap_or_default();
         let columns = headers.split_whitespace().zip(paths.split_whitespace());
-        template = columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
+        template =
+            columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
     }
     flags.replace("output", format!("{format}={template}"));
     Ok(flags)
@@ -151,7 +169,11 @@ pub fn print_changed(
     let name = value.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
     match format {
         Format::Human | Format::Wide => {
-            session.line(&format!("{}/{name} {operation}{}", kind.qualified_singular(), dry_run.suffix()));
+            session.line(&format!(
+                "{}/{name} {operation}{}",
+                kind.qualified_singular(),
+                dry_run.suffix()
+            ));
             Ok(())
         }
         _ => print(session, format, kind, value),
@@ -159,15 +181,25 @@ pub fn print_changed(
 }
 
 /// Prints an object or a list in a machine-readable format.
-pub fn print(session: &mut Session<'_>, format: &Format, kind: Kind, value: &Value) -> Result<(), Failure> {
+pub fn print(
+    session: &mut Session<'_>,
+    format: &Format,
+    kind: Kind,
+    value: &Value,
+) -> Result<(), Failure> {
     let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
     match format {
         Format::Human | Format::Wide => {}
         Format::Yaml => session.out(&yaml::write(value)),
         Format::Json => session.out(&(json_text::pretty(value).trim_end().to_owned() + "\n")),
         Format::Name => {
-            let name =
-                |value: &Value| value.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default().to_owned();
+            let name = |value: &Value| {
+                value
+                    .pointer("/metadata/name")
+                    .and_then(Value::as_str)
+                    .unwrap_or_default()
+                    .to_owned()
+            };
             match value.get("items").and_then(Value::as_array) {
                 None => session.line(&format!("{}/{}", kind.qualified_singular(), name(value))),
                 Some(items) => {
@@ -179,7 +211,9 @@ pub fn print(session: &mut Session<'_>, format: &Format, kind: Kind, value: &Val
             }
         }
         Format::GoTemplate(template) => template.print(session, value)?,
-        Format::JsonPath(template) => session.out(&template.print(value).map_err(|error| to_failure(&error))?),
+        Format::JsonPath(template) => {
+            session.out(&template.print(value).map_err(|error| to_failure(&error))?)
+        }
         Format::JsonPathAsJson(template) => {
             session.out(&template.print_json(value).map_err(|error| to_failure(&error))?)
         }

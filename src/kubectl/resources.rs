@@ -1,4 +1,5 @@
-//! Resolves resource arguments to objects: `pods`, `pod web db`, `deploy/web svc/web`, `pods,svc -l app=web`, `-f file`.
+//! Resolves resource arguments to objects: `pods`, `pod web db`, `deploy/web svc/web`,
+//! `pods,svc -l app=web`, `-f file`.
 //!
 //! Source: `cli-runtime/pkg/resource/builder.go`.
 
@@ -12,9 +13,13 @@ use super::flags::Flags;
 use super::manifests::{self, Manifest};
 use super::session::Session;
 
-/// Kubernetes kinds that podlab lacks, so that the error can tell them from kinds that do not exist.
-const NOT_MODELLED: [(&str, &str); 3] =
-    [("cs", "componentstatuses"), ("componentstatus", "componentstatuses"), ("binding", "bindings")];
+/// Kubernetes kinds that podlab lacks, so that the error can tell them from kinds that do not
+/// exist.
+const NOT_MODELLED: [(&str, &str); 3] = [
+    ("cs", "componentstatuses"),
+    ("componentstatus", "componentstatuses"),
+    ("binding", "bindings"),
+];
 
 /// The objects that a command line selects.
 #[derive(Clone, Debug)]
@@ -55,7 +60,9 @@ pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
         let lower = word.to_lowercase();
         let known = NOT_MODELLED.iter().find(|(short, plural)| lower == *short || lower == *plural);
         Failure::client(match known {
-            Some((_, plural)) => format!("{missing}\n({plural} exist in Kubernetes; podlab does not model them)"),
+            Some((_, plural)) => {
+                format!("{missing}\n({plural} exist in Kubernetes; podlab does not model them)")
+            }
             None => missing,
         })
     })
@@ -81,12 +88,14 @@ fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Fai
 
 /// The kinds of `get all`, in the order of discovery: the core group first.
 fn category_all() -> Vec<Kind> {
-    let mut kinds: Vec<Kind> = Kind::all().filter(|kind| kind.info().categories.contains(&"all")).collect();
+    let mut kinds: Vec<Kind> =
+        Kind::all().filter(|kind| kind.info().categories.contains(&"all")).collect();
     kinds.sort_by_key(|kind| (kind.info().group, kind.plural()));
     kinds
 }
 
-/// Parses `args` and the flags into a selection. With `whole_kinds`, a kind without names or selectors selects all its objects.
+/// Parses `args` and the flags into a selection. With `whole_kinds`, a kind without names or
+/// selectors selects all its objects.
 pub fn select(
     session: &mut Session<'_>,
     flags: &Flags,
@@ -147,16 +156,22 @@ fn select_type_name_pairs(
     for word in args {
         let (type_, name) = word.split_once('/').unwrap_or_default();
         if name.contains('/') {
-            return Err(Failure::client("arguments in resource/name form may not have more than one slash"));
+            return Err(Failure::client(
+                "arguments in resource/name form may not have more than one slash",
+            ));
         }
         if type_.is_empty() || name.is_empty() || type_.contains(',') {
-            return Err(Failure::client("arguments in resource/name form must have a single resource and name"));
+            return Err(Failure::client(
+                "arguments in resource/name form must have a single resource and name",
+            ));
         }
         let kind = resolve_kind(session, type_)?;
         keys.push(key(session, flags, kind, name)?);
     }
     if has_selector {
-        return Err(Failure::client("selectors and the all flag cannot be used when passing resource/name arguments"));
+        return Err(Failure::client(
+            "selectors and the all flag cannot be used when passing resource/name arguments",
+        ));
     }
     let is_single = keys.len() == 1;
     Ok(Selection::Named(keys, is_single))
@@ -167,7 +182,9 @@ fn key(session: &Session<'_>, flags: &Flags, kind: Kind, name: &str) -> Result<O
         return Ok(ObjectKey::new(kind, "", name));
     }
     if flags.is_true("all-namespaces") {
-        return Err(Failure::client("a resource cannot be retrieved by name across all namespaces"));
+        return Err(Failure::client(
+            "a resource cannot be retrieved by name across all namespaces",
+        ));
     }
     Ok(ObjectKey::new(kind, session.namespace(), name))
 }
@@ -196,7 +213,11 @@ pub fn fetch_once(
 }
 
 /// Fetches the selected objects, continuing after errors.
-pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<FetchResult, Failure> {
+pub fn fetch(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    selection: Selection,
+) -> Result<FetchResult, Failure> {
     let mut all = FetchResult::default();
     match selection {
         Selection::Named(keys, is_single) => {
@@ -208,7 +229,10 @@ pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> 
         Selection::Files(manifests, failures) => {
             all.is_single = manifests.len() == 1;
             all.items = session.each(&manifests, &mut all.failures, |session, manifest| {
-                Ok(FetchedObject { object: session.get(&manifest.key())?, source: manifest.source.clone() })
+                Ok(FetchedObject {
+                    object: session.get(&manifest.key())?,
+                    source: manifest.source.clone(),
+                })
             })?;
             all.failures.extend(failures);
         }
@@ -237,7 +261,11 @@ pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> 
 ///
 /// # Errors
 /// The server's error; `BadRequest` and `NotFound` are prefixed with the selectors.
-pub fn list(session: &mut Session<'_>, flags: &Flags, kind: Kind) -> Result<podlab_apiserver::List, Failure> {
+pub fn list(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    kind: Kind,
+) -> Result<podlab_apiserver::List, Failure> {
     let namespace = list_namespace(session, flags, kind);
     let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
     session.list(kind, &namespace, labels, fields).map_err(|failure| {

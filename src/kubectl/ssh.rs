@@ -1,4 +1,5 @@
-//! `ssh`, `scp` and `dcim`, which share the prompt with kubectl and reach a machine without the API server.
+//! `ssh`, `scp` and `dcim`, which share the prompt with kubectl and reach a machine without the API
+//! server.
 
 use std::sync::Arc;
 
@@ -49,7 +50,9 @@ fn parse(words: &[String], session: &Session<'_>) -> Result<SshRequest, Failure>
     let workspace = session.workspace();
     match words {
         [tool, args @ ..] if tool == "dcim" => Ok(SshRequest::Dcim(args.to_vec())),
-        [tool, option, ..] if option.starts_with('-') => Err(Failure::not_modelled(&format!("{tool} {option}"))),
+        [tool, option, ..] if option.starts_with('-') => {
+            Err(Failure::not_modelled(&format!("{tool} {option}")))
+        }
         [tool, host, command @ ..] if tool == "ssh" => {
             let command = command.strip_prefix(&["--".to_owned()]).unwrap_or(command);
             Ok(SshRequest::Run {
@@ -63,7 +66,9 @@ fn parse(words: &[String], session: &Session<'_>) -> Result<SshRequest, Failure>
             let text = workspace.file(from).cloned();
             Ok(SshRequest::Copy { from: location(from), to: location(to), text })
         }
-        _ => Err(Failure::Plain("usage: ssh MACHINE [COMMAND]\n       scp [MACHINE:]FILE [MACHINE:]FILE".into())),
+        _ => Err(Failure::Plain(
+            "usage: ssh MACHINE [COMMAND]\n       scp [MACHINE:]FILE [MACHINE:]FILE".into(),
+        )),
     }
 }
 

@@ -34,7 +34,8 @@ pub fn split(line: &str) -> Result<Vec<String>, Failure> {
     Ok(words)
 }
 
-/// Splits a multi-line text into commands as a shell does: at every newline that is neither quoted nor escaped.
+/// Splits a multi-line text into commands as a shell does: at every newline that is neither quoted
+/// nor escaped.
 #[must_use]
 pub fn commands(text: &str) -> Vec<String> {
     let (mut commands, mut command, mut quote) = (Vec::new(), String::new(), None);
@@ -72,7 +73,11 @@ pub fn quoted(word: &str) -> String {
     }
 }
 
-fn read_quoted(quote: char, chars: &mut impl Iterator<Item = char>, word: &mut String) -> Result<(), Failure> {
+fn read_quoted(
+    quote: char,
+    chars: &mut impl Iterator<Item = char>,
+    word: &mut String,
+) -> Result<(), Failure> {
     while let Some(ch) = chars.next() {
         match ch {
             _ if ch == quote => return Ok(()),
@@ -95,16 +100,21 @@ mod tests {
     #[test]
     fn quotes_hold_words_together() {
         let words = |line: &str| split(line).unwrap();
-        assert_eq!(words("kubectl get pods -o jsonpath='{.a} {.b}'"), ["get", "pods", "-o", "jsonpath={.a} {.b}"]);
-        assert_eq!(words(r#"k patch x -p "{\"a\": 1}" ''"#), ["patch", "x", "-p", r#"{"a": 1}"#, ""]);
+        assert_eq!(
+            words("kubectl get pods -o jsonpath='{.a} {.b}'"),
+            ["get", "pods", "-o", "jsonpath={.a} {.b}"]
+        );
+        assert_eq!(
+            words(r#"k patch x -p "{\"a\": 1}" ''"#),
+            ["patch", "x", "-p", r#"{"a": 1}"#, ""]
+        );
         assert_eq!(words("get  pods # all of them"), ["get", "pods"]);
         assert_eq!(words(""), [""; 0]);
     }
 
     #[test]
     fn several_lines_are_several_commands_unless_they_belong_together() {
-        let text =
-            "kubectl get pods \\\n  -A\n\nkubectl run x --image=bash -- bash -c 'trap bye TERM\nwait'\nget nodes\n";
+        let text = "kubectl get pods \\\n  -A\n\nkubectl run x --image=bash -- bash -c 'trap bye TERM\nwait'\nget nodes\n";
         let lines = commands(text);
         assert_eq!(lines.len(), 3, "{lines:?}");
         assert_eq!(split(&lines[0]).unwrap(), ["get", "pods", "-A"]);

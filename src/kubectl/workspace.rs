@@ -9,7 +9,8 @@ use super::{commands, file_content, kustomize, manifests, output};
 /// The user's files, and what standard input holds.
 #[derive(Clone, Debug, Default)]
 pub struct Workspace {
-    /// Files by path, as [`hold`] makes them. A path that ends with `/` is a folder, which may then be empty.
+    /// Files by path, as [`hold`] makes them. A path that ends with `/` is a folder, which may then
+    /// be empty.
     pub files: BTreeMap<String, Arc<str>>,
     /// What `-f -` reads.
     pub stdin: Option<Arc<str>>,
@@ -24,17 +25,21 @@ impl Workspace {
         self.files.get(&path).or_else(|| self.files.get(&format!("./{path}")))
     }
 
-    /// The files in a folder and below it, with paths relative to it; `None` if there is no such folder.
+    /// The files in a folder and below it, with paths relative to it; `None` if there is no such
+    /// folder.
     #[must_use]
     pub fn folder(&self, path: &str) -> Option<Vec<(&str, &Arc<str>)>> {
-        let prefix = Some(clean(path)).filter(|path| path != ".").map(|path| path + "/").unwrap_or_default();
-        let inside = self
-            .files
-            .iter()
-            .filter_map(|(name, text)| Some((name.trim_start_matches("./").strip_prefix(&prefix)?, text)));
-        let mut inside = inside.filter(|(name, _)| !name.starts_with('/') && !name.starts_with("../")).peekable();
+        let prefix =
+            Some(clean(path)).filter(|path| path != ".").map(|path| path + "/").unwrap_or_default();
+        let inside = self.files.iter().filter_map(|(name, text)| {
+            Some((name.trim_start_matches("./").strip_prefix(&prefix)?, text))
+        });
+        let mut inside = inside
+            .filter(|(name, _)| !name.starts_with('/') && !name.starts_with("../"))
+            .peekable();
         let exists = prefix.is_empty() || inside.peek().is_some();
-        exists.then(|| inside.filter(|(name, _)| !name.is_empty() && !name.ends_with('/')).collect())
+        exists
+            .then(|| inside.filter(|(name, _)| !name.is_empty() && !name.ends_with('/')).collect())
     }
 }
 
@@ -97,7 +102,9 @@ impl Reading {
     #[must_use]
     pub fn includes(self, path: &str) -> bool {
         let has_the_name = match self {
-            Self::Manifests { .. } => manifests::EXTENSIONS.iter().any(|extension| path.ends_with(extension)),
+            Self::Manifests { .. } => {
+                manifests::EXTENSIONS.iter().any(|extension| path.ends_with(extension))
+            }
             Self::Files { .. } => true,
             Self::Kustomization => kustomize::FILE_NAMES.contains(&path),
         };
@@ -105,19 +112,34 @@ impl Reading {
     }
 }
 
-/// The paths that a command line reads, for a host that fills the workspace from a disk. `-` is standard input.
+/// The paths that a command line reads, for a host that fills the workspace from a disk. `-` is
+/// standard input.
 #[must_use]
 pub fn named_paths(line: &str) -> Vec<(String, Reading)> {
     let Some((command, flags)) = commands::parse(line) else { return Vec::new() };
     let manifests = Reading::Manifests { is_recursive: flags.is_true("recursive") };
-    let mut paths: Vec<_> = flags.list("filename").into_iter().map(|path| (path, manifests)).collect();
-    let sources = flags.list("from-file").into_iter().filter_map(|source| source.rsplit('=').next());
-    let others = ["from-env-file", "patch-file", "cert", "key"].into_iter().flat_map(|flag| flags.list(flag));
+    let mut paths: Vec<_> =
+        flags.list("filename").into_iter().map(|path| (path, manifests)).collect();
+    let sources =
+        flags.list("from-file").into_iter().filter_map(|source| source.rsplit('=').next());
+    let others = ["from-env-file", "patch-file", "cert", "key"]
+        .into_iter()
+        .flat_map(|flag| flags.list(flag));
     let template = output::template_file(&flags).map(|(_, path)| path);
-    paths.extend(sources.chain(others).chain(template).map(|path| (path, Reading::Files { is_recursive: false })));
+    paths.extend(
+        sources
+            .chain(others)
+            .chain(template)
+            .map(|path| (path, Reading::Files { is_recursive: false })),
+    );
     let first = flags.args.first().map(String::as_str);
-    paths.extend(first.filter(|_| command.path == "cp").map(|path| (path, Reading::Files { is_recursive: true })));
-    let kustomization = if command.path == "kustomize" { first.or(Some(".")) } else { flags.text("kustomize") };
+    paths.extend(
+        first
+            .filter(|_| command.path == "cp")
+            .map(|path| (path, Reading::Files { is_recursive: true })),
+    );
+    let kustomization =
+        if command.path == "kustomize" { first.or(Some(".")) } else { flags.text("kustomize") };
     paths.extend(kustomization.map(|path| (path, Reading::Kustomization)));
     paths.into_iter().map(|(path, reading)| (clean(path), reading)).collect()
 }

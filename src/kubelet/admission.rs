@@ -41,7 +41,8 @@ pub struct Rejection {
     pub message: String,
 }
 
-/// What is certainly free on the node, so that most admissions need not read all other Pods. Pods that end are not noticed.
+/// What is certainly free on the node, so that most admissions need not read all other Pods. Pods
+/// that end are not noticed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Room([i64; 4]);
 
@@ -49,20 +50,29 @@ impl Room {
     const NAMES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
     /// What the node has left beside `workers`.
-    pub fn beside<'a>(workers: impl Iterator<Item = &'a PodWorker>, allocatable: &BTreeMap<String, String>) -> Self {
-        let capacity = |name: &str| allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX);
+    pub fn beside<'a>(
+        workers: impl Iterator<Item = &'a PodWorker>,
+        allocatable: &BTreeMap<String, String>,
+    ) -> Self {
+        let capacity = |name: &str| {
+            allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX)
+        };
         let mut room = Self(Self::NAMES.map(capacity));
         workers.for_each(|worker| room.take(&worker.requests));
         room
     }
 
     pub fn take(&mut self, requests: &Resources) {
-        self.0.iter_mut().zip(Self::amounts(requests)).for_each(|(free, amount)| *free = free.saturating_sub(amount));
+        self.0
+            .iter_mut()
+            .zip(Self::amounts(requests))
+            .for_each(|(free, amount)| *free = free.saturating_sub(amount));
     }
 
     #[must_use]
     pub fn holds(&self, requests: &Resources) -> bool {
-        requests.extended.is_empty() && self.0.iter().zip(Self::amounts(requests)).all(|(free, amount)| amount <= *free)
+        requests.extended.is_empty()
+            && self.0.iter().zip(Self::amounts(requests)).all(|(free, amount)| amount <= *free)
     }
 
     fn amounts(requests: &Resources) -> [i64; 4] {
@@ -71,7 +81,9 @@ impl Room {
 }
 
 fn capacity_of(name: &str, text: &str) -> Option<i64> {
-    Quantity::parse(text).ok().map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })
+    Quantity::parse(text)
+        .ok()
+        .map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })
 }
 
 /// Whether the node can take a Pod in addition to `others`.
@@ -84,16 +96,25 @@ pub fn admit<'a>(
     check_pressure(worker, scope)?;
     check_sysctls(pod)?;
     if !scope.shared.room.holds(&worker.requests) {
-        fits_allocatable(&worker.requests, others.clone(), &with_extended(&scope.shared.config.allocatable, scope))?;
+        fits_allocatable(
+            &worker.requests,
+            others.clone(),
+            &with_extended(&scope.shared.config.allocatable, scope),
+        )?;
     }
     if let Some(node) = scope.node() {
         check_node_affinity(pod, node)?;
         let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();
         let is_static = matches!(worker.source, Source::File { .. });
         let tolerations = pod.spec.tolerations.as_deref().unwrap_or_default();
-        let repels = taints.iter().any(|taint| taint.effect == "NoExecute" && !is_tolerated(tolerations, taint));
+        let repels = taints
+            .iter()
+            .any(|taint| taint.effect == "NoExecute" && !is_tolerated(tolerations, taint));
         if repels && !is_static {
-            return Err(predicate_failed("TaintToleration", "node(s) had taints that the pod didn't tolerate"));
+            return Err(predicate_failed(
+                "TaintToleration",
+                "node(s) had taints that the pod didn't tolerate",
+            ));
         }
     }
     check_host_ports(pod, others.map(|other| &other.pod))?;
@@ -104,8 +125,8 @@ pub fn admit<'a>(
     Ok(())
 }
 
-/// A node under pressure rejects new Pods, whatever they tolerate. Memory pressure does not concern Pods that request
-/// memory. Source: `Admit` in `pkg/kubelet/eviction/eviction_manager.go`.
+/// A node under pressure rejects new Pods, whatever they tolerate. Memory pressure does not concern
+/// Pods that request memory. Source: `Admit` in `pkg/kubelet/eviction/eviction_manager.go`.
 fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
     let short = scope.shared.pressure;
     if short == Pressure::default() || preemption::is_critical(worker) {
@@ -118,12 +139,18 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
             ..Taint::default()
         };
         let tolerations = worker.pod.spec.tolerations.as_deref().unwrap_or_default();
-        if qos_class(&worker.pod.spec) != QosClass::BestEffort || is_tolerated(tolerations, &taint) {
+        if qos_class(&worker.pod.spec) != QosClass::BestEffort || is_tolerated(tolerations, &taint)
+        {
             return Ok(());
         }
     }
-    let names = [("MemoryPressure", short.memory), ("DiskPressure", short.disk), ("PIDPressure", short.pids)];
-    let names: Vec<&str> = names.into_iter().filter(|(_, is_short)| *is_short).map(|(name, _)| name).collect();
+    let names = [
+        ("MemoryPressure", short.memory),
+        ("DiskPressure", short.disk),
+        ("PIDPressure", short.pids),
+    ];
+    let names: Vec<&str> =
+        names.into_iter().filter(|(_, is_short)| *is_short).map(|(name, _)| name).collect();
     let message = format!("The node had condition: [{}]. ", names.join(" "));
     Err(Rejection { reason: "Evicted".to_owned(), message })
 }
@@ -171,7 +198,8 @@ pub(super) fn fits_allocatable<'a>(
     }
     for (name, text) in allocatable {
         let Some(capacity) = capacity_of(name, text) else { continue };
-        let (requested, used) = if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
+        let (requested, used) =
+            if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
         if requested > 0 && used.saturating_add(requested) > capacity {
             let message = format!(
                 "Node didn't have enough resource: {name}, requested: {requested}, used: {used}, capacity: {capacity}"
@@ -183,28 +211,44 @@ pub(super) fn fits_allocatable<'a>(
 }
 
 fn check_node_affinity(pod: &Pod, node: &Node) -> Result<(), Rejection> {
-    let failure = || predicate_failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
+    let failure =
+        || predicate_failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
     let labels = node.metadata.label_map();
     let mut selector = pod.spec.node_selector.iter().flatten();
     if selector.any(|(key, value)| labels.get(key) != Some(value)) {
         return Err(failure());
     }
     let affinity = pod.spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
-    let required = affinity.and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
+    let required = affinity
+        .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
     match required {
-        Some(required) if !NodeTerms::new(&required.node_selector_terms).matches(node.metadata.name(), labels) => {
+        Some(required)
+            if !NodeTerms::new(&required.node_selector_terms)
+                .matches(node.metadata.name(), labels) =>
+        {
             Err(failure())
         }
         _ => Ok(()),
     }
 }
 
-fn check_host_ports<'a>(pod: &Pod, others: impl Iterator<Item = &'a Arc<Pod>>) -> Result<(), Rejection> {
+fn check_host_ports<'a>(
+    pod: &Pod,
+    others: impl Iterator<Item = &'a Arc<Pod>>,
+) -> Result<(), Rejection> {
     let ports = |pod: &Pod| -> Vec<(i32, String, String)> {
-        let all = pod.spec.containers.iter().flat_map(|container| container.ports.as_deref().unwrap_or_default());
+        let all = pod
+            .spec
+            .containers
+            .iter()
+            .flat_map(|container| container.ports.as_deref().unwrap_or_default());
         let taken = all.filter_map(|port| {
             let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
-            let ip = port.host_ip.clone().filter(|ip| !ip.is_empty()).unwrap_or_else(|| "0.0.0.0".to_owned());
+            let ip = port
+                .host_ip
+                .clone()
+                .filter(|ip| !ip.is_empty())
+                .unwrap_or_else(|| "0.0.0.0".to_owned());
             Some((port.host_port.filter(|number| *number > 0)?, protocol, ip))
         });
         taken.collect()
@@ -214,11 +258,16 @@ fn check_host_ports<'a>(pod: &Pod, others: impl Iterator<Item = &'a Arc<Pod>>) -
         return Ok(());
     }
     let clash = |one: &(i32, String, String), two: &(i32, String, String)| {
-        one.0 == two.0 && one.1 == two.1 && (one.2 == two.2 || one.2 == "0.0.0.0" || two.2 == "0.0.0.0")
+        one.0 == two.0
+            && one.1 == two.1
+            && (one.2 == two.2 || one.2 == "0.0.0.0" || two.2 == "0.0.0.0")
     };
     let mut taken = others.flat_map(|other| ports(other));
     if taken.any(|other| wanted.iter().any(|mine| clash(mine, &other))) {
-        return Err(predicate_failed("NodePorts", "node(s) didn't have free ports for the requested pod ports"));
+        return Err(predicate_failed(
+            "NodePorts",
+            "node(s) didn't have free ports for the requested pod ports",
+        ));
     }
     Ok(())
 }
@@ -226,9 +275,17 @@ fn check_host_ports<'a>(pod: &Pod, others: impl Iterator<Item = &'a Arc<Pod>>) -
 impl PodWorker {
     /// Marks the Pod as failed before any container was started.
     pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
-        scope.pod_event(&self.pod, EventType::Warning, &rejection.reason, rejection.message.as_str());
+        scope.pod_event(
+            &self.pod,
+            EventType::Warning,
+            &rejection.reason,
+            rejection.message.as_str(),
+        );
         let message = format!("Pod was rejected: {}", rejection.message);
         let (reason, message) = (rejection.reason.as_str().into(), message.into());
-        self.kill_pod(Termination { reason, message, grace: None, is_disruption: false, is_rejection: true }, scope);
+        self.kill_pod(
+            Termination { reason, message, grace: None, is_disruption: false, is_rejection: true },
+            scope,
+        );
     }
 }

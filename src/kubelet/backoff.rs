@@ -1,10 +1,12 @@
 //! The back-off of container restarts and image pulls: 10, 20, 40 … 300 seconds.
 //!
-//! Models `staging/src/k8s.io/client-go/util/flowcontrol/backoff.go` as `doBackOff` and the image manager use it.
+//! Models `staging/src/k8s.io/client-go/util/flowcontrol/backoff.go` as `doBackOff` and the image
+//! manager use it.
 
 use podlab_engine::{SimDuration, SimTime};
 
-/// First and longest wait. Source: `pkg/kubelet/kubelet.go`, `imageBackOffPeriod`, `MaxCrashLoopBackOff`.
+/// First and longest wait. Source: `pkg/kubelet/kubelet.go`, `imageBackOffPeriod`,
+/// `MaxCrashLoopBackOff`.
 const FIRST: SimDuration = SimDuration::from_secs(10);
 const LONGEST: SimDuration = SimDuration::from_secs(300);
 
@@ -27,7 +29,8 @@ impl Backoff {
     #[must_use]
     pub fn remaining(&self, since: SimTime, now: SimTime) -> Option<SimDuration> {
         let ends_at = since + self.wait;
-        (self.wait > SimDuration::ZERO && !self.has_expired(since) && now < ends_at).then(|| ends_at.since(now))
+        (self.wait > SimDuration::ZERO && !self.has_expired(since) && now < ends_at)
+            .then(|| ends_at.since(now))
     }
 
     /// The current length of the back-off.
@@ -36,13 +39,15 @@ impl Backoff {
         self.wait
     }
 
-    /// As [`next`](Self::next), but with a different maximum. Source: `crashLoopBackOff.maxContainerRestartPeriod`.
+    /// As [`next`](Self::next), but with a different maximum. Source:
+    /// `crashLoopBackOff.maxContainerRestartPeriod`.
     pub fn next_up_to(&mut self, longest: SimDuration, event_at: SimTime, now: SimTime) {
         self.longest = longest;
         self.next(event_at, now);
     }
 
-    /// Doubles the wait. It begins again with the shortest one if the entry had expired by `event_at`.
+    /// Doubles the wait. It begins again with the shortest one if the entry had expired by
+    /// `event_at`.
     pub fn next(&mut self, event_at: SimTime, now: SimTime) {
         self.wait = if self.wait == SimDuration::ZERO || self.has_expired(event_at) {
             FIRST.min(self.longest)

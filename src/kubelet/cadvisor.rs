@@ -1,8 +1,9 @@
 //! CPU and memory counters of a node and its containers, as a metrics server reads them.
 //!
-//! Models `/metrics/resource` (`pkg/kubelet/metrics/collectors/resource_metrics.go`) and cAdvisor. **Simplified:**
-//! cAdvisor samples the cgroups every 10 to 15 seconds; here they are read on request, so that a cluster without a
-//! metrics server does no work. **Not modelled:** system daemons. The usage of a node is that of its containers.
+//! Models `/metrics/resource` (`pkg/kubelet/metrics/collectors/resource_metrics.go`) and cAdvisor.
+//! **Simplified:** cAdvisor samples the cgroups every 10 to 15 seconds; here they are read on
+//! request, so that a cluster without a metrics server does no work. **Not modelled:** system
+//! daemons. The usage of a node is that of its containers.
 
 use std::sync::Arc;
 
@@ -46,11 +47,16 @@ impl Kubelet {
         for worker in self.workers() {
             for id in worker.slots.iter().filter_map(|slot| slot.current) {
                 let Some(container) = machine.container(id) else { continue };
-                let Some(started_at) = container.started_at.filter(|_| container.state == ContainerState::Running)
+                let Some(started_at) =
+                    container.started_at.filter(|_| container.state == ContainerState::Running)
                 else {
                     continue;
                 };
-                let counters = Counters { started_at, cpu: machine.container_cpu_micros(id), memory: container.memory };
+                let counters = Counters {
+                    started_at,
+                    cpu: machine.container_cpu_micros(id),
+                    memory: container.memory,
+                };
                 containers.push(ContainerCounters {
                     namespace: worker.pod.metadata.namespace().into(),
                     pod: worker.pod.metadata.name().into(),
@@ -59,8 +65,11 @@ impl Kubelet {
                 });
             }
         }
-        let node =
-            Counters { started_at: SimTime::ZERO, cpu: machine.total_cpu_micros(), memory: machine.memory_used() };
+        let node = Counters {
+            started_at: SimTime::ZERO,
+            cpu: machine.total_cpu_micros(),
+            memory: machine.memory_used(),
+        };
         ResourceMetrics { at: now, node, containers }
     }
 }

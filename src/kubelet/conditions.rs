@@ -28,7 +28,8 @@ pub fn pod_conditions(
 ) -> [CompactCondition; 5] {
     let phase = Some(phase);
     let disruption = worker.termination.as_ref().filter(|termination| termination.is_disruption);
-    let disruption = disruption.map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
+    let disruption = disruption
+        .map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
     let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
     let last = worker.restart_all_condition(phase, scope.machine);
     let is_own = |type_: &str| {
@@ -36,18 +37,25 @@ pub fn pod_conditions(
             || resize::CONDITIONS.contains(&type_)
             || first.iter().chain(&last).any(|(own, _)| *own == type_)
     };
-    extras.first_conditions.extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
-    let expanded =
-        |(type_, value)| condition(worker, type_, value, scope).expand(type_, worker.pod.metadata.common().generation);
+    extras
+        .first_conditions
+        .extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
+    let expanded = |(type_, value)| {
+        condition(worker, type_, value, scope)
+            .expand(type_, worker.pod.metadata.common().generation)
+    };
     extras.first_conditions.extend(first.into_iter().map(expanded));
     extras.last_condition = last.map(expanded);
 
     let has_sandbox = worker.sandbox.is_some() && worker.stage != Stage::Terminated;
-    let containers = condition(worker, "ContainersReady", containers_ready(worker, phase, scope.machine), scope);
+    let containers =
+        condition(worker, "ContainersReady", containers_ready(worker, phase, scope.machine), scope);
     // `Ready` needs `ContainersReady` and every readiness gate.
     let ready = match containers.is_true {
         true => condition(worker, "Ready", gates_ready(worker), scope),
-        false => CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() },
+        false => {
+            CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() }
+        }
     };
     [
         condition(worker, "PodReadyToStartContainers", (has_sandbox, "", String::new()), scope),
@@ -58,7 +66,12 @@ pub fn pod_conditions(
     ]
 }
 
-fn condition(worker: &PodWorker, type_: &str, value: ConditionValue, scope: &Scope<'_, '_>) -> CompactCondition {
+fn condition(
+    worker: &PodWorker,
+    type_: &str,
+    value: ConditionValue,
+    scope: &Scope<'_, '_>,
+) -> CompactCondition {
     let (is_true, reason, message) = value;
     let reason = (!reason.is_empty()).then(|| Arc::new(Reason { reason, message }));
     CompactCondition { is_true, since: since(worker, type_, is_true, scope), reason }
@@ -66,7 +79,11 @@ fn condition(worker: &PodWorker, type_: &str, value: ConditionValue, scope: &Sco
 
 /// `lastTransitionTime`.
 fn since(worker: &PodWorker, type_: &str, is_true: bool, scope: &Scope<'_, '_>) -> Time {
-    let before = worker.report.status.condition_state(type_).or_else(|| worker.pod.status.condition_state(type_));
+    let before = worker
+        .report
+        .status
+        .condition_state(type_)
+        .or_else(|| worker.pod.status.condition_state(type_));
     let unchanged = before.filter(|before| before.status == if is_true { "True" } else { "False" });
     unchanged.and_then(|before| before.since.cloned()).unwrap_or_else(|| time::time(scope.ctx.now))
 }
@@ -75,29 +92,45 @@ fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -
     if phase == Some(PodPhase::Succeeded) {
         return (true, "PodCompleted", String::new());
     }
-    let has_begun = worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
+    let has_begun =
+        worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
     let is_missing = |slot: &&super::container_slot::ContainerSlot| match slot.role {
         Role::Init => !slot.is_done && slot.exit_code(machine) != Some(0),
         Role::Sidecar => !slot.is_started,
         Role::App | Role::Ephemeral => false,
     };
-    let missing: Vec<_> =
-        worker.slots.iter().filter(is_missing).map(|slot| slot.spec(&worker.pod).name.as_str()).collect();
+    let missing: Vec<_> = worker
+        .slots
+        .iter()
+        .filter(is_missing)
+        .map(|slot| slot.spec(&worker.pod).name.as_str())
+        .collect();
     if missing.is_empty() || has_begun {
         return (true, "", String::new());
     }
-    (false, "ContainersNotInitialized", format!("containers with incomplete status: [{}]", missing.join(" ")))
+    (
+        false,
+        "ContainersNotInitialized",
+        format!("containers with incomplete status: [{}]", missing.join(" ")),
+    )
 }
 
-fn containers_ready(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -> ConditionValue {
+fn containers_ready(
+    worker: &PodWorker,
+    phase: Option<PodPhase>,
+    machine: &Machine,
+) -> ConditionValue {
     match phase {
         Some(PodPhase::Succeeded) => return (false, "PodCompleted", String::new()),
         Some(PodPhase::Failed) => return (false, "PodFailed", String::new()),
         _ => {}
     }
-    let counts = |slot: &&super::container_slot::ContainerSlot| !matches!(slot.role, Role::Init | Role::Ephemeral);
-    let is_ready =
-        |slot: &super::container_slot::ContainerSlot| slot.is_running(machine) && slot.is_started && slot.is_ready;
+    let counts = |slot: &&super::container_slot::ContainerSlot| {
+        !matches!(slot.role, Role::Init | Role::Ephemeral)
+    };
+    let is_ready = |slot: &super::container_slot::ContainerSlot| {
+        slot.is_running(machine) && slot.is_started && slot.is_ready
+    };
     let unready: Vec<_> = worker
         .slots
         .iter()
@@ -108,7 +141,11 @@ fn containers_ready(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machi
     if unready.is_empty() {
         return (true, "", String::new());
     }
-    (false, "ContainersNotReady", ["containers with unready status: [", &unready.join(" "), "]"].concat())
+    (
+        false,
+        "ContainersNotReady",
+        ["containers with unready status: [", &unready.join(" "), "]"].concat(),
+    )
 }
 
 fn gates_ready(worker: &PodWorker) -> ConditionValue {
@@ -116,7 +153,9 @@ fn gates_ready(worker: &PodWorker) -> ConditionValue {
     for gate in worker.pod.spec.readiness_gates.as_deref().unwrap_or_default() {
         let type_ = &gate.condition_type;
         match worker.pod.condition(type_) {
-            None => problems.push(format!("corresponding condition of pod readiness gate \"{type_}\" does not exist.")),
+            None => problems.push(format!(
+                "corresponding condition of pod readiness gate \"{type_}\" does not exist."
+            )),
             Some(condition) if condition.status != "True" => problems.push(format!(
                 "the status of pod readiness gate \"{type_}\" is not \"True\", but {}",
                 condition.status
@@ -124,5 +163,9 @@ fn gates_ready(worker: &PodWorker) -> ConditionValue {
             Some(_) => {}
         }
     }
-    if problems.is_empty() { (true, "", String::new()) } else { (false, "ReadinessGatesNotReady", problems.join(", ")) }
+    if problems.is_empty() {
+        (true, "", String::new())
+    } else {
+        (false, "ReadinessGatesNotReady", problems.join(", "))
+    }
 }

@@ -49,7 +49,8 @@ pub struct NodeNetwork {
 }
 
 impl NodeNetwork {
-    /// The error when the network of a Pod is removed. Flannel needs only local files for that, so it does not fail.
+    /// The error when the network of a Pod is removed. Flannel needs only local files for that, so
+    /// it does not fail.
     #[must_use]
     pub fn teardown_error(&self) -> Option<String> {
         if self.is_missing {
@@ -57,7 +58,12 @@ impl NodeNetwork {
         }
         let error = self.error.as_ref().filter(|_| self.plugin != "flannel")?;
         let text = error.replace("failed (add)", "failed (delete)");
-        Some(text.replace("unable to allocate IP address: Post", "unable to release IP address: Delete"))
+        Some(
+            text.replace(
+                "unable to allocate IP address: Post",
+                "unable to release IP address: Delete",
+            ),
+        )
     }
 }
 
@@ -80,8 +86,8 @@ pub struct NodeInfo {
     pub runtime: String,
 }
 
-/// How long operations of the runtime take. Chosen so that a cached image starts in about two seconds, as in
-/// recordings of a real node.
+/// How long operations of the runtime take. Chosen so that a cached image starts in about two
+/// seconds, as in recordings of a real node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delays {
     /// The pause container and the network plugin.
@@ -90,7 +96,8 @@ pub struct Delays {
     pub create: SimDuration,
     /// The process of a container.
     pub start: SimDuration,
-    /// The volume manager polls every 300 ms (`volume_manager.go`, `podAttachAndMountRetryInterval`).
+    /// The volume manager polls every 300 ms (`volume_manager.go`,
+    /// `podAttachAndMountRetryInterval`).
     pub mount: SimDuration,
     pub tear_down: SimDuration,
     /// The volume manager polls every 300 ms (`WaitForUnmount`).
@@ -158,7 +165,10 @@ impl KubeletConfig {
             allocatable: BTreeMap::new(),
             info: Arc::default(),
             version: Version::CURRENT,
-            host_dns: DnsConfig { nameservers: vec![Ipv4Addr::new(192, 168, 56, 1).into()], ..DnsConfig::default() },
+            host_dns: DnsConfig {
+                nameservers: vec![Ipv4Addr::new(192, 168, 56, 1).into()],
+                ..DnsConfig::default()
+            },
             cluster_dns: Some(Ipv4Addr::new(10, 96, 0, 10).into()),
             cluster_domain: "cluster.local".into(),
             network: NodeNetwork::default(),
@@ -169,15 +179,20 @@ impl KubeletConfig {
         .sized(2_000, 4 << 30, 40 << 30, 110)
     }
 
-    /// Sets the size of the machine: CPU in thousandths, memory and disk in bytes, number of Pods. Allocatable is the
-    /// capacity without the hard eviction thresholds: 100 Mi of memory and a tenth of the disk.
+    /// Sets the size of the machine: CPU in thousandths, memory and disk in bytes, number of Pods.
+    /// Allocatable is the capacity without the hard eviction thresholds: 100 Mi of memory and a
+    /// tenth of the disk.
     #[must_use]
     pub fn sized(mut self, cpu_milli: u64, memory: u64, disk: u64, pods: u32) -> Self {
-        let cpu =
-            if cpu_milli.is_multiple_of(1_000) { (cpu_milli / 1_000).to_string() } else { format!("{cpu_milli}m") };
+        let cpu = if cpu_milli.is_multiple_of(1_000) {
+            (cpu_milli / 1_000).to_string()
+        } else {
+            format!("{cpu_milli}m")
+        };
         let kibi = |bytes: u64| format!("{}Ki", bytes >> 10);
         let common = |memory: u64, disk: String| {
-            let rows = [("cpu", cpu.clone()), ("memory", kibi(memory)), ("ephemeral-storage", disk)];
+            let rows =
+                [("cpu", cpu.clone()), ("memory", kibi(memory)), ("ephemeral-storage", disk)];
             let rest = [("hugepages-2Mi", "0".to_owned()), ("pods", pods.to_string())];
             rows.into_iter().chain(rest).map(|(name, text)| (name.to_owned(), text)).collect()
         };

@@ -1,6 +1,7 @@
 //! The supported part of a `KubeletConfiguration`, with its names and defaults.
 //!
-//! Source: `pkg/kubelet/apis/config/v1beta1/defaults.go`, `pkg/kubelet/apis/config/validation/validation.go`.
+//! Source: `pkg/kubelet/apis/config/v1beta1/defaults.go`,
+//! `pkg/kubelet/apis/config/validation/validation.go`.
 
 use std::collections::BTreeMap;
 
@@ -13,12 +14,13 @@ use podlab_machine::image::spec::parse_duration;
 use super::eviction::{Amount, Signal, Threshold};
 use super::qos::SYSTEM_CRITICAL;
 
-/// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written like `1m30s`.
+/// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written
+/// like `1m30s`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct KubeletConfiguration {
-    /// Below which amounts Pods are evicted at once, like `memory.available: 100Mi` or `nodefs.available: 10%`. Setting one drops
-    /// the defaults of all others, as in Kubernetes.
+    /// Below which amounts Pods are evicted at once, like `memory.available: 100Mi` or
+    /// `nodefs.available: 10%`. Setting one drops the defaults of all others, as in Kubernetes.
     pub eviction_hard: BTreeMap<String, String>,
     /// Below which amounts Pods are evicted after a grace period.
     pub eviction_soft: BTreeMap<String, String>,
@@ -51,7 +53,8 @@ pub struct KubeletConfiguration {
     pub serialize_image_pulls: bool,
     /// Whether the kubelet renews its client certificate before it expires.
     pub rotate_certificates: bool,
-    /// Whether the cluster has signed the kubelet's serving certificate, so that metrics-server can verify it.
+    /// Whether the cluster has signed the kubelet's serving certificate, so that metrics-server can
+    /// verify it.
     #[serde(rename = "serverTLSBootstrap", skip_serializing_if = "std::ops::Not::not")]
     pub server_tls_bootstrap: bool,
     /// How many processes a Pod may have; -1: as many as the machine.
@@ -97,7 +100,9 @@ impl Default for KubeletConfiguration {
             ("imagefs.inodesFree", "5%"),
         ];
         Self {
-            eviction_hard: hard.map(|(signal, amount)| (signal.to_owned(), amount.to_owned())).into(),
+            eviction_hard: hard
+                .map(|(signal, amount)| (signal.to_owned(), amount.to_owned()))
+                .into(),
             eviction_soft: BTreeMap::new(),
             eviction_soft_grace_period: BTreeMap::new(),
             eviction_max_pod_grace_period: 0,
@@ -128,7 +133,8 @@ pub struct Settings {
     pub soft_grace: u64,
     /// How long a pressure condition stays after the pressure is gone.
     pub pressure_transition: SimDuration,
-    /// The use of the disk, in percent, at which image garbage collection starts, and the one at which it stops.
+    /// The use of the disk, in percent, at which image garbage collection starts, and the one at
+    /// which it stops.
     pub image_gc: (u64, u64),
     pub image_age: SimDuration,
     /// Grace periods by priority, lowest first. Empty if a shutdown does not wait for Pods.
@@ -138,7 +144,8 @@ pub struct Settings {
     pub server_tls_bootstrap: bool,
     /// The highest number of processes in a Pod.
     pub pids_limit: Option<u64>,
-    /// With the CPU manager policy `static`: the number of CPUs, from 0, that are reserved for the system.
+    /// With the CPU manager policy `static`: the number of CPUs, from 0, that are reserved for the
+    /// system.
     pub reserved_cpus: Option<u32>,
 }
 
@@ -170,7 +177,9 @@ impl KubeletConfiguration {
         let longest = &self.crash_loop_back_off.max_container_restart_period;
         let longest_restart = span("crashLoopBackOff.maxContainerRestartPeriod", longest)?;
         if !(1..=300).contains(&longest_restart.as_secs()) {
-            return Err(format!("crashLoopBackOff.maxContainerRestartPeriod: {longest} must be from 1s to 300s"));
+            return Err(format!(
+                "crashLoopBackOff.maxContainerRestartPeriod: {longest} must be from 1s to 300s"
+            ));
         }
         let image_gc = (self.image_gc_high_threshold_percent, self.image_gc_low_threshold_percent);
         if image_gc.0 > 100 || image_gc.1 >= image_gc.0 {
@@ -182,7 +191,10 @@ impl KubeletConfiguration {
         Ok(Settings {
             thresholds: self.thresholds()?,
             soft_grace: self.eviction_max_pod_grace_period,
-            pressure_transition: span("evictionPressureTransitionPeriod", &self.eviction_pressure_transition_period)?,
+            pressure_transition: span(
+                "evictionPressureTransitionPeriod",
+                &self.eviction_pressure_transition_period,
+            )?,
             image_gc,
             image_age: span("imageMinimumGCAge", &self.image_minimum_gc_age)?,
             shutdown: self.shutdown_groups()?,
@@ -217,7 +229,9 @@ impl KubeletConfiguration {
         for (name, amount) in &self.eviction_soft {
             let mut threshold = threshold("evictionSoft", name, amount)?;
             let Some(grace) = self.eviction_soft_grace_period.get(name) else {
-                return Err(format!("grace period must be specified for the soft eviction threshold {name}"));
+                return Err(format!(
+                    "grace period must be specified for the soft eviction threshold {name}"
+                ));
             };
             threshold.grace = Some(span("evictionSoftGracePeriod", grace)?);
             all.push(threshold);
@@ -237,7 +251,9 @@ impl KubeletConfiguration {
     fn shutdown_groups(&self) -> Result<Vec<ShutdownGroup>, String> {
         let mut groups = self.shutdown_grace_period_by_pod_priority.clone();
         let all = span("shutdownGracePeriod", &self.shutdown_grace_period)?.as_secs();
-        let critical = span("shutdownGracePeriodCriticalPods", &self.shutdown_grace_period_critical_pods)?.as_secs();
+        let critical =
+            span("shutdownGracePeriodCriticalPods", &self.shutdown_grace_period_critical_pods)?
+                .as_secs();
         if critical > all {
             return Err(format!(
                 "invalid configuration: shutdownGracePeriodCriticalPods {} must be <= shutdownGracePeriod {}",
@@ -245,7 +261,10 @@ impl KubeletConfiguration {
             ));
         }
         if groups.is_empty() && all > 0 {
-            let group = |priority, seconds| ShutdownGroup { priority, shutdown_grace_period_seconds: seconds };
+            let group = |priority, seconds| ShutdownGroup {
+                priority,
+                shutdown_grace_period_seconds: seconds,
+            };
             groups = vec![group(0, all - critical), group(SYSTEM_CRITICAL, critical)];
         } else if all > 0 {
             return Err(
@@ -259,7 +278,8 @@ impl KubeletConfiguration {
 }
 
 fn span(name: &str, text: &str) -> Result<SimDuration, String> {
-    parse_duration(text).ok_or_else(|| format!("{name}: \"{text}\" is no span of time; write it like 1m30s"))
+    parse_duration(text)
+        .ok_or_else(|| format!("{name}: \"{text}\" is no span of time; write it like 1m30s"))
 }
 
 fn unsupported(signal: &str) -> String {
@@ -292,9 +312,13 @@ mod tests {
 
     #[test]
     fn critical_pods_are_shut_down_last() {
-        let settings = read("shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s\n").unwrap();
-        let groups: Vec<_> =
-            settings.shutdown.iter().map(|group| (group.priority, group.shutdown_grace_period_seconds)).collect();
+        let settings =
+            read("shutdownGracePeriod: 30s\nshutdownGracePeriodCriticalPods: 10s\n").unwrap();
+        let groups: Vec<_> = settings
+            .shutdown
+            .iter()
+            .map(|group| (group.priority, group.shutdown_grace_period_seconds))
+            .collect();
         assert_eq!(groups, [(0, 20), (SYSTEM_CRITICAL, 10)]);
     }
 

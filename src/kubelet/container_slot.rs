@@ -45,7 +45,8 @@ pub struct ContainerSlot {
     pub restart_backoff: Backoff,
     pub pull_backoff: Backoff,
     pub pull_failed_at: SimTime,
-    /// When the last instance ended, as of the beginning of this sync. The back-off counts from there.
+    /// When the last instance ended, as of the beginning of this sync. The back-off counts from
+    /// there.
     pub ended_at: Option<SimTime>,
     pub kill: Option<Kill>,
     /// It must be restarted for this reason, such as a failed liveness probe.
@@ -123,7 +124,9 @@ impl ContainerSlot {
     pub fn spec<'a>(&self, pod: &'a Pod) -> &'a Container {
         match self.role {
             Role::App | Role::Ephemeral => &pod.spec.containers[self.index],
-            Role::Init | Role::Sidecar => &pod.spec.init_containers.as_deref().unwrap_or_default()[self.index],
+            Role::Init | Role::Sidecar => {
+                &pod.spec.init_containers.as_deref().unwrap_or_default()[self.index]
+            }
         }
     }
 
@@ -164,6 +167,8 @@ impl ContainerSlot {
     /// As `restartCount`.
     #[must_use]
     pub fn restart_count(&self, machine: &Machine) -> u32 {
-        self.current.and_then(|id| machine.container(id)).map_or(0, |container| container.config.attempt)
+        self.current
+            .and_then(|id| machine.container(id))
+            .map_or(0, |container| container.config.attempt)
     }
 }

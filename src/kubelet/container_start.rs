@@ -1,4 +1,5 @@
-//! Starts one container: pulls the image, creates the container, starts its process, runs the postStart hook.
+//! Starts one container: pulls the image, creates the container, starts its process, runs the
+//! postStart hook.
 //!
 //! Models `startContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
@@ -108,7 +109,11 @@ impl PodWorker {
 
     fn begin_post_start(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         let pod = Arc::clone(&self.pod);
-        let handler = self.slots[slot].spec(&pod).lifecycle.as_ref().and_then(|hooks| hooks.post_start.as_ref());
+        let handler = self.slots[slot]
+            .spec(&pod)
+            .lifecycle
+            .as_ref()
+            .and_then(|hooks| hooks.post_start.as_ref());
         let Some(handler) = handler else {
             self.post_start_done(slot, scope);
             return;
@@ -135,7 +140,13 @@ impl PodWorker {
     /// Stops the container after a failed postStart hook. It is restarted if its policy says so.
     pub fn post_start_failed(&mut self, slot: usize, message: String, scope: &mut Scope<'_, '_>) {
         let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Warning, "FailedPostStartHook", "PostStartHook failed");
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Warning,
+            "FailedPostStartHook",
+            "PostStartHook failed",
+        );
         self.set_waiting_reason(slot, "PostStartHookError", message);
         let grace = self.spec_grace();
         self.begin_kill(slot, "FailedPostStartHook", grace, scope);

@@ -1,8 +1,9 @@
-//! The CPU manager. With `cpuManagerPolicy: static`, containers of Guaranteed Pods that request whole CPUs get them
-//! exclusively; all others share the rest.
+//! The CPU manager. With `cpuManagerPolicy: static`, containers of Guaranteed Pods that request
+//! whole CPUs get them exclusively; all others share the rest.
 //!
-//! Models `pkg/kubelet/cm/cpumanager/policy_static.go`. **Not modelled:** sockets, hyper-threading, NUMA nodes,
-//! policy options, and the checksum of the state file. CPUs are assigned in the order of their numbers.
+//! Models `pkg/kubelet/cm/cpumanager/policy_static.go`. **Not modelled:** sockets, hyper-threading,
+//! NUMA nodes, policy options, and the checksum of the state file. CPUs are assigned in the order
+//! of their numbers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,7 +28,8 @@ pub struct CpuManager {
     entries: BTreeMap<(Arc<str>, Arc<str>), Vec<u32>>,
 }
 
-/// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request is a whole number.
+/// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request
+/// is a whole number.
 fn exclusive_cpus(pod: &Pod, container: &Container) -> u32 {
     let cpu = amount(container.resources.as_ref(), false, "cpu").map_or(0, |cpu| cpu.milli_value());
     let is_whole = qos_class(&pod.spec) == QosClass::Guaranteed && cpu % 1_000 == 0;
@@ -49,7 +51,9 @@ impl CpuManager {
 
     /// The CPUs that are not exclusive.
     fn shared_cpus(&self) -> Vec<u32> {
-        (0..self.all).filter(|cpu| !self.entries.values().any(|taken| taken.contains(cpu))).collect()
+        (0..self.all)
+            .filter(|cpu| !self.entries.values().any(|taken| taken.contains(cpu)))
+            .collect()
     }
 
     /// Allocates the exclusive CPUs of a Pod.
@@ -66,7 +70,8 @@ impl CpuManager {
             if count == 0 || self.entries.contains_key(&key) {
                 continue;
             }
-            let free: Vec<u32> = self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
+            let free: Vec<u32> =
+                self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
             if free.len() < count as usize {
                 self.entries = before;
                 return Err(format!(
@@ -93,7 +98,8 @@ impl CpuManager {
     /// Empty if the container uses the shared CPUs.
     #[must_use]
     pub fn exclusive_cpus_of(&self, uid: &str, container: &str) -> Vec<u32> {
-        let found = self.entries.iter().find(|((owner, name), _)| **owner == *uid && **name == *container);
+        let found =
+            self.entries.iter().find(|((owner, name), _)| **owner == *uid && **name == *container);
         found.map(|(_, cpus)| cpus.clone()).unwrap_or_default()
     }
 
@@ -108,7 +114,8 @@ impl CpuManager {
             of_pod[&**container] = cpu_list(cpus).into();
         }
         let shared = self.shared_cpus();
-        let mut state = serde_json::json!({"policyName": "static", "defaultCpuSet": cpu_list(&shared)});
+        let mut state =
+            serde_json::json!({"policyName": "static", "defaultCpuSet": cpu_list(&shared)});
         if !entries.is_empty() {
             state["entries"] = entries.into();
         }

@@ -1,6 +1,8 @@
-//! Keeps the CSINode, and the topology labels of the Node, up to date with the CSI node plugins that run on the machine.
+//! Keeps the CSINode, and the topology labels of the Node, up to date with the CSI node plugins
+//! that run on the machine.
 //!
-//! Models `pkg/kubelet/pluginmanager` and `pkg/volume/csi/nodeinfomanager`. The CSINode is created with the first plugin.
+//! Models `pkg/kubelet/pluginmanager` and `pkg/volume/csi/nodeinfomanager`. The CSINode is created
+//! with the first plugin.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,9 +31,15 @@ pub struct CsiNodeReporter {
 
 impl CsiNodeReporter {
     /// Registers the node plugins among `started`, and unregisters those that have exited.
-    pub fn update(&mut self, started: impl Iterator<Item = ContainerId>, scope: &mut Scope<'_, '_>) {
-        let is_plugin = |id: &ContainerId| scope.volumes.node_plugin(*id, None, scope.machine).is_some();
-        let plugins: BTreeSet<_> = self.plugins.iter().copied().chain(started).filter(is_plugin).collect();
+    pub fn update(
+        &mut self,
+        started: impl Iterator<Item = ContainerId>,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let is_plugin =
+            |id: &ContainerId| scope.volumes.node_plugin(*id, None, scope.machine).is_some();
+        let plugins: BTreeSet<_> =
+            self.plugins.iter().copied().chain(started).filter(is_plugin).collect();
         if plugins != self.plugins {
             self.plugins = plugins;
             self.report(scope);
@@ -41,8 +49,11 @@ impl CsiNodeReporter {
     pub fn report(&self, scope: &mut Scope<'_, '_>) {
         let Some(node) = scope.node().cloned() else { return retry(scope) };
         let zone = node.metadata.label(ZONE_LABEL);
-        let mut drivers: Vec<_> =
-            self.plugins.iter().filter_map(|id| scope.volumes.node_plugin(*id, zone, scope.machine)).collect();
+        let mut drivers: Vec<_> = self
+            .plugins
+            .iter()
+            .filter_map(|id| scope.volumes.node_plugin(*id, zone, scope.machine))
+            .collect();
         drivers.sort_by(|one, other| one.name.cmp(&other.name));
         drivers.dedup();
         let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());

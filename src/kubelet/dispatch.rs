@@ -1,4 +1,5 @@
-//! Passes request outcomes, timers and events of the machine to the part of the kubelet that waits for them.
+//! Passes request outcomes, timers and events of the machine to the part of the kubelet that waits
+//! for them.
 
 use podlab_client::{Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
@@ -16,19 +17,35 @@ use super::static_pods;
 use super::streams::{self, StreamId};
 
 impl Kubelet {
-    pub(super) fn on_outcome(&mut self, call: Call, outcome: &Outcome, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_outcome(
+        &mut self,
+        call: Call,
+        outcome: &Outcome,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         match call {
-            Call::Node => self.node_status.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx)),
-            Call::CsiNode => self.csi_node.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx)),
+            Call::Node => {
+                self.node_status.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx))
+            }
+            Call::CsiNode => {
+                self.csi_node.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx))
+            }
             Call::Lease => self.lease.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx)),
             Call::Status(number) => {
-                self.with_worker(number, host, ctx, |worker, scope| worker.on_status_outcome(outcome, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_status_outcome(outcome, scope)
+                });
             }
             Call::Delete(number) => {
-                self.with_worker(number, host, ctx, |worker, scope| worker.on_delete_outcome(outcome, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_delete_outcome(outcome, scope)
+                });
             }
             Call::Mirror(number) => {
-                self.with_worker(number, host, ctx, |worker, scope| static_pods::on_outcome(worker, outcome, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    static_pods::on_outcome(worker, outcome, scope)
+                });
                 if outcome.is_err() {
                     self.adopt_mirror(number, host, ctx);
                 }
@@ -57,7 +74,9 @@ impl Kubelet {
             purpose::PROBE => {
                 if let Some((number, slot, kind)) = probe::parse_timer_number(timer.number) {
                     ctx.cause = CauseId::NONE;
-                    self.with_worker(number, host, ctx, |worker, scope| worker.on_probe_timer(slot, kind, scope));
+                    self.with_worker(number, host, ctx, |worker, scope| {
+                        worker.on_probe_timer(slot, kind, scope)
+                    });
                 }
             }
             purpose::CSI_NODE => self.csi_node.report(&mut scope(&mut self.shared, host, ctx)),
@@ -71,22 +90,36 @@ impl Kubelet {
             }
             purpose::SHUTDOWN => {
                 let mut scope = scope(&mut self.shared, host, ctx);
-                let endings = self.shutdown.as_mut().map(|shutdown| shutdown.check(&self.workers, &mut scope));
+                let endings = self
+                    .shutdown
+                    .as_mut()
+                    .map(|shutdown| shutdown.check(&self.workers, &mut scope));
                 for (number, termination) in endings.unwrap_or_default() {
-                    self.with_worker(number, host, ctx, |worker, scope| worker.kill_pod(termination, scope));
+                    self.with_worker(number, host, ctx, |worker, scope| {
+                        worker.kill_pod(termination, scope)
+                    });
                 }
             }
-            purpose::NODE_STATUS => self.node_status.on_timer(timer.number, &mut scope(&mut self.shared, host, ctx)),
+            purpose::NODE_STATUS => {
+                self.node_status.on_timer(timer.number, &mut scope(&mut self.shared, host, ctx))
+            }
             purpose::FOLLOW => {
-                streams::on_follow_timer(StreamId(timer.number), &mut scope(&mut self.shared, host, ctx));
+                streams::on_follow_timer(
+                    StreamId(timer.number),
+                    &mut scope(&mut self.shared, host, ctx),
+                );
             }
             _ => {}
         }
     }
 
     fn publish_silent(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let (due, later): (Vec<_>, Vec<_>) =
-            self.shared.silent.iter().map(|(number, at)| (*number, *at)).partition(|(_, at)| *at <= ctx.now);
+        let (due, later): (Vec<_>, Vec<_>) = self
+            .shared
+            .silent
+            .iter()
+            .map(|(number, at)| (*number, *at))
+            .partition(|(_, at)| *at <= ctx.now);
         self.shared.silent = later.into_iter().collect();
         for (number, _) in due {
             self.with_worker(number, host, ctx, |worker, scope| {
@@ -106,16 +139,26 @@ impl Kubelet {
             self.node_status.report(&mut scope);
         }
         for (number, termination) in victims {
-            self.with_worker(number, host, ctx, |worker, scope| eviction::manager::evict(worker, termination, scope));
+            self.with_worker(number, host, ctx, |worker, scope| {
+                eviction::manager::evict(worker, termination, scope)
+            });
         }
     }
 
-    pub(super) fn on_happening(&mut self, happening: &MachineEventKind, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_happening(
+        &mut self,
+        happening: &MachineEventKind,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let owners = &mut self.shared.owners;
         match happening {
-            MachineEventKind::ImagePulled { pull, .. } | MachineEventKind::ImagePullFailed { pull, .. } => {
+            MachineEventKind::ImagePulled { pull, .. }
+            | MachineEventKind::ImagePullFailed { pull, .. } => {
                 let Some(number) = owners.pulls.remove(pull) else { return };
-                self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(happening, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_pull(happening, scope)
+                });
             }
             MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
@@ -138,7 +181,13 @@ impl Kubelet {
             }
             MachineEventKind::SocketDone { socket, .. } => {
                 let Some(requester) = owners.sockets.remove(socket) else { return };
-                self.on_exec_or_socket_done(requester, HookRun::Http(*socket), happening, host, ctx);
+                self.on_exec_or_socket_done(
+                    requester,
+                    HookRun::Http(*socket),
+                    happening,
+                    host,
+                    ctx,
+                );
             }
             MachineEventKind::SystemOom { process, .. } => {
                 let message = format!("System OOM encountered, victim process: {process}, pid: 1");
@@ -147,7 +196,9 @@ impl Kubelet {
             }
             MachineEventKind::NotModelled { container, note } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
-                self.with_worker(number, host, ctx, |worker, scope| worker.note_not_modelled(*container, note, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.note_not_modelled(*container, note, scope)
+                });
             }
             MachineEventKind::ContainerStarted { .. }
             | MachineEventKind::Outgoing { .. }
@@ -174,7 +225,9 @@ impl Kubelet {
             }
             Requester::Hook(number, slot) => {
                 let result = HookResult::of(happening);
-                self.with_worker(number, host, ctx, |worker, scope| worker.on_hook(slot, run, result, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_hook(slot, run, result, scope)
+                });
             }
             Requester::Session(stream) => self.shared.streams.on_exec(stream, happening),
         }

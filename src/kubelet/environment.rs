@@ -1,6 +1,8 @@
-//! The environment variables of a container: Services, `envFrom`, `env`, and the expansion of `$(VAR)`.
+//! The environment variables of a container: Services, `envFrom`, `env`, and the expansion of
+//! `$(VAR)`.
 //!
-//! Models `makeEnvironmentVariables` in `pkg/kubelet/kubelet_pods.go` and `third_party/forked/golang/expansion`.
+//! Models `makeEnvironmentVariables` in `pkg/kubelet/kubelet_pods.go` and
+//! `third_party/forked/golang/expansion`.
 
 use std::sync::Arc;
 
@@ -57,15 +59,20 @@ pub fn container_variables(
         let prefix = source.prefix.as_deref().unwrap_or_default();
         if let Some(reference) = &source.config_map_ref {
             let is_optional = reference.optional == Some(true);
-            let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else { continue };
+            let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
+                continue;
+            };
             let data = map.data.iter().flatten();
             data.for_each(|(key, value)| result.set(format!("{prefix}{key}"), value.clone()));
         }
         if let Some(reference) = &source.secret_ref {
             let is_optional = reference.optional == Some(true);
-            let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else { continue };
+            let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
+                continue;
+            };
             for (key, value) in secret.data.iter().flatten() {
-                result.set(format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
+                result
+                    .set(format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
             }
         }
     }
@@ -102,28 +109,49 @@ fn from_source(
     let namespace = worker.pod.metadata.namespace();
     if let Some(reference) = &source.config_map_key_ref {
         let is_optional = reference.optional == Some(true);
-        let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else { return Ok(None) };
+        let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
+            return Ok(None);
+        };
         let found = map.data.as_ref().and_then(|data| data.get(&reference.key)).cloned();
-        let missing = || format!("couldn't find key {} in ConfigMap {namespace}/{}", reference.key, reference.name);
+        let missing = || {
+            format!(
+                "couldn't find key {} in ConfigMap {namespace}/{}",
+                reference.key, reference.name
+            )
+        };
         return found_or(found, is_optional, missing);
     }
     if let Some(reference) = &source.secret_key_ref {
         let is_optional = reference.optional == Some(true);
-        let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else { return Ok(None) };
+        let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
+            return Ok(None);
+        };
         let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
         let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
-        let missing = || format!("couldn't find key {} in Secret {namespace}/{}", reference.key, reference.name);
+        let missing = || {
+            format!("couldn't find key {} in Secret {namespace}/{}", reference.key, reference.name)
+        };
         return found_or(found, is_optional, missing);
     }
     if let Some(field) = &source.field_ref {
         let addresses = (worker.last_ip, scope.shared.config.address);
-        return downward::field(&worker.pod, &field.field_path, addresses).map(Some).map_err(ConfigError::Invalid);
+        return downward::field(&worker.pod, &field.field_path, addresses)
+            .map(Some)
+            .map_err(ConfigError::Invalid);
     }
     if let Some(resource) = &source.resource_field_ref {
         let allocatable = &scope.shared.config.allocatable;
-        let container = resource.container_name.as_deref().and_then(|name| downward::container(&worker.pod, name));
+        let container = resource
+            .container_name
+            .as_deref()
+            .and_then(|name| downward::container(&worker.pod, name));
         let container = container.unwrap_or(spec);
-        let value = downward::resource(container, &resource.resource, resource.divisor.as_ref(), allocatable);
+        let value = downward::resource(
+            container,
+            &resource.resource,
+            resource.divisor.as_ref(),
+            allocatable,
+        );
         return value.map(Some).map_err(ConfigError::Invalid);
     }
     Ok(None)
@@ -178,7 +206,9 @@ pub fn expand(text: &str, variables: &Variables) -> String {
         if let Some(after) = rest.strip_prefix('$') {
             result.push('$');
             rest = after;
-        } else if let Some((name, after)) = rest.strip_prefix('(').and_then(|inner| inner.split_once(')')) {
+        } else if let Some((name, after)) =
+            rest.strip_prefix('(').and_then(|inner| inner.split_once(')'))
+        {
             match variables.get(name) {
                 Some(value) => result.push_str(value),
                 None => result.push_str(&format!("$({name})")),

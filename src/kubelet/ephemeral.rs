@@ -1,4 +1,5 @@
-//! Ephemeral containers. They are started once, when they are added to a running Pod, and never restarted.
+//! Ephemeral containers. They are started once, when they are added to a running Pod, and never
+//! restarted.
 //!
 //! The kubelet adds them to the end of the Pod's `containers`, with the role `Ephemeral`. Models
 //! `EphemeralContainersToStart` in `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
@@ -15,7 +16,10 @@ use super::pod_worker::PodWorker;
 /// Adds the ephemeral containers of a Pod to the end of its `containers`.
 #[must_use]
 pub fn merged(pod: Arc<Pod>) -> Arc<Pod> {
-    let Some(ephemeral) = pod.spec.ephemeral_containers.as_ref().filter(|all| !all.is_empty()) else { return pod };
+    let Some(ephemeral) = pod.spec.ephemeral_containers.as_ref().filter(|all| !all.is_empty())
+    else {
+        return pod;
+    };
     let added: Vec<Container> = ephemeral.iter().map(as_container).collect();
     let mut pod = Pod::clone(&pod);
     pod.spec_mut().containers.extend(added);
@@ -56,8 +60,10 @@ impl PodWorker {
     pub(super) fn add_ephemeral_slots(&mut self) {
         let known = self.slots.iter().filter(|slot| slot.role == Role::Ephemeral).count();
         let all = self.pod.spec.containers.len();
-        self.slots
-            .extend((all - count(&self.pod) + known..all).map(|index| ContainerSlot::new(Role::Ephemeral, index)));
+        self.slots.extend(
+            (all - count(&self.pod) + known..all)
+                .map(|index| ContainerSlot::new(Role::Ephemeral, index)),
+        );
     }
 
     /// The container whose processes an ephemeral container can see.

@@ -1,4 +1,5 @@
-//! Extended resources, such as `example.com/dongle`, which somebody has put into the capacity of the Node.
+//! Extended resources, such as `example.com/dongle`, which somebody has put into the capacity of
+//! the Node.
 //!
 //! Source: `MachineInfo` in `pkg/kubelet/nodestatus/setters.go`.
 
@@ -7,15 +8,18 @@ use std::collections::BTreeMap;
 
 use super::shared::Scope;
 
-/// The kubelet's own capacity or allocatable resources, and the extended ones, of which nothing is reserved.
+/// The kubelet's own capacity or allocatable resources, and the extended ones, of which nothing is
+/// reserved.
 pub(super) fn with_extended<'a>(
     own: &'a BTreeMap<String, String>,
     scope: &Scope<'_, '_>,
 ) -> Cow<'a, BTreeMap<String, String>> {
     let mut all = Cow::Borrowed(own);
     let capacity = scope.node().and_then(|node| node.status.as_ref()?.capacity.as_ref());
-    for (name, amount) in
-        capacity.into_iter().flatten().filter(|(name, _)| name.contains('/') && !own.contains_key(*name))
+    for (name, amount) in capacity
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| name.contains('/') && !own.contains_key(*name))
     {
         all.to_mut().insert(name.clone(), amount.0.clone());
     }

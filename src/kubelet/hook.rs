@@ -38,9 +38,10 @@ impl HookResult {
         };
         match happening {
             MachineEventKind::ExecFinished { exit_code: 0, .. } => Self::Done,
-            MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => {
-                failed(format!("exited with {exit_code}: {}", String::from_utf8_lossy(stderr)), output)
-            }
+            MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => failed(
+                format!("exited with {exit_code}: {}", String::from_utf8_lossy(stderr)),
+                output,
+            ),
             MachineEventKind::ExecFailed { error, .. } => {
                 failed(format!("rpc error: code = Unknown desc = {error}"), b"")
             }
@@ -62,7 +63,10 @@ pub fn port_number(port: &IntOrString, container: &Container) -> Option<u16> {
         IntOrString::Int(number) => *number,
         IntOrString::String(name) => {
             let ports = container.ports.as_deref().unwrap_or_default();
-            let named = ports.iter().find(|port| port.name.as_deref() == Some(name)).map(|port| port.container_port);
+            let named = ports
+                .iter()
+                .find(|port| port.name.as_deref() == Some(name))
+                .map(|port| port.container_port);
             named.or_else(|| name.parse().ok())?
         }
     };
@@ -82,7 +86,12 @@ impl PodWorker {
         let container = self.slots[slot].current?;
         if let Some(command) = &handler.exec {
             let argv = command.command.clone().unwrap_or_default();
-            let exec = scope.machine.exec(now, container, ExecConfig { argv, ..ExecConfig::default() }, cause);
+            let exec = scope.machine.exec(
+                now,
+                container,
+                ExecConfig { argv, ..ExecConfig::default() },
+                cause,
+            );
             scope.shared.owners.execs.insert(exec, requester);
             return Some(HookRun::Exec(exec));
         }
@@ -92,16 +101,25 @@ impl PodWorker {
             let path = get.path.clone().unwrap_or_else(|| "/".to_owned());
             let mut request = HttpRequest::get(port, &path);
             let headers = get.http_headers.as_deref().unwrap_or_default();
-            request.headers = headers.iter().map(|header| (header.name.clone(), header.value.clone())).collect();
-            let socket = self.connect(sandbox.id, (get.host.as_deref(), port), Some(request), scope);
+            request.headers =
+                headers.iter().map(|header| (header.name.clone(), header.value.clone())).collect();
+            let socket =
+                self.connect(sandbox.id, (get.host.as_deref(), port), Some(request), scope);
             scope.shared.owners.sockets.insert(socket, requester);
             return Some(HookRun::Http(socket));
         }
         handler.sleep.as_ref().map(|_| HookRun::Sleep)
     }
 
-    pub fn on_hook(&mut self, slot: usize, run: HookRun, result: HookResult, scope: &mut Scope<'_, '_>) {
-        if self.stage == Stage::Sync && self.activity == Activity::Container(slot, Step::Hook(run)) {
+    pub fn on_hook(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        result: HookResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        if self.stage == Stage::Sync && self.activity == Activity::Container(slot, Step::Hook(run))
+        {
             match result {
                 HookResult::Done => self.post_start_done(slot, scope),
                 HookResult::Failed { error, output } => {
@@ -118,20 +136,28 @@ impl PodWorker {
     fn post_start_error(&self, slot: usize, error: &str, output: &str) -> String {
         let spec = self.slots[slot].spec(&self.pod);
         let handler = spec.lifecycle.as_ref().and_then(|hooks| hooks.post_start.as_ref());
-        let whose = format!("for Container {:?} in Pod {:?} failed - error", spec.name, self.full_name());
+        let whose =
+            format!("for Container {:?} in Pod {:?} failed - error", spec.name, self.full_name());
         if let Some(get) = handler.and_then(|handler| handler.http_get.as_ref()) {
             let path = get.path.as_deref().unwrap_or("/");
             let address = format!(
                 "{}:{}",
-                get.host.clone().or_else(|| self.sandbox.map(|sandbox| sandbox.ip.to_string())).unwrap_or_default(),
+                get.host
+                    .clone()
+                    .or_else(|| self.sandbox.map(|sandbox| sandbox.ip.to_string()))
+                    .unwrap_or_default(),
                 port_number(&get.port, spec).unwrap_or_default()
             );
             return format!(
                 "HTTP lifecycle hook ({path}) {whose}: Get \"http://{address}{path}\": dial tcp {address}: {error}"
             );
         }
-        let exec = handler.and_then(|handler| handler.exec.as_ref()).and_then(|exec| exec.command.as_ref());
+        let exec = handler
+            .and_then(|handler| handler.exec.as_ref())
+            .and_then(|exec| exec.command.as_ref());
         let command = exec.map(|words| words.join(" ")).unwrap_or_default();
-        format!("Exec lifecycle hook ([{command}]) {whose}: command '{command}' {error}, message: {output:?}")
+        format!(
+            "Exec lifecycle hook ([{command}]) {whose}: command '{command}' {error}, message: {output:?}"
+        )
     }
 }

@@ -1,7 +1,8 @@
-//! Image garbage collection: when the disk is nearly full, unused images are removed, the least recently used first.
+//! Image garbage collection: when the disk is nearly full, unused images are removed, the least
+//! recently used first.
 //!
-//! Models `pkg/kubelet/images/image_gc_manager.go`. The kubelet checks every five minutes which images are in use, so
-//! the time of the last use is no more exact than that.
+//! Models `pkg/kubelet/images/image_gc_manager.go`. The kubelet checks every five minutes which
+//! images are in use, so the time of the last use is no more exact than that.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -50,11 +51,15 @@ impl ImageGc {
     /// Records which images exist and which are in use.
     fn update_records(&mut self, machine: &Machine, now: SimTime) {
         let used = images_in_use(machine);
-        let present: BTreeSet<Arc<str>> = machine.images().map(|image| Arc::clone(&image.reference)).collect();
+        let present: BTreeSet<Arc<str>> =
+            machine.images().map(|image| Arc::clone(&image.reference)).collect();
         self.records.retain(|name, _| present.contains(name));
         for name in present {
             let is_used = used.contains(&name);
-            let record = self.records.entry(name).or_insert(ImageRecord { seen_at: now, used_at: SimTime::ZERO });
+            let record = self
+                .records
+                .entry(name)
+                .or_insert(ImageRecord { seen_at: now, used_at: SimTime::ZERO });
             if is_used {
                 record.used_at = now;
             }
@@ -84,7 +89,8 @@ impl ImageGc {
 
     fn free_space(&mut self, wanted: u64, scope: &mut Scope<'_, '_>) -> u64 {
         let (now, age) = (scope.now(), scope.shared.config.settings.image_age);
-        let is_old = |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
+        let is_old =
+            |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
         let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();
         unused.sort_by_key(|(_, record)| (record.used_at, record.seen_at));
         let names: Vec<Arc<str>> = unused.into_iter().map(|(name, _)| Arc::clone(name)).collect();
@@ -103,7 +109,8 @@ impl ImageGc {
 /// Removes every unused image, however new it is. Source: `DeleteUnusedImages`.
 pub fn remove_unused(scope: &mut Scope<'_, '_>) {
     let used = images_in_use(scope.machine);
-    let present: Vec<Arc<str>> = scope.machine.images().map(|image| Arc::clone(&image.reference)).collect();
+    let present: Vec<Arc<str>> =
+        scope.machine.images().map(|image| Arc::clone(&image.reference)).collect();
     for name in present.iter().filter(|name| !used.contains(*name)) {
         remove(name, scope);
     }

@@ -22,7 +22,11 @@ pub enum ImageState {
 /// The API server sets the policy. Without one, images with the tag `latest` are always pulled.
 fn pull_policy<'p>(image: &str, policy: Option<&'p str>) -> &'p str {
     let default = || match Reference::parse(image) {
-        Ok(reference) if reference.tag.as_deref() == Some("latest") && reference.digest.is_none() => "Always",
+        Ok(reference)
+            if reference.tag.as_deref() == Some("latest") && reference.digest.is_none() =>
+        {
+            "Always"
+        }
         _ => "IfNotPresent",
     };
     policy.unwrap_or_else(default)
@@ -38,18 +42,32 @@ impl PodWorker {
             Ok(info) => info.is_some(),
             Err(error) => {
                 let message = format!("Failed to apply default image tag \"{image}\": {error}");
-                return self.image_unavailable(slot, "InspectFailed", "InvalidImageName", &message, scope);
+                return self.image_unavailable(
+                    slot,
+                    "InspectFailed",
+                    "InvalidImageName",
+                    &message,
+                    scope,
+                );
             }
         };
         match policy.as_str() {
             "Never" if !present => {
-                let message = format!("Container image \"{image}\" is not present with pull policy of Never");
-                return self.image_unavailable(slot, "ErrImageNeverPull", "ErrImageNeverPull", &message, scope);
+                let message =
+                    format!("Container image \"{image}\" is not present with pull policy of Never");
+                return self.image_unavailable(
+                    slot,
+                    "ErrImageNeverPull",
+                    "ErrImageNeverPull",
+                    &message,
+                    scope,
+                );
             }
             "Always" => {}
             _ if present => {
-                let message =
-                    format!("Container image \"{image}\" already present on machine and can be accessed by the pod");
+                let message = format!(
+                    "Container image \"{image}\" already present on machine and can be accessed by the pod"
+                );
                 scope.field_event(&self.pod, field, EventType::Normal, "Pulled", message);
                 return ImageState::Present;
             }
@@ -69,24 +87,51 @@ impl PodWorker {
     ) -> ImageState {
         let field = self.slots[slot].field_path(&self.pod);
         scope.field_event(&self.pod, field.clone(), EventType::Warning, event, message);
-        scope.field_event(&self.pod, field, EventType::Warning, "Failed", format!("Error: {reason}"));
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Warning,
+            "Failed",
+            format!("Error: {reason}"),
+        );
         self.set_waiting_reason(slot, reason, message);
         self.retry(scope);
         ImageState::Failed
     }
 
-    fn pull(&mut self, slot: usize, image: &str, field: String, scope: &mut Scope<'_, '_>) -> ImageState {
+    fn pull(
+        &mut self,
+        slot: usize,
+        image: &str,
+        field: String,
+        scope: &mut Scope<'_, '_>,
+    ) -> ImageState {
         let now = scope.now();
         let failed_at = self.slots[slot].pull_failed_at;
         if self.slots[slot].pull_backoff.remaining(failed_at, now).is_some() {
             let message = format!("Back-off pulling image \"{image}\"");
-            scope.field_event(&self.pod, field.clone(), EventType::Normal, "BackOff", message.clone());
-            scope.field_event(&self.pod, field, EventType::Warning, "Failed", "Error: ImagePullBackOff");
+            scope.field_event(
+                &self.pod,
+                field.clone(),
+                EventType::Normal,
+                "BackOff",
+                message.clone(),
+            );
+            scope.field_event(
+                &self.pod,
+                field,
+                EventType::Warning,
+                "Failed",
+                "Error: ImagePullBackOff",
+            );
             let before = self.slots[slot].reason.as_ref().map(|reason| Arc::clone(&reason.message));
             let error = before.filter(|text| !text.starts_with("Back-off pulling"));
             let message = match error {
                 Some(error) => format!("{message}: ErrImagePull: {error}"),
-                None => self.slots[slot].reason.as_ref().map_or(message, |reason| reason.message.to_string()),
+                None => self.slots[slot]
+                    .reason
+                    .as_ref()
+                    .map_or(message, |reason| reason.message.to_string()),
             };
             self.set_waiting_reason(slot, "ImagePullBackOff", message);
             self.retry(scope);
@@ -104,9 +149,20 @@ impl PodWorker {
             let message = format!(
                 "Unable to retrieve some image pull secrets ({names}); attempting to pull the image may not succeed."
             );
-            scope.pod_event(&self.pod, EventType::Warning, "FailedToRetrieveImagePullSecret", message);
+            scope.pod_event(
+                &self.pod,
+                EventType::Warning,
+                "FailedToRetrieveImagePullSecret",
+                message,
+            );
         }
-        scope.field_event(&self.pod, field, EventType::Normal, "Pulling", format!("Pulling image \"{image}\""));
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Normal,
+            "Pulling",
+            format!("Pulling image \"{image}\""),
+        );
         let cause = scope.ctx.record("pull image", self.container_path(slot), image);
         match scope.machine.pull_image(now, image, credentials, cause) {
             Ok(pull) => {
@@ -122,7 +178,8 @@ impl PodWorker {
     }
 
     pub fn on_pull(&mut self, happening: &MachineEventKind, scope: &mut Scope<'_, '_>) {
-        let (MachineEventKind::ImagePulled { pull, .. } | MachineEventKind::ImagePullFailed { pull, .. }) = happening
+        let (MachineEventKind::ImagePulled { pull, .. }
+        | MachineEventKind::ImagePullFailed { pull, .. }) = happening
         else {
             return;
         };
@@ -171,7 +228,8 @@ impl PodWorker {
     }
 }
 
-/// Durations in events are cut to milliseconds. Source: `image_manager.go`, `Truncate(time.Millisecond)`.
+/// Durations in events are cut to milliseconds. Source: `image_manager.go`,
+/// `Truncate(time.Millisecond)`.
 fn in_millis(span: podlab_engine::SimDuration) -> podlab_engine::SimDuration {
     podlab_engine::SimDuration::from_millis(span.as_millis())
 }

@@ -1,4 +1,5 @@
-//! Image volumes. Unlike other volumes, they are pulled and mounted when the first container that uses them starts.
+//! Image volumes. Unlike other volumes, they are pulled and mounted when the first container that
+//! uses them starts.
 //!
 //! Models `getImageVolumes` in `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
 
@@ -12,7 +13,8 @@ use super::pod_worker::PodWorker;
 use super::shared::Scope;
 
 impl PodWorker {
-    /// The next image that a container needs, and its pull policy: those of its volumes, then its own.
+    /// The next image that a container needs, and its pull policy: those of its volumes, then its
+    /// own.
     pub(super) fn next_image(&self, slot: usize) -> (String, Option<&str>) {
         let spec = self.slots[slot].spec(&self.pod);
         let (image, policy) = match self.next_image_volume(slot) {
@@ -29,16 +31,24 @@ impl PodWorker {
         let handle = VolumeHandle::new(&format!("{}/{name}", self.pod.metadata.uid()));
         scope.machine.attach_image(handle.clone(), source.reference.as_deref().unwrap_or_default());
         let (source, cleanup) = (MountSource::Volume(handle.clone()), VolumeCleanup::Pod(handle));
-        self.volumes
-            .mounted
-            .insert(name, MountedVolume { source, read_only: true, is_live: false, device: None, cleanup });
+        self.volumes.mounted.insert(
+            name,
+            MountedVolume { source, read_only: true, is_live: false, device: None, cleanup },
+        );
         true
     }
 
     fn next_image_volume(&self, slot: usize) -> Option<(&str, &ImageVolumeSource)> {
         let mounts = self.slots[slot].spec(&self.pod).volume_mounts.as_deref()?;
-        let mut images =
-            self.pod.spec.volumes.iter().flatten().filter_map(|it| Some((it.name.as_str(), it.image.as_ref()?)));
-        images.find(|(name, _)| mounts.iter().any(|it| it.name == *name) && !self.volumes.mounted.contains_key(*name))
+        let mut images = self
+            .pod
+            .spec
+            .volumes
+            .iter()
+            .flatten()
+            .filter_map(|it| Some((it.name.as_str(), it.image.as_ref()?)));
+        images.find(|(name, _)| {
+            mounts.iter().any(|it| it.name == *name) && !self.volumes.mounted.contains_key(*name)
+        })
     }
 }

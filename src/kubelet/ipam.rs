@@ -11,7 +11,8 @@ pub struct Ipam {
 }
 
 impl Ipam {
-    /// Sets the Pod CIDR of the node, such as `10.244.1.0/24`. An invalid one leaves the node without addresses.
+    /// Sets the Pod CIDR of the node, such as `10.244.1.0/24`. An invalid one leaves the node
+    /// without addresses.
     pub fn set_range(&mut self, cidr: &str) {
         let parsed = cidr.split_once('/').and_then(|(address, length)| {
             let address: Ipv4Addr = address.parse().ok()?;
@@ -41,7 +42,8 @@ impl Ipam {
         };
         // The range without the network address, the bridge and the broadcast address.
         let count = size - 3;
-        let next = (1..=count).map(|step| first + 2 + (self.last.saturating_sub(first + 2) + step) % count);
+        let next = (1..=count)
+            .map(|step| first + 2 + (self.last.saturating_sub(first + 2) + step) % count);
         let start = (self.last == first + 1).then_some(first + 2);
         let free = start.into_iter().chain(next).find(|address| !self.taken.contains(address));
         let Some(address) = free else {
@@ -81,7 +83,8 @@ mod tests {
         let mut ipam = Ipam::default();
         assert!(ipam.allocate("flannel").is_err());
         ipam.set_range("10.244.1.0/29");
-        let taken: Vec<String> = (0..5).map(|_| ipam.allocate("flannel").unwrap().to_string()).collect();
+        let taken: Vec<String> =
+            (0..5).map(|_| ipam.allocate("flannel").unwrap().to_string()).collect();
         assert_eq!(taken, ["10.244.1.2", "10.244.1.3", "10.244.1.4", "10.244.1.5", "10.244.1.6"]);
         assert!(ipam.allocate("flannel").unwrap_err().contains("10.244.1.1-10.244.1.6"));
         ipam.release("10.244.1.3".parse().unwrap());

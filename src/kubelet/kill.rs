@@ -1,6 +1,7 @@
 //! Stops a container: preStop hook, stop signal, grace period, SIGKILL.
 //!
-//! Models `killContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go` and containerd's `container_stop.go`.
+//! Models `killContainer` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_container.go` and containerd's `container_stop.go`.
 
 use podlab_client::EventType;
 use podlab_engine::{SimDuration, SimTime};
@@ -11,7 +12,8 @@ use super::hook::{HookResult, HookRun};
 use super::pod_worker::{PodWorker, Stage};
 use super::shared::Scope;
 
-/// The shortest grace period, in seconds, after a preStop hook. Source: `minimumGracePeriodInSeconds`.
+/// The shortest grace period, in seconds, after a preStop hook. Source:
+/// `minimumGracePeriodInSeconds`.
 const MINIMUM_GRACE: u64 = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,20 +36,38 @@ pub enum KillPhase {
 }
 
 impl PodWorker {
-    pub fn begin_kill(&mut self, slot: usize, message: &str, grace: u64, scope: &mut Scope<'_, '_>) {
+    pub fn begin_kill(
+        &mut self,
+        slot: usize,
+        message: &str,
+        grace: u64,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let now = scope.now();
         let field = self.slots[slot].field_path(&self.pod);
         scope.field_event(&self.pod, field, EventType::Normal, "Killing", message);
-        scope.ctx.record("stop container", self.container_path(slot), format!("{message} (grace {grace}s)"));
+        scope.ctx.record(
+            "stop container",
+            self.container_path(slot),
+            format!("{message} (grace {grace}s)"),
+        );
         let mut kill = Kill { phase: KillPhase::WaitingForOthers, began_at: now, grace };
         self.slots[slot].kill = Some(kill);
         let pod = std::sync::Arc::clone(&self.pod);
-        let hook = self.slots[slot].spec(&pod).lifecycle.as_ref().and_then(|hooks| hooks.pre_stop.as_ref());
+        let hook = self.slots[slot]
+            .spec(&pod)
+            .lifecycle
+            .as_ref()
+            .and_then(|hooks| hooks.pre_stop.as_ref());
         let Some(hook) = hook.filter(|_| grace > 0) else {
             self.signal_or_wait(slot, scope);
             return;
         };
-        scope.ctx.record("run preStop", self.container_path(slot), "the grace period runs meanwhile");
+        scope.ctx.record(
+            "run preStop",
+            self.container_path(slot),
+            "the grace period runs meanwhile",
+        );
         let Some(run) = self.begin_hook(slot, hook, scope) else {
             self.pre_stop_failed(slot, scope);
             return;
@@ -59,7 +79,13 @@ impl PodWorker {
         scope.wake(self.number, until);
     }
 
-    pub fn pre_stop_ended(&mut self, slot: usize, run: HookRun, result: HookResult, scope: &mut Scope<'_, '_>) {
+    pub fn pre_stop_ended(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        result: HookResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let Some(kill) = self.slots[slot].kill else { return };
         if !matches!(kill.phase, KillPhase::Hook(mine, _) if mine == run) {
             return;
@@ -75,7 +101,13 @@ impl PodWorker {
 
     fn pre_stop_failed(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Warning, "FailedPreStopHook", "PreStopHook failed");
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Warning,
+            "FailedPreStopHook",
+            "PreStopHook failed",
+        );
         scope.ctx.record("preStop failed", self.container_path(slot), "");
         self.signal_or_wait(slot, scope);
     }
@@ -84,7 +116,9 @@ impl PodWorker {
     fn signal_or_wait(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         let must_wait = self.slots[slot].role == Role::Sidecar
             && self.stage != Stage::Sync
-            && self.slots[slot + 1..].iter().any(|later| later.role != Role::Init && later.is_running(scope.machine));
+            && self.slots[slot + 1..]
+                .iter()
+                .any(|later| later.role != Role::Init && later.is_running(scope.machine));
         if must_wait {
             if let Some(kill) = &mut self.slots[slot].kill {
                 kill.phase = KillPhase::WaitingForOthers;
@@ -105,8 +139,11 @@ impl PodWorker {
         let remaining = kill.grace.saturating_sub(spent).max(MINIMUM_GRACE);
         let kill_at = now + SimDuration::from_secs(remaining);
         kill.phase = KillPhase::Signalled(kill_at);
-        let custom_signal =
-            self.slots[slot].spec(&self.pod).lifecycle.as_ref().and_then(|hooks| hooks.stop_signal.as_deref());
+        let custom_signal = self.slots[slot]
+            .spec(&self.pod)
+            .lifecycle
+            .as_ref()
+            .and_then(|hooks| hooks.stop_signal.as_deref());
         let signal = custom_signal.and_then(|name| name.parse().ok()).unwrap_or(status.stop_signal);
         let name = &self.slots[slot].spec(&self.pod).name;
         let text = format!("sent {signal} to PID 1 of {name} (SIGKILL in {remaining}s)");
@@ -129,7 +166,9 @@ impl PodWorker {
                     }
                     self.signal_or_wait(slot, scope);
                 }
-                KillPhase::WaitingForOthers if kill.began_at + SimDuration::from_secs(kill.grace) <= now => {
+                KillPhase::WaitingForOthers
+                    if kill.began_at + SimDuration::from_secs(kill.grace) <= now =>
+                {
                     self.send_stop_signal(slot, scope);
                 }
                 KillPhase::Signalled(at) if at <= now => self.force_kill(slot, scope),

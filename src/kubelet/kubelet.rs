@@ -1,4 +1,5 @@
-//! The kubelet of one node: receives changes, outcomes and timers, and passes them to Pod workers and managers.
+//! The kubelet of one node: receives changes, outcomes and timers, and passes them to Pod workers
+//! and managers.
 //!
 //! Models the sync loop of `pkg/kubelet/kubelet.go`.
 
@@ -115,7 +116,8 @@ impl Kubelet {
         self.node_status.set_preset(preset);
     }
 
-    /// Starts the process. It remembers nothing: containers that still run are adopted when their Pod is read.
+    /// Starts the process. It remembers nothing: containers that still run are adopted when their
+    /// Pod is read.
     pub fn start(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         self.pods.start(ctx);
         let mut scope = scope(&mut self.shared, host, ctx);
@@ -126,8 +128,12 @@ impl Kubelet {
         scope.shared.cpus.start(scope.machine);
         self.node_status.start(&mut scope);
         self.lease.start(&mut scope);
-        let running: Vec<_> =
-            scope.machine.sandboxes().flat_map(|one| one.containers.values()).map(|one| one.id).collect();
+        let running: Vec<_> = scope
+            .machine
+            .sandboxes()
+            .flat_map(|one| one.containers.values())
+            .map(|one| one.id)
+            .collect();
         self.csi_node.update(running.into_iter(), &mut scope);
         self.check_manifests(host, ctx);
     }
@@ -140,7 +146,9 @@ impl Kubelet {
 
     fn dispatch(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         match incoming {
-            Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => return self.on_timer(timer, host, ctx),
+            Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => {
+                return self.on_timer(timer, host, ctx);
+            }
             Incoming::Response { ticket, ref outcome } => {
                 if let Some(call) = self.shared.calls.remove(&ticket) {
                     return self.on_outcome(call, outcome, host, ctx);
@@ -170,7 +178,12 @@ impl Kubelet {
         }
     }
 
-    pub fn on_machine(&mut self, events: Vec<MachineEvent>, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub fn on_machine(
+        &mut self,
+        events: Vec<MachineEvent>,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         host.volumes.sync_disks(host.machine);
         let started = events.iter().filter_map(|event| match event.what {
             podlab_machine::MachineEventKind::ContainerStarted { container } => Some(container),
@@ -231,7 +244,8 @@ impl Kubelet {
         }
         if std::mem::take(&mut scope.shared.disks_changed) {
             let mounted = self.workers.values().flat_map(|worker| worker.volumes.mounted.values());
-            let devices = mounted.filter_map(|mounted| mounted.device.as_ref().map(ToString::to_string));
+            let devices =
+                mounted.filter_map(|mounted| mounted.device.as_ref().map(ToString::to_string));
             self.node_status.set_volumes_in_use(devices, &mut scope);
         }
         Some(result)
@@ -248,18 +262,28 @@ impl Kubelet {
                 self.with_worker(number, host, ctx, PodWorker::on_deleted_from_api);
             }
             Some(number) => {
-                self.with_worker(number, host, ctx, |worker, scope| worker.update(Arc::clone(pod), cause, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.update(Arc::clone(pod), cause, scope)
+                });
             }
             None if is_gone => {}
             None => self.add_pod(Arc::clone(pod), Source::Api, host, ctx),
         }
     }
 
-    pub(super) fn add_pod(&mut self, pod: Arc<Pod>, source: Source, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(super) fn add_pod(
+        &mut self,
+        pod: Arc<Pod>,
+        source: Source,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let number = self.next_number;
         self.next_number += 1;
         let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
-        let others = || self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources());
+        let others = || {
+            self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources())
+        };
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
@@ -298,14 +322,19 @@ impl Kubelet {
 
     fn on_node(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let deltas = self.shared.node.handle(incoming, ctx);
-        self.shared.own_node = self.shared.node.store().get("", self.node_name()).and_then(Node::of).cloned();
+        self.shared.own_node =
+            self.shared.node.store().get("", self.node_name()).and_then(Node::of).cloned();
         for delta in deltas {
             let node = delta.new.as_ref().and_then(|object| object.get::<Node>());
             ctx.cause = delta.cause;
             self.node_status.on_node(node, &mut scope(&mut self.shared, host, ctx));
             // The Node lists the attached volumes, and static Pods need its UID.
-            let numbers: Vec<PodNumber> =
-                self.workers.values().filter(|worker| worker.waits_for_node()).map(|worker| worker.number).collect();
+            let numbers: Vec<PodNumber> = self
+                .workers
+                .values()
+                .filter(|worker| worker.waits_for_node())
+                .map(|worker| worker.number)
+                .collect();
             for number in numbers {
                 self.with_worker(number, host, ctx, |worker, scope| worker.node_changed(scope));
             }
@@ -322,6 +351,10 @@ impl Kubelet {
 }
 
 /// Borrows what the parts of the kubelet need.
-pub(super) fn scope<'a, 'c>(shared: &'a mut Shared, host: &'a mut Host<'_>, ctx: &'a mut Ctx<'c>) -> Scope<'a, 'c> {
+pub(super) fn scope<'a, 'c>(
+    shared: &'a mut Shared,
+    host: &'a mut Host<'_>,
+    ctx: &'a mut Ctx<'c>,
+) -> Scope<'a, 'c> {
     Scope { shared, machine: &mut *host.machine, volumes: &mut *host.volumes, ctx }
 }

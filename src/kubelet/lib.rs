@@ -1,21 +1,23 @@
 //! The kubelet: runs the Pods of one node and reports their status.
 //!
-//! Its input: Pods that are bound to the node, events of the machine, outcomes of requests, timers. Its output: calls
-//! of the container runtime, the status of Pods and of the Node, a Lease, events. A [`Kubelet`] is a plain value;
-//! every call gets its [`Host`] as an argument. Models `pkg/kubelet` of Kubernetes v1.36.
+//! Its input: Pods that are bound to the node, events of the machine, outcomes of requests, timers.
+//! Its output: calls of the container runtime, the status of Pods and of the Node, a Lease, events.
+//! A [`Kubelet`] is a plain value; every call gets its [`Host`] as an argument. Models
+//! `pkg/kubelet` of Kubernetes v1.36.
 //!
-//! **Invariants.** Every Pod has one worker, which does one thing at a time, and whose stages never go backwards. A
-//! Pod without probes causes no periodic work. Without a connection to the API server the containers keep running,
-//! and the status is reported later.
+//! **Invariants.** Every Pod has one worker, which does one thing at a time, and whose stages never
+//! go backwards. A Pod without probes causes no periodic work. Without a connection to the API
+//! server the containers keep running, and the status is reported later.
 //!
-//! **Not modelled.** HTTPS for probes (HTTP is used), device plugins, memory and topology managers, user namespaces,
-//! checkpoints.
+//! **Not modelled.** HTTPS for probes (HTTP is used), device plugins, memory and topology managers,
+//! user namespaces, checkpoints.
 //!
-//! Reading order: [`kubelet`], [`dispatch`], [`pod_worker`], [`sync_pod`], [`volume_manager`], [`sandbox`],
-//! [`container_start`], [`image_pull`], [`container_config`], [`mounts`], [`environment`], [`probe`],
-//! [`probe_result`], `probe_target`, [`kill`], [`termination`], [`pod_status`], [`conditions`], [`status_manager`],
-//! [`node_status`], [`node_lease`], [`manifests`], [`static_pods`], [`configuration`], [`eviction`], [`preemption`],
-//! [`image_gc`], [`node_shutdown`], [`resize`], [`cpu_manager`], [`streams`].
+//! Reading order: [`kubelet`], [`dispatch`], [`pod_worker`], [`sync_pod`], [`volume_manager`],
+//! [`sandbox`], [`container_start`], [`image_pull`], [`container_config`], [`mounts`],
+//! [`environment`], [`probe`], [`probe_result`], `probe_target`, [`kill`], [`termination`],
+//! [`pod_status`], [`conditions`], [`status_manager`], [`node_status`], [`node_lease`],
+//! [`manifests`], [`static_pods`], [`configuration`], [`eviction`], [`preemption`], [`image_gc`],
+//! [`node_shutdown`], [`resize`], [`cpu_manager`], [`streams`].
 
 pub mod admission;
 pub mod backoff;

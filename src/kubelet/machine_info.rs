@@ -30,7 +30,13 @@ pub(super) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
     let uuid = |salt| {
         let (high, low) = (hash(salt), hash(salt + 1));
         let tail = low & 0xffff_ffff_ffff;
-        format!("{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}", high >> 32, high >> 16 & 0xffff, high & 0xfff, low >> 52)
+        format!(
+            "{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}",
+            high >> 32,
+            high >> 16 & 0xffff,
+            high & 0xfff,
+            low >> 52
+        )
     };
     NodeSystemInfo {
         architecture: config.info.architecture.clone(),

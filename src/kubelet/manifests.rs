@@ -1,7 +1,7 @@
 //! Static Pods from `/etc/kubernetes/manifests`: reads the files and starts or stops their Pods.
 //!
-//! Models `pkg/kubelet/config/file.go` and `file_linux.go`. **Simplified:** upstream uses inotify; here the directory
-//! is checked after every event of the machine, and every ten seconds.
+//! Models `pkg/kubelet/config/file.go` and `file_linux.go`. **Simplified:** upstream uses inotify;
+//! here the directory is checked after every event of the machine, and every ten seconds.
 
 use std::sync::Arc;
 
@@ -34,7 +34,9 @@ impl Kubelet {
     /// Reads the manifests again if they have changed.
     pub fn check_manifests(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let files = host.machine.host_files();
-        if !self.manifests.is_waiting && self.manifests.host.as_ref().is_some_and(|seen| seen.is_same_as(files)) {
+        if !self.manifests.is_waiting
+            && self.manifests.host.as_ref().is_some_and(|seen| seen.is_same_as(files))
+        {
             return;
         }
         self.manifests.host = Some(files.clone());
@@ -80,7 +82,12 @@ impl Kubelet {
     }
 
     /// Runs exactly these static Pods.
-    pub fn set_static_pods(&mut self, manifests: &[Arc<Pod>], host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub fn set_static_pods(
+        &mut self,
+        manifests: &[Arc<Pod>],
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let wanted: Vec<Arc<Pod>> = {
             let scope = scope(&mut self.shared, host, ctx);
             manifests.iter().map(|manifest| static_pods::from_manifest(manifest, &scope)).collect()
@@ -98,22 +105,37 @@ impl Kubelet {
         }
         self.manifests.is_waiting = false;
         for pod in wanted {
-            let known = self.numbers.get(pod.metadata.uid()).and_then(|number| self.workers.get(number));
+            let known =
+                self.numbers.get(pod.metadata.uid()).and_then(|number| self.workers.get(number));
             if known.is_some_and(|worker| !worker.is_gone) {
                 continue;
             }
-            // Two static Pods of the same name cannot run at the same time. Source: `allowStaticPodStart`.
+            // Two static Pods of the same name cannot run at the same time. Source:
+            // `allowStaticPodStart`.
             if self.workers.values().any(|worker| is_static_pod_named(worker, &pod)) {
                 self.manifests.is_waiting = true;
             } else {
-                self.add_pod(pod, Source::File { mirror: None, is_mirror_requested: false }, host, ctx);
+                self.add_pod(
+                    pod,
+                    Source::File { mirror: None, is_mirror_requested: false },
+                    host,
+                    ctx,
+                );
             }
         }
     }
 
     /// A mirror Pod outlives its static Pod if the API server was down when the manifest changed.
-    pub(super) fn adopt_mirror(&mut self, number: PodNumber, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let Some(worker) = self.workers.get(&number).filter(|worker| worker.api_pod().is_none()) else { return };
+    pub(super) fn adopt_mirror(
+        &mut self,
+        number: PodNumber,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
+        let Some(worker) = self.workers.get(&number).filter(|worker| worker.api_pod().is_none())
+        else {
+            return;
+        };
         let mirror = self
             .pods
             .store()
@@ -132,17 +154,30 @@ impl Kubelet {
     pub fn wants_static_pod(&self, uid: &str) -> bool {
         let worker = self.numbers.get(uid).and_then(|number| self.workers.get(number));
         self.shutdown.is_none()
-            && worker.is_some_and(|worker| matches!(worker.source, Source::File { .. }) && !worker.is_gone)
+            && worker.is_some_and(|worker| {
+                matches!(worker.source, Source::File { .. }) && !worker.is_gone
+            })
     }
 
-    pub(super) fn on_mirror(&mut self, pod: &Arc<Pod>, is_gone: bool, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let Some(number) =
-            self.workers.values().find(|worker| is_static_pod_named(worker, pod)).map(|worker| worker.number)
+    pub(super) fn on_mirror(
+        &mut self,
+        pod: &Arc<Pod>,
+        is_gone: bool,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
+        let Some(number) = self
+            .workers
+            .values()
+            .find(|worker| is_static_pod_named(worker, pod))
+            .map(|worker| worker.number)
         else {
             return;
         };
         let mirror = Some(Arc::clone(pod)).filter(|_| !is_gone);
-        self.with_worker(number, host, ctx, |worker, scope| static_pods::on_mirror(worker, mirror, scope));
+        self.with_worker(number, host, ctx, |worker, scope| {
+            static_pods::on_mirror(worker, mirror, scope)
+        });
     }
 }
 
@@ -165,13 +200,15 @@ fn is_static_pod_named(worker: &PodWorker, pod: &Pod) -> bool {
 /// # Errors
 /// Why the kubelet ignores the file.
 pub fn read(name: &str, bytes: &[u8]) -> Result<Arc<Pod>, String> {
-    let documents = yaml::read(name, &String::from_utf8_lossy(bytes)).map_err(|error| error.to_string())?;
+    let documents =
+        yaml::read(name, &String::from_utf8_lossy(bytes)).map_err(|error| error.to_string())?;
     let value = documents.into_iter().next().ok_or("the file is empty")?.value;
     let kind = value["kind"].as_str().unwrap_or_default();
     if kind != Kind::Pod.name() {
         return Err(format!("a static Pod is wanted, and this is \"{kind}\""));
     }
-    let object = Object::from_value(Kind::Pod, value, &mut Vec::new()).map_err(|error| error.to_string())?;
+    let object =
+        Object::from_value(Kind::Pod, value, &mut Vec::new()).map_err(|error| error.to_string())?;
     let pod = object.get::<Pod>().map(Arc::clone).ok_or("this is no Pod")?;
     if pod.metadata.name().is_empty() || pod.spec.containers.is_empty() {
         return Err("a Pod needs a name and a container".to_owned());

@@ -49,19 +49,23 @@ impl PodWorker {
     ) -> Result<Mount, ConfigError> {
         let Some(mounted) = self.volumes.mounted.get(mount.name.as_str()).cloned() else {
             let name = self.pod.volume_name(&mount.name);
-            let message = format!("cannot find volume \"{name}\" to mount into container \"{}\"", spec.name);
+            let message =
+                format!("cannot find volume \"{name}\" to mount into container \"{}\"", spec.name);
             return Err(ConfigError::Invalid(message));
         };
         let sub_path = match (&mount.sub_path, &mount.sub_path_expr) {
             (Some(path), _) if !path.is_empty() => path.clone(),
-            (_, Some(expression)) => expand_sub_path(expression, env).map_err(ConfigError::Invalid)?,
+            (_, Some(expression)) => {
+                expand_sub_path(expression, env).map_err(ConfigError::Invalid)?
+            }
             _ => String::new(),
         };
         let mut source = mounted.source.clone();
         if mounted.is_live && !sub_path.is_empty() {
             let uid = self.pod.metadata.uid();
             let copy = format!("{uid}/{}/subpath/{}-{attempt}-{index}", mount.name, spec.name);
-            source = self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), spec, scope)?;
+            source =
+                self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), spec, scope)?;
         } else if !sub_path.is_empty() {
             make_folder(&source, &sub_path, scope);
         }
@@ -69,7 +73,8 @@ impl PodWorker {
         Ok(Mount { path: mount.mount_path.clone(), source, sub_path, read_only })
     }
 
-    /// Copies a `subPath` of a ConfigMap, Secret or similar volume: later changes do not reach the container.
+    /// Copies a `subPath` of a ConfigMap, Secret or similar volume: later changes do not reach the
+    /// container.
     fn copy_sub_path(
         &mut self,
         mounted: &MountedVolume,
@@ -79,8 +84,10 @@ impl PodWorker {
         scope: &mut Scope<'_, '_>,
     ) -> Result<MountSource, ConfigError> {
         if !scope.volumes.snapshot_sub_path(mounted, sub_path, copy, scope.machine) {
-            let message =
-                format!("failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"", spec.name);
+            let message = format!(
+                "failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"",
+                spec.name
+            );
             return Err(ConfigError::Invalid(message));
         }
         if !self.volumes.copies.contains(copy) {

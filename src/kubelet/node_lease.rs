@@ -30,7 +30,8 @@ impl NodeLease {
     }
 
     fn period(scope: &mut Scope<'_, '_>) -> SimDuration {
-        // A quarter of the duration, with up to 4 % more. Source: `renewIntervalFraction`, `wait.JitterUntil(…, 0.04)`.
+        // A quarter of the duration, with up to 4 % more. Source: `renewIntervalFraction`,
+        // `wait.JitterUntil(…, 0.04)`.
         let period = scope.shared.config.limits.lease / 4;
         scope.ctx.random.jitter(period, 4)
     }
@@ -47,7 +48,8 @@ impl NodeLease {
     fn renew(&mut self, scope: &mut Scope<'_, '_>) {
         let verb = if self.latest.is_some() { Verb::Update } else { Verb::Get };
         if verb == Verb::Get {
-            let request = scope.ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(scope.node_name());
+            let request =
+                scope.ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(scope.node_name());
             self.send(request, scope);
             return;
         }
@@ -80,7 +82,8 @@ impl NodeLease {
         }
         let spec = lease.spec.get_or_insert_with(LeaseSpec::default);
         spec.holder_identity = Some(node.to_string());
-        spec.lease_duration_seconds = i32::try_from(scope.shared.config.limits.lease.as_secs()).ok();
+        spec.lease_duration_seconds =
+            i32::try_from(scope.shared.config.limits.lease.as_secs()).ok();
         spec.renew_time = Some(time::micro_time(scope.ctx.now));
         lease
     }
@@ -93,7 +96,8 @@ impl NodeLease {
                 let had = self.latest.is_some();
                 self.latest = object.get::<Lease>().map(Arc::clone);
                 // A lease that was only read is renewed at once.
-                let is_fresh = self.latest.as_ref().is_some_and(|lease| is_just_renewed(lease, scope));
+                let is_fresh =
+                    self.latest.as_ref().is_some_and(|lease| is_just_renewed(lease, scope));
                 if !had && !is_fresh {
                     self.renew(scope);
                 }
@@ -106,13 +110,16 @@ impl NodeLease {
                     self.send(request, scope);
                 }
             }
-            Err(status) if status.is(Reason::Conflict) || status.is(Reason::NotFound) => self.latest = None,
+            Err(status) if status.is(Reason::Conflict) || status.is(Reason::NotFound) => {
+                self.latest = None
+            }
             Err(_) => {}
         }
     }
 }
 
-/// `leases.… not found` is the answer to the get request, `namespaces … not found` the answer to the create request.
+/// `leases.… not found` is the answer to the get request, `namespaces … not found` the answer to
+/// the create request.
 fn is_lease_missing(kind: Option<&str>) -> bool {
     kind.is_none_or(|kind| kind == Kind::Lease.plural())
 }

@@ -1,7 +1,8 @@
-//! Graceful node shutdown: the kubelet delays the shutdown until its Pods have ended, those of high priority last.
+//! Graceful node shutdown: the kubelet delays the shutdown until its Pods have ended, those of high
+//! priority last.
 //!
-//! Models `pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go`. If the configuration has no grace periods, the
-//! machine does not wait for its Pods.
+//! Models `pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go`. If the configuration has no
+//! grace periods, the machine does not wait for its Pods.
 
 use podlab_client::{EventType, Timer};
 use podlab_engine::{SimDuration, SimTime};
@@ -37,7 +38,10 @@ impl NodeShutdown {
         let mut groups: Vec<_> = settings.into_iter().map(|group| (group, Vec::new())).collect();
         for worker in workers.values().filter(|worker| worker.stage == Stage::Sync) {
             // Pods below the lowest group belong to it. Source: `groupByPriority`.
-            let place = groups.iter().rposition(|(group, _)| group.priority <= worker.pod.priority()).unwrap_or(0);
+            let place = groups
+                .iter()
+                .rposition(|(group, _)| group.priority <= worker.pod.priority())
+                .unwrap_or(0);
             groups[place].1.push(worker.number);
         }
         groups.retain(|(_, pods)| !pods.is_empty());
@@ -49,7 +53,8 @@ impl NodeShutdown {
     /// Stops the next group as soon as the current one has ended or its time is over.
     pub fn check(&mut self, workers: &Workers, scope: &mut Scope<'_, '_>) -> Terminations {
         let now = scope.now();
-        let is_there = |number| workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
+        let is_there =
+            |number| workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
         scope.ctx.timer(CHECK_PERIOD, Timer::new(purpose::SHUTDOWN, 0));
         if self.current_group.0.iter().any(is_there) && now < self.current_group.1 {
             return Vec::new();
@@ -60,9 +65,15 @@ impl NodeShutdown {
         };
         let grace = group.shutdown_grace_period_seconds;
         let node = scope.node_name();
-        let text = format!("{} Pods of priority {} or more have {grace}s to end", pods.len(), group.priority);
+        let text = format!(
+            "{} Pods of priority {} or more have {grace}s to end",
+            pods.len(),
+            group.priority
+        );
         scope.ctx.record("shut down", format!("nodes/{node}"), text);
-        let termination = |number: &PodNumber| workers.get(number).map(|worker| (*number, termination(worker, grace)));
+        let termination = |number: &PodNumber| {
+            workers.get(number).map(|worker| (*number, termination(worker, grace)))
+        };
         let endings = pods.iter().filter_map(termination).collect();
         self.current_group = (pods, now + SimDuration::from_secs(grace));
         endings

@@ -7,7 +7,9 @@ use std::sync::Arc;
 
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::core::{DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus};
+use podlab_model::core::{
+    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
+};
 use podlab_model::metav1::{Time, WireQuantity};
 use podlab_model::{Kind, Object, time};
 
@@ -16,7 +18,8 @@ use super::machine_info::{images, info};
 use super::node_conditions::{self, ObservedCondition};
 use super::shared::{Call, Scope, Shared, purpose};
 
-/// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s (`registerWithAPIServer`).
+/// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s
+/// (`registerWithAPIServer`).
 const REGISTER_RETRY: SimDuration = SimDuration::from_secs(1);
 /// Source: `pkg/cluster/ports/ports.go`.
 const KUBELET_PORT: i32 = 10250;
@@ -56,7 +59,11 @@ impl NodeStatusReporter {
     pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
         if !scope.ctx.is_fast_start() {
             scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
-            scope.node_event(EventType::Warning, "InvalidDiskCapacity", "invalid capacity 0 on image filesystem");
+            scope.node_event(
+                EventType::Warning,
+                "InvalidDiskCapacity",
+                "invalid capacity 0 on image filesystem",
+            );
             scope.node_event(
                 EventType::Normal,
                 "NodeAllocatableEnforced",
@@ -64,8 +71,8 @@ impl NodeStatusReporter {
             );
         }
         self.register(scope);
-        // Upstream checks every ten seconds and reports only changes. Here a change triggers a report, and the timer
-        // only repeats it. Each node has a different moment.
+        // Upstream checks every ten seconds and reports only changes. Here a change triggers a
+        // report, and the timer only repeats it. Each node has a different moment.
         let period = scope.shared.config.limits.status_report;
         let first = scope.ctx.random.between(period / 2, period);
         scope.ctx.timer(first, Timer::new(purpose::NODE_STATUS, 0));
@@ -113,7 +120,8 @@ impl NodeStatusReporter {
             Err(_) if !self.is_registered => {
                 scope.ctx.timer(REGISTER_RETRY, Timer::new(purpose::NODE_STATUS, 1));
             }
-            // The next check tries again. A deleted Node is created again only when the kubelet restarts.
+            // The next check tries again. A deleted Node is created again only when the kubelet
+            // restarts.
             Err(_) => self.reported = None,
         }
     }
@@ -132,7 +140,11 @@ impl NodeStatusReporter {
         }
     }
 
-    pub fn set_volumes_in_use(&mut self, devices: impl Iterator<Item = String>, scope: &mut Scope<'_, '_>) {
+    pub fn set_volumes_in_use(
+        &mut self,
+        devices: impl Iterator<Item = String>,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let all: std::collections::BTreeSet<String> = devices.collect();
         self.volumes_in_use = all.into_iter().collect();
         self.report(scope);
@@ -164,10 +176,15 @@ impl NodeStatusReporter {
         let mut node = Node::default();
         node.metadata.name = Some(scope.node_name().to_string());
         node.metadata.uid = scope.node().and_then(|known| known.metadata.uid.clone());
-        let attached = scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
+        let attached =
+            scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
         node.status = Some(NodeStatus { volumes_attached: attached, ..status });
         let object = Object::from(Arc::clone(self.reported.insert(Arc::new(node))));
-        let request = scope.ctx.request(Verb::Patch, Kind::Node, "").named(object.name()).part(Subresource::Status);
+        let request = scope
+            .ctx
+            .request(Verb::Patch, Kind::Node, "")
+            .named(object.name())
+            .part(Subresource::Status);
         self.send(request.body(Body::StatusOf(object)), scope);
     }
 
@@ -175,13 +192,18 @@ impl NodeStatusReporter {
         self.reported.as_ref()?.status.as_ref()
     }
 
-    /// Whether only the heartbeats would differ. The fields that are not compared stay as long as the kubelet runs.
+    /// Whether only the heartbeats would differ. The fields that are not compared stay as long as
+    /// the kubelet runs.
     fn is_current(&self, status: &NodeStatus, scope: &Scope<'_, '_>) -> bool {
         let is_same = |(new, old): (&ObservedCondition, &NodeCondition)| {
             new.matches(old) && old.last_transition_time == Some(self.transition_time(new, scope))
         };
         let has_amounts = |reported: &Option<BTreeMap<String, WireQuantity>>, own| {
-            reported.iter().flatten().map(|(name, amount)| (name, &amount.0)).eq(with_extended(own, scope).iter())
+            reported
+                .iter()
+                .flatten()
+                .map(|(name, amount)| (name, &amount.0))
+                .eq(with_extended(own, scope).iter())
         };
         node_conditions::observe(scope).iter().zip(status.conditions.iter().flatten()).all(is_same)
             && has_amounts(&status.capacity, &scope.shared.config.capacity)
@@ -190,9 +212,12 @@ impl NodeStatusReporter {
             && status.volumes_in_use.iter().flatten().eq(&self.volumes_in_use)
     }
 
-    /// Writes an event if the machine was rebooted. Source: `MachineInfo` in `pkg/kubelet/nodestatus/setters.go`.
+    /// Writes an event if the machine was rebooted. Source: `MachineInfo` in
+    /// `pkg/kubelet/nodestatus/setters.go`.
     fn record_reboot(status: &NodeStatus, scope: &mut Scope<'_, '_>) {
-        let boot = |status: &NodeStatus| Some(status.node_info.as_ref()?.boot_id.clone()).filter(|id| !id.is_empty());
+        let boot = |status: &NodeStatus| {
+            Some(status.node_info.as_ref()?.boot_id.clone()).filter(|id| !id.is_empty())
+        };
         let before = scope.node().and_then(|node| boot(node.status.as_ref()?));
         let Some(now) = boot(status) else { return };
         if before.is_some_and(|before| before != now) {
@@ -202,7 +227,12 @@ impl NodeStatusReporter {
     }
 
     /// Writes an event for each condition that has changed.
-    fn record_condition_changes(&self, before: Option<&NodeStatus>, after: &NodeStatus, scope: &mut Scope<'_, '_>) {
+    fn record_condition_changes(
+        &self,
+        before: Option<&NodeStatus>,
+        after: &NodeStatus,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let condition_status = |status: Option<&NodeStatus>, type_: &str| {
             let conditions = status?.conditions.as_ref()?;
             Some(conditions.iter().find(|condition| condition.type_ == type_)?.status.clone())
@@ -221,7 +251,11 @@ impl NodeStatusReporter {
             if is_news {
                 let reason = if now.as_deref() == Some("True") { is_true } else { is_false };
                 scope.ctx.record("node condition", format!("nodes/{node}"), reason);
-                scope.node_event(EventType::Normal, reason, format!("Node {node} status is now: {reason}"));
+                scope.node_event(
+                    EventType::Normal,
+                    reason,
+                    format!("Node {node} status is now: {reason}"),
+                );
             }
         }
     }
@@ -246,7 +280,8 @@ impl NodeStatusReporter {
         let mut spec = NodeSpec { taints, ..NodeSpec::default() };
         if let Some(NodePreset { pod_cidr, annotation: (key, value) }) = self.preset.as_deref() {
             annotations.insert((*key).to_owned(), value.clone());
-            (spec.pod_cidr, spec.pod_cidrs) = (Some(pod_cidr.clone()), Some(vec![pod_cidr.clone()]));
+            (spec.pod_cidr, spec.pod_cidrs) =
+                (Some(pod_cidr.clone()), Some(vec![pod_cidr.clone()]));
         }
         (node.metadata.annotations, node.spec) = (Some(annotations), Some(spec));
         node.status = Some(self.status(scope));
@@ -263,7 +298,8 @@ impl NodeStatusReporter {
                     .collect(),
             )
         };
-        let address = |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
+        let address =
+            |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
         NodeStatus {
             addresses: Some(vec![
                 address("InternalIP", config.address.to_string()),
@@ -297,13 +333,20 @@ impl NodeStatusReporter {
 
     fn transition_time(&self, observed: &ObservedCondition, scope: &Scope<'_, '_>) -> Time {
         // The node controller may have changed the condition, so the API takes precedence.
-        let known = scope.node().and_then(|node| node.status.as_ref()).and_then(|status| status.conditions.as_ref());
+        let known = scope
+            .node()
+            .and_then(|node| node.status.as_ref())
+            .and_then(|status| status.conditions.as_ref());
         let reported_status = self.reported_status().and_then(|status| status.conditions.as_ref());
-        let is_same = |before: &&NodeCondition| before.type_ == observed.type_ && before.status == observed.status;
+        let is_same = |before: &&NodeCondition| {
+            before.type_ == observed.type_ && before.status == observed.status
+        };
         let before = known.or(reported_status).and_then(|all| all.iter().find(is_same));
-        // The informer lags one report behind: with its time, two reports would undo each other for ever.
+        // The informer lags one report behind: with its time, two reports would undo each other for
+        // ever.
         let reported = reported_status.and_then(|all| all.iter().find(is_same));
-        let since = before.and_then(|before| reported.unwrap_or(before).last_transition_time.clone());
+        let since =
+            before.and_then(|before| reported.unwrap_or(before).last_transition_time.clone());
         since.unwrap_or_else(|| time::time(scope.ctx.now))
     }
 

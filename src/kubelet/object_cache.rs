@@ -29,8 +29,17 @@ struct WatchedObject {
 
 impl ObjectCache {
     /// Looks an object up for a Pod. Begins to watch it if necessary.
-    pub fn lookup(&mut self, pod: PodNumber, kind: Kind, namespace: &str, name: &str, ctx: &mut Ctx<'_>) -> Lookup {
-        let is_wanted = |key: &ObjectKey| key.kind == kind && *key.name == *name && *key.namespace == *namespace;
+    pub fn lookup(
+        &mut self,
+        pod: PodNumber,
+        kind: Kind,
+        namespace: &str,
+        name: &str,
+        ctx: &mut Ctx<'_>,
+    ) -> Lookup {
+        let is_wanted = |key: &ObjectKey| {
+            key.kind == kind && *key.name == *name && *key.namespace == *namespace
+        };
         if let Some((_, watched)) = self.watched.iter_mut().find(|(key, _)| is_wanted(key)) {
             watched.pods.insert(pod);
             return watched.lookup(namespace, name);
@@ -38,12 +47,15 @@ impl ObjectCache {
         let number = FIRST_NUMBER + self.next_number % (u16::MAX - FIRST_NUMBER);
         self.next_number = self.next_number.wrapping_add(1);
         let selector = format!("metadata.name={name}");
-        let mut informer = Informer::new(number, kind).in_namespace(Arc::from(namespace)).with_fields(selector);
+        let mut informer =
+            Informer::new(number, kind).in_namespace(Arc::from(namespace)).with_fields(selector);
         let cause = ctx.cause;
         informer.start(ctx);
         ctx.cause = cause;
-        self.watched
-            .insert(ObjectKey::new(kind, namespace, name), WatchedObject { informer, pods: BTreeSet::from([pod]) });
+        self.watched.insert(
+            ObjectKey::new(kind, namespace, name),
+            WatchedObject { informer, pods: BTreeSet::from([pod]) },
+        );
         Lookup::Unknown
     }
 
@@ -64,8 +76,14 @@ impl ObjectCache {
     }
 
     /// Returns the changes, and the Pods that use the object.
-    pub fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) -> (Vec<Delta>, BTreeSet<PodNumber>) {
-        let Some(watched) = self.watched.values_mut().find(|watched| watched.informer.expects(&incoming)) else {
+    pub fn handle(
+        &mut self,
+        incoming: Incoming,
+        ctx: &mut Ctx<'_>,
+    ) -> (Vec<Delta>, BTreeSet<PodNumber>) {
+        let Some(watched) =
+            self.watched.values_mut().find(|watched| watched.informer.expects(&incoming))
+        else {
             return (Vec::new(), BTreeSet::new());
         };
         let was_known = watched.informer.has_synced();

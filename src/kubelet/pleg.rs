@@ -1,7 +1,8 @@
-//! The Pod lifecycle event generator (PLEG): relists the containers every second, so that the kubelet notices the end
-//! of a container up to a second late.
+//! The Pod lifecycle event generator (PLEG): relists the containers every second, so that the
+//! kubelet notices the end of a container up to a second late.
 //!
-//! Models `pkg/kubelet/pleg/generic.go`. **Simplified:** a relist that would find nothing is skipped.
+//! Models `pkg/kubelet/pleg/generic.go`. **Simplified:** a relist that would find nothing is
+//! skipped.
 
 use std::collections::BTreeMap;
 

@@ -7,7 +7,9 @@ use std::sync::Arc;
 use podlab_machine::kernel::container::Container as RuntimeContainer;
 use podlab_machine::{ContainerState as RuntimeState, Machine};
 use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
-use podlab_model::pod_status::{CompactContainer, CompactStatus, ContainerList, Extras, Instance, State};
+use podlab_model::pod_status::{
+    CompactContainer, CompactStatus, ContainerList, Extras, Instance, State,
+};
 use podlab_model::resources::{QosClass, qos_class};
 use podlab_model::{LazyPodStatus, Meta, PodPhase, time};
 
@@ -40,19 +42,25 @@ impl PodWorker {
     #[must_use]
     pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
         let before = &self.report.status;
-        if let Some(termination) = self.termination.as_ref().filter(|termination| termination.is_rejection) {
+        if let Some(termination) =
+            self.termination.as_ref().filter(|termination| termination.is_rejection)
+        {
             return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
         }
-        let containers: Box<[_]> = self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
+        let containers: Box<[_]> =
+            self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
         let mut phase = self.phase(&containers, scope.machine);
         let final_phase = Some(phase).filter(|phase| phase.is_final());
         let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
         let mut extras = Extras { nominated_node, ..Extras::default() };
         let conditions = conditions::pod_conditions(self, phase, &mut extras, scope);
-        // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in `status_manager.go`.
+        // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
+        // `status_manager.go`.
         if final_phase.is_some() && (self.stage == Stage::Sync || self.sandbox.is_some()) {
             phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
-        } else if let Some(termination) = self.termination.as_ref().filter(|_| final_phase.is_some()) {
+        } else if let Some(termination) =
+            self.termination.as_ref().filter(|_| final_phase.is_some())
+        {
             extras.reason = Some(termination.reason.to_string());
             extras.message = Some(termination.message.to_string());
         }
@@ -60,7 +68,10 @@ impl PodWorker {
             spec: Arc::clone(&self.pod.spec),
             token_volume: self.pod.per_pod_spec().token_volume().cloned(),
             phase,
-            qos_class: before.qos_class().and_then(QosClass::parse).unwrap_or_else(|| qos_class(&self.pod.spec)),
+            qos_class: before
+                .qos_class()
+                .and_then(QosClass::parse)
+                .unwrap_or_else(|| qos_class(&self.pod.spec)),
             host_ip: scope.shared.config.address,
             pod_ip: self.last_ip.map(|ip| ip.to_string().into()),
             start_time: time::time(self.seen_at),
@@ -91,15 +102,23 @@ impl PodWorker {
             return phase;
         }
         let counts = self.phase_counts(containers, machine);
-        // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while containers run.
-        if self.termination.as_ref().is_some_and(|termination| !counts.running || !termination.is_disruption) {
+        // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while
+        // containers run.
+        if self
+            .termination
+            .as_ref()
+            .is_some_and(|termination| !counts.running || !termination.is_disruption)
+        {
             return PodPhase::Failed;
         }
         let is_terminating = self.stage != Stage::Sync;
-        let has_begun = self.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
+        let has_begun =
+            self.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
         if counts.failed_init {
             PodPhase::Failed
-        } else if (counts.pending && !has_begun && !is_terminating) || (counts.waiting && !is_terminating) {
+        } else if (counts.pending && !has_begun && !is_terminating)
+            || (counts.waiting && !is_terminating)
+        {
             PodPhase::Pending
         } else if counts.running && !counts.unknown {
             PodPhase::Running
@@ -123,14 +142,22 @@ impl PodWorker {
                 (Role::Sidecar, _) => counts.pending |= !slot.is_started,
                 (_, Some(0)) => {}
                 _ if slot.is_done => {}
-                (_, Some(code)) if !restart_policy::should_restart_init(&self.pod, slot.spec(&self.pod), code) => {
+                (_, Some(code))
+                    if !restart_policy::should_restart_init(
+                        &self.pod,
+                        slot.spec(&self.pod),
+                        code,
+                    ) =>
+                {
                     counts.failed_init |= !self.pod.metadata.is_terminating();
                     counts.pending = true;
                 }
                 _ => counts.pending = true,
             }
         }
-        for (slot, container) in self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App) {
+        for (slot, container) in
+            self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
+        {
             let ended = match (&container.state, &container.last_state) {
                 (State::Running { .. }, _) => {
                     counts.running = true;
@@ -145,7 +172,8 @@ impl PodWorker {
             counts.stopped += 1;
             counts.succeeded += usize::from(ended.exit_code == 0);
             counts.restarting |= slot.is_reset;
-            counts.restarting |= restart_policy::should_restart(&self.pod, slot.spec(&self.pod), ended.exit_code);
+            counts.restarting |=
+                restart_policy::should_restart(&self.pod, slot.spec(&self.pod), ended.exit_code);
         }
         counts
     }
@@ -161,7 +189,11 @@ impl PodWorker {
             },
             index: slot.index,
             state: self.waiting(slot),
-            last_state: if slot.was_reset { previous.map(ended_by_restart_of_all) } else { previous },
+            last_state: if slot.was_reset {
+                previous.map(ended_by_restart_of_all)
+            } else {
+                previous
+            },
             instance: None,
             is_started: false,
             is_ready: false,
@@ -172,7 +204,10 @@ impl PodWorker {
             restart_count: i32::try_from(newest.config.attempt).unwrap_or(i32::MAX),
             image: full_name(newest),
             image_id: Arc::clone(&newest.image.info.digest),
-            actual_resources: slot.actual_resources.clone().filter(|actual| Some(&**actual) != spec.resources.as_ref()),
+            actual_resources: slot
+                .actual_resources
+                .clone()
+                .filter(|actual| Some(&**actual) != spec.resources.as_ref()),
         });
         match newest.state {
             _ if slot.is_reset => {
@@ -191,9 +226,16 @@ impl PodWorker {
     }
 
     /// Shows the newest instance as terminated, or as waiting if its restart is delayed.
-    fn ended(&self, slot: &ContainerSlot, newest: &RuntimeContainer, status: &mut CompactContainer, machine: &Machine) {
+    fn ended(
+        &self,
+        slot: &ContainerSlot,
+        newest: &RuntimeContainer,
+        status: &mut CompactContainer,
+        machine: &Machine,
+    ) {
         let spec = slot.spec(&self.pod);
-        let state = terminated(newest, spec, machine).expect("a container that has exited has an exit");
+        let state =
+            terminated(newest, spec, machine).expect("a container that has exited has an exit");
         let code = state.exit_code;
         let restarts = match slot.role {
             Role::Init => restart_policy::should_restart_init(&self.pod, spec, code),
@@ -210,12 +252,15 @@ impl PodWorker {
     }
 
     fn waiting(&self, slot: &ContainerSlot) -> State {
-        let has_inits = slot.role != Role::Ephemeral && self.slots.iter().any(ContainerSlot::is_init);
+        let has_inits =
+            slot.role != Role::Ephemeral && self.slots.iter().any(ContainerSlot::is_init);
         let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
         let reason = slot.reason.as_ref().filter(|_| self.stage == Stage::Sync);
         State::Waiting {
             reason: reason.map_or(default, |reason| reason.reason),
-            message: reason.map(|reason| Arc::clone(&reason.message)).filter(|message| !message.is_empty()),
+            message: reason
+                .map(|reason| Arc::clone(&reason.message))
+                .filter(|message| !message.is_empty()),
         }
     }
 }
@@ -239,7 +284,9 @@ fn terminated(
     }))
 }
 
-fn ended_by_restart_of_all(mut ended: Box<ContainerStateTerminated>) -> Box<ContainerStateTerminated> {
+fn ended_by_restart_of_all(
+    mut ended: Box<ContainerStateTerminated>,
+) -> Box<ContainerStateTerminated> {
     ended.reason = Some(restart_all::REASON.to_owned());
     ended.exit_code = SIGKILL_EXIT_CODE;
     ended
@@ -252,5 +299,6 @@ fn full_name(container: &RuntimeContainer) -> Arc<str> {
     if !image.contains('@') {
         return Arc::clone(&container.image.info.reference);
     }
-    podlab_machine::image::Reference::parse(image).map_or_else(|_| Arc::clone(image), |full| full.to_string().into())
+    podlab_machine::image::Reference::parse(image)
+        .map_or_else(|_| Arc::clone(image), |full| full.to_string().into())
 }

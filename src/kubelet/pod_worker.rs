@@ -102,7 +102,8 @@ pub struct Termination {
 pub struct StatusReport {
     /// The status as last computed.
     pub status: Arc<LazyPodStatus>,
-    /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers have ended.
+    /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers
+    /// have ended.
     pub final_phase: Option<PodPhase>,
     /// The request that writes the status.
     pub in_flight: Option<CallId>,
@@ -167,7 +168,13 @@ pub struct PodWorker {
 
 impl PodWorker {
     #[must_use]
-    pub fn new(number: PodNumber, pod: Arc<Pod>, source: Source, now: SimTime, cause: CauseId) -> Self {
+    pub fn new(
+        number: PodNumber,
+        pod: Arc<Pod>,
+        source: Source,
+        now: SimTime,
+        cause: CauseId,
+    ) -> Self {
         let (pod, resize) = resize::restore_allocated(ephemeral::merged(pod));
         // After a restart of the kubelet, the reported start time stays.
         let seen_at = pod.status.start_time().map_or(now, |at| podlab_model::time::sim_time(at.0));
@@ -205,8 +212,8 @@ impl PodWorker {
         }
     }
 
-    /// Whether the API server has been told that the Pod has ended. Then its resources are free, even if it is still
-    /// being cleaned up. Source: `filterOutInactivePods`.
+    /// Whether the API server has been told that the Pod has ended. Then its resources are free,
+    /// even if it is still being cleaned up. Source: `filterOutInactivePods`.
     #[must_use]
     pub fn has_released_resources(&self) -> bool {
         // The status is final only if `final_phase` is set, which is cheaper to read.
@@ -285,8 +292,8 @@ impl PodWorker {
 
     /// Finishes the current activity after `span`.
     pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let is_start_delay =
-            self.stage == Stage::Sync && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
+        let is_start_delay = self.stage == Stage::Sync
+            && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
         if is_start_delay && scope.ctx.is_fast_start() {
             self.step_at = Some(scope.now());
             return;
@@ -336,9 +343,15 @@ impl PodWorker {
         match (self.stage, self.activity.clone()) {
             (Stage::Sync, Activity::Mounting) => self.try_mount(scope),
             (Stage::Sync, Activity::Sandbox) => self.make_sandbox(scope),
-            (Stage::Sync, Activity::Container(slot, Step::Creating)) => self.create_container(slot, scope),
-            (Stage::Sync, Activity::Container(slot, Step::Starting(id))) => self.start_process(slot, id, scope),
-            (Stage::Sync, Activity::Container(slot, Step::Hook(HookRun::Sleep))) => self.post_start_done(slot, scope),
+            (Stage::Sync, Activity::Container(slot, Step::Creating)) => {
+                self.create_container(slot, scope)
+            }
+            (Stage::Sync, Activity::Container(slot, Step::Starting(id))) => {
+                self.start_process(slot, id, scope)
+            }
+            (Stage::Sync, Activity::Container(slot, Step::Hook(HookRun::Sleep))) => {
+                self.post_start_done(slot, scope)
+            }
             (Stage::Terminating, _) => self.tear_down_sandbox(scope),
             (Stage::Terminated, _) => self.unmount_and_delete(scope),
             _ => {}
@@ -366,7 +379,8 @@ impl PodWorker {
             self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         }
         let meta = self.pod.metadata.common();
-        if meta.deletion_timestamp.is_some() && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
+        if meta.deletion_timestamp.is_some()
+            && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
         {
             self.cause = cause;
             self.terminate(scope);
@@ -379,8 +393,8 @@ impl PodWorker {
         } else if self.stage == Stage::Terminated {
             self.sync_terminated(scope);
         } else if self.pod.spec.readiness_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
-            // Other components set the conditions of readiness gates. Source: `NeedToReconcilePodReadiness` in
-            // `pkg/kubelet/status/generate.go`.
+            // Other components set the conditions of readiness gates. Source:
+            // `NeedToReconcilePodReadiness` in `pkg/kubelet/status/generate.go`.
             self.publish(scope);
         }
         self.reconcile_readiness(scope);

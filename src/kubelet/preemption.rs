@@ -1,8 +1,8 @@
 //! Evicts Pods from the node to admit a critical Pod.
 //!
-//! Models `pkg/kubelet/preemption/preemption.go`. **Simplified:** upstream looks for the smallest set of Pods of each
-//! QoS class; here the lowest classes are chosen first, and Pods that need not be evicted after all are removed from
-//! the choice.
+//! Models `pkg/kubelet/preemption/preemption.go`. **Simplified:** upstream looks for the smallest
+//! set of Pods of each QoS class; here the lowest classes are chosen first, and Pods that need not
+//! be evicted after all are removed from the choice.
 
 use std::collections::BTreeMap;
 
@@ -24,11 +24,16 @@ pub fn is_critical(worker: &PodWorker) -> bool {
 
 /// The Pods to evict so that `wanted` fits. Empty if even that is not enough.
 #[must_use]
-pub fn victims(wanted: &PodWorker, others: &[&PodWorker], allocatable: &BTreeMap<String, String>) -> Vec<PodNumber> {
+pub fn victims(
+    wanted: &PodWorker,
+    others: &[&PodWorker],
+    allocatable: &BTreeMap<String, String>,
+) -> Vec<PodNumber> {
     if !is_critical(wanted) {
         return Vec::new();
     }
-    let mut candidates: Vec<&PodWorker> = others.iter().filter(|other| !is_critical(other)).copied().collect();
+    let mut candidates: Vec<&PodWorker> =
+        others.iter().filter(|other| !is_critical(other)).copied().collect();
     let class = |worker: &&PodWorker| match qos_class(&worker.pod.spec) {
         QosClass::BestEffort => 0,
         QosClass::Burstable => 1,
@@ -46,7 +51,8 @@ pub fn victims(wanted: &PodWorker, others: &[&PodWorker], allocatable: &BTreeMap
         gone.push(next);
     }
     for index in (0..gone.len()).rev() {
-        let without: Vec<PodNumber> = gone.iter().copied().filter(|number| *number != gone[index]).collect();
+        let without: Vec<PodNumber> =
+            gone.iter().copied().filter(|number| *number != gone[index]).collect();
         if fits_without(&without) {
             gone = without;
         }
@@ -57,5 +63,8 @@ pub fn victims(wanted: &PodWorker, others: &[&PodWorker], allocatable: &BTreeMap
 pub fn preempt(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     scope.pod_event(&worker.pod, EventType::Warning, "Preempting", MESSAGE);
     let (reason, message) = ("Preempting".into(), MESSAGE.into());
-    worker.kill_pod(Termination { reason, message, grace: None, is_disruption: true, is_rejection: false }, scope);
+    worker.kill_pod(
+        Termination { reason, message, grace: None, is_disruption: true, is_rejection: false },
+        scope,
+    );
 }

@@ -81,7 +81,8 @@ impl PodWorker {
     pub fn start_probes(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         let pod = Arc::clone(&self.pod);
         let spec = self.slots[slot].spec(&pod);
-        let present: Vec<ProbeKind> = ProbeKind::ALL.into_iter().filter(|kind| kind.probe(spec).is_some()).collect();
+        let present: Vec<ProbeKind> =
+            ProbeKind::ALL.into_iter().filter(|kind| kind.probe(spec).is_some()).collect();
         let workers = present.iter().map(|kind| ProbeWorker {
             kind: *kind,
             next_at: None,
@@ -105,7 +106,8 @@ impl PodWorker {
         let pod = Arc::clone(&self.pod);
         let Some(probe) = kind.probe(self.slots[slot].spec(&pod)) else { return };
         let delay = seconds(probe.initial_delay_seconds, 0);
-        let started_at = self.slots[slot].status(scope.machine).and_then(|status| status.started_at);
+        let started_at =
+            self.slots[slot].status(scope.machine).and_then(|status| status.started_at);
         let at = (started_at.unwrap_or(scope.now()) + delay).max(scope.now());
         self.schedule(slot, kind, at, scope);
     }
@@ -114,7 +116,9 @@ impl PodWorker {
         if let Some(worker) = self.probe_mut(slot, kind) {
             worker.next_at = Some(at);
             let span = at.since(scope.now());
-            scope.ctx.timer(span, Timer::new(purpose::PROBE, timer_number(self.number, slot, kind)));
+            scope
+                .ctx
+                .timer(span, Timer::new(purpose::PROBE, timer_number(self.number, slot, kind)));
         }
     }
 
@@ -134,7 +138,9 @@ impl PodWorker {
             let output = self.timeout_text(slot, kind);
             self.on_probe_result(slot, kind, ProbeResult::Failure(output), scope);
         }
-        let is_due = self.probe_mut(slot, kind).is_some_and(|worker| worker.next_at.is_some_and(|at| at <= now));
+        let is_due = self
+            .probe_mut(slot, kind)
+            .is_some_and(|worker| worker.next_at.is_some_and(|at| at <= now));
         if !is_due || (self.stage != Stage::Sync && kind != ProbeKind::Readiness) {
             return;
         }
@@ -148,8 +154,8 @@ impl PodWorker {
         }
     }
 
-    /// Runs new startup and readiness probes at once when the status has changed. Source: `prober_manager.go`,
-    /// `UpdatePodStatus`.
+    /// Runs new startup and readiness probes at once when the status has changed. Source:
+    /// `prober_manager.go`, `UpdatePodStatus`.
     pub fn trigger_probes(&mut self, scope: &mut Scope<'_, '_>) {
         let pod = Arc::clone(&self.pod);
         for slot in 0..self.slots.len() {
@@ -158,11 +164,14 @@ impl PodWorker {
             }
             for kind in [ProbeKind::Startup, ProbeKind::Readiness] {
                 let Some(probe) = kind.probe(self.slots[slot].spec(&pod)) else { continue };
-                let started_at = self.slots[slot].status(scope.machine).and_then(|status| status.started_at);
-                let begins_at = started_at.unwrap_or_default() + seconds(probe.initial_delay_seconds, 0);
+                let started_at =
+                    self.slots[slot].status(scope.machine).and_then(|status| status.started_at);
+                let begins_at =
+                    started_at.unwrap_or_default() + seconds(probe.initial_delay_seconds, 0);
                 let worker = self.probe_mut(slot, kind).copied();
-                let is_new = worker
-                    .is_some_and(|one| one.last_result.is_none() && one.attempt.is_none() && one.next_at.is_some());
+                let is_new = worker.is_some_and(|one| {
+                    one.last_result.is_none() && one.attempt.is_none() && one.next_at.is_some()
+                });
                 if is_new && begins_at <= scope.now() && self.is_reported_running(slot) {
                     self.run_probe(slot, kind, probe, scope);
                 }
@@ -174,18 +183,30 @@ impl PodWorker {
     fn is_reported_running(&self, slot: usize) -> bool {
         let (spec, status) = (self.slots[slot].spec(&self.pod), &self.report.status);
         if let Some(compact) = status.compact() {
-            return compact.containers.get(slot).is_some_and(|it| matches!(it.state, State::Running { .. }));
+            return compact
+                .containers
+                .get(slot)
+                .is_some_and(|it| matches!(it.state, State::Running { .. }));
         }
         let init = status.init_container_statuses.iter().flatten();
         let mut status = status.container_statuses.iter().flatten().chain(init);
-        let status = status.find(|status| status.name == spec.name).and_then(|status| status.state.as_ref());
+        let status =
+            status.find(|status| status.name == spec.name).and_then(|status| status.state.as_ref());
         status.is_some_and(|state| state.running.is_some())
     }
 
-    fn run_probe(&mut self, slot: usize, kind: ProbeKind, probe: &Probe, scope: &mut Scope<'_, '_>) {
+    fn run_probe(
+        &mut self,
+        slot: usize,
+        kind: ProbeKind,
+        probe: &Probe,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let (now, cause) = (scope.now(), scope.cause());
         let timeout = seconds(probe.timeout_seconds, 1);
-        let (Some(sandbox), Some(container)) = (self.sandbox, self.slots[slot].current) else { return };
+        let (Some(sandbox), Some(container)) = (self.sandbox, self.slots[slot].current) else {
+            return;
+        };
         let requester = Requester::Probe(self.number, slot, kind);
         let attempt = if let Some(command) = &probe.exec {
             let argv = command.command.clone().unwrap_or_default();
@@ -195,8 +216,11 @@ impl PodWorker {
             Attempt::Exec(exec)
         } else {
             let spec = self.slots[slot].spec(&self.pod);
-            let target =
-                probe.http_get.as_ref().map(|get| &get.port).or(probe.tcp_socket.as_ref().map(|tcp| &tcp.port));
+            let target = probe
+                .http_get
+                .as_ref()
+                .map(|get| &get.port)
+                .or(probe.tcp_socket.as_ref().map(|tcp| &tcp.port));
             let asked = probe.grpc.as_ref().map(|grpc| IntOrString::Int(grpc.port));
             let Some(target) = target.cloned().or(asked) else { return };
             let Some(port) = port_number(&target, spec) else {
@@ -207,14 +231,20 @@ impl PodWorker {
                 Some(get) => {
                     let mut request = HttpRequest::get(port, get.path.as_deref().unwrap_or("/"));
                     let headers = get.http_headers.as_deref().unwrap_or_default();
-                    request.headers =
-                        headers.iter().map(|header| (header.name.clone(), header.value.clone())).collect();
+                    request.headers = headers
+                        .iter()
+                        .map(|header| (header.name.clone(), header.value.clone()))
+                        .collect();
                     request.headers.push(("User-Agent".to_owned(), "kube-probe/1.36".to_owned()));
                     request.from = Some(scope.shared.config.address);
                     self.connect(sandbox.id, (get.host.as_deref(), port), Some(request), scope)
                 }
                 None if probe.grpc.is_some() => {
-                    let service = probe.grpc.as_ref().and_then(|grpc| grpc.service.clone()).unwrap_or_default();
+                    let service = probe
+                        .grpc
+                        .as_ref()
+                        .and_then(|grpc| grpc.service.clone())
+                        .unwrap_or_default();
                     let request = health_request(port, service, scope.shared.config.address);
                     scope.machine.http_request(now, sandbox.id, request, cause)
                 }
@@ -224,7 +254,9 @@ impl PodWorker {
                 }
             };
             scope.shared.owners.sockets.insert(socket, requester);
-            scope.ctx.timer(timeout, Timer::new(purpose::PROBE, timer_number(self.number, slot, kind)));
+            scope
+                .ctx
+                .timer(timeout, Timer::new(purpose::PROBE, timer_number(self.number, slot, kind)));
             Attempt::Socket(socket, now + timeout)
         };
         if let Some(worker) = self.probe_mut(slot, kind) {
@@ -232,11 +264,18 @@ impl PodWorker {
         }
     }
 
-    pub fn on_probe_result(&mut self, slot: usize, kind: ProbeKind, result: ProbeResult, scope: &mut Scope<'_, '_>) {
+    pub fn on_probe_result(
+        &mut self,
+        slot: usize,
+        kind: ProbeKind,
+        result: ProbeResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let pod = Arc::clone(&self.pod);
         let field = self.slots[slot].field_path(&pod);
         let Some(probe) = kind.probe(self.slots[slot].spec(&pod)) else { return };
-        let (successes, failures) = (probe.success_threshold.unwrap_or(1), probe.failure_threshold.unwrap_or(3));
+        let (successes, failures) =
+            (probe.success_threshold.unwrap_or(1), probe.failure_threshold.unwrap_or(3));
         let probe_grace = probe.termination_grace_period_seconds;
         let Some(worker) = self.probe_mut(slot, kind) else { return };
         worker.attempt = None;
@@ -253,12 +292,19 @@ impl PodWorker {
                 false
             }
             ProbeResult::Unknown(error) => {
-                let message = format!("{} probe errored and resulted in unknown state: {error}", kind.as_str());
+                let message = format!(
+                    "{} probe errored and resulted in unknown state: {error}",
+                    kind.as_str()
+                );
                 scope.field_event(&pod, field, EventType::Warning, "Unhealthy", message);
                 return;
             }
         };
-        worker.result_run = if worker.last_result == Some(is_good) { worker.result_run.saturating_add(1) } else { 1 };
+        worker.result_run = if worker.last_result == Some(is_good) {
+            worker.result_run.saturating_add(1)
+        } else {
+            1
+        };
         worker.last_result = Some(is_good);
         let run = worker.result_run;
         if run < if is_good { successes } else { failures } {
@@ -271,7 +317,12 @@ impl PodWorker {
             (ProbeKind::Startup | ProbeKind::Liveness, false) => {
                 let text = format!("{} probe failed {run} times in a row", kind.as_str());
                 scope.ctx.record("probe failed", self.container_path(slot), text);
-                self.restart_unhealthy(slot, kind, probe_grace.map(|grace| grace.max(1) as u64), scope);
+                self.restart_unhealthy(
+                    slot,
+                    kind,
+                    probe_grace.map(|grace| grace.max(1) as u64),
+                    scope,
+                );
             }
         }
     }
@@ -298,13 +349,23 @@ impl PodWorker {
         if self.slots[slot].is_ready != is_ready {
             self.slots[slot].is_ready = is_ready;
             let text = if is_ready { "passes" } else { "fails" };
-            scope.ctx.record("readiness changed", self.container_path(slot), format!("readiness probe {text}"));
+            scope.ctx.record(
+                "readiness changed",
+                self.container_path(slot),
+                format!("readiness probe {text}"),
+            );
             self.publish(scope);
         }
     }
 
     /// Restarts a container after its liveness or startup probe has failed too often.
-    fn restart_unhealthy(&mut self, slot: usize, kind: ProbeKind, grace: Option<u64>, scope: &mut Scope<'_, '_>) {
+    fn restart_unhealthy(
+        &mut self,
+        slot: usize,
+        kind: ProbeKind,
+        grace: Option<u64>,
+        scope: &mut Scope<'_, '_>,
+    ) {
         let state = &mut self.slots[slot];
         if self.stage != Stage::Sync || state.kill.is_some() || state.restart_reason.is_some() {
             return;
@@ -312,9 +373,12 @@ impl PodWorker {
         state.probes.iter_mut().for_each(|worker| worker.next_at = None);
         let spec = state.spec(&self.pod);
         let probe = kind.as_str().to_lowercase();
-        let restarts = super::restart_policy::policy(&self.pod, spec) != "Never" || state.role == Role::Sidecar;
+        let restarts = super::restart_policy::policy(&self.pod, spec) != "Never"
+            || state.role == Role::Sidecar;
         let message = match (state.role, restarts) {
-            (Role::App, true) => format!("Container {} failed {probe} probe, will be restarted", spec.name),
+            (Role::App, true) => {
+                format!("Container {} failed {probe} probe, will be restarted", spec.name)
+            }
             (Role::App, false) => format!("Container {} failed {probe} probe", spec.name),
             _ => format!("Init container {} failed {probe} probe", spec.name),
         };

@@ -1,4 +1,5 @@
-//! Translates the end of a command or connection into the result of a probe, with the messages of the prober.
+//! Translates the end of a command or connection into the result of a probe, with the messages of
+//! the prober.
 //!
 //! Models `pkg/probe/{exec,http,tcp,grpc}`.
 
@@ -23,7 +24,9 @@ pub fn interpret(
         MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
         MachineEventKind::ExecTimedOut { .. } => {
             let (command, timeout) = worker.probe_command(slot, kind);
-            ProbeResult::Failure(format!("command timed out: \"{command}\" timed out after {timeout}"))
+            ProbeResult::Failure(format!(
+                "command timed out: \"{command}\" timed out after {timeout}"
+            ))
         }
         MachineEventKind::ExecFailed { error, .. } => {
             ProbeResult::Unknown(format!("rpc error: code = Unknown desc = {error}"))
@@ -33,9 +36,15 @@ pub fn interpret(
     })
 }
 
-fn of_socket(worker: &PodWorker, slot: usize, kind: ProbeKind, outcome: &SocketOutcome) -> Option<ProbeResult> {
+fn of_socket(
+    worker: &PodWorker,
+    slot: usize,
+    kind: ProbeKind,
+    outcome: &SocketOutcome,
+) -> Option<ProbeResult> {
     let spec = worker.slots[slot].spec(&worker.pod);
-    let probes = [spec.startup_probe.as_ref(), spec.liveness_probe.as_ref(), spec.readiness_probe.as_ref()];
+    let probes =
+        [spec.startup_probe.as_ref(), spec.liveness_probe.as_ref(), spec.readiness_probe.as_ref()];
     if probes[kind as usize].is_some_and(|probe| probe.grpc.is_some()) {
         return of_grpc(outcome);
     }
@@ -51,30 +60,42 @@ fn of_socket(worker: &PodWorker, slot: usize, kind: ProbeKind, outcome: &SocketO
             let body = output_text(&response.body);
             ProbeResult::Warning(format!("Probe terminated redirects, Response body: {body}"))
         }
-        SocketOutcome::Answered(response) if (200..400).contains(&response.status) => ProbeResult::Success,
+        SocketOutcome::Answered(response) if (200..400).contains(&response.status) => {
+            ProbeResult::Success
+        }
         SocketOutcome::Answered(response) => {
             ProbeResult::Failure(format!("HTTP probe failed with statuscode: {}", response.status))
         }
-        SocketOutcome::Refused => failure(format!("dial tcp {address}: connect: connection refused")),
-        SocketOutcome::Reset => failure(format!("read tcp {address}: read: connection reset by peer")),
+        SocketOutcome::Refused => {
+            failure(format!("dial tcp {address}: connect: connection refused"))
+        }
+        SocketOutcome::Reset => {
+            failure(format!("read tcp {address}: read: connection reset by peer"))
+        }
         // Without a response, the timeout of the probe ends it.
         SocketOutcome::Unreachable => return None,
     })
 }
 
-/// The prober does not follow a redirect to another host. Source: `RedirectChecker` in `pkg/probe/http/http.go`.
+/// The prober does not follow a redirect to another host. Source: `RedirectChecker` in
+/// `pkg/probe/http/http.go`.
 fn redirects_to_other_host(response: &HttpResponse, address: &str) -> bool {
     let mut headers = response.headers.iter();
-    let target = headers.find(|(name, _)| name.eq_ignore_ascii_case("location")).map(|(_, value)| value.as_str());
-    let host =
-        target.and_then(|target| target.split_once("://")).map(|(_, rest)| rest.split('/').next().unwrap_or(rest));
+    let target = headers
+        .find(|(name, _)| name.eq_ignore_ascii_case("location"))
+        .map(|(_, value)| value.as_str());
+    let host = target
+        .and_then(|target| target.split_once("://"))
+        .map(|(_, rest)| rest.split('/').next().unwrap_or(rest));
     let own = address.rsplit_once(':').map_or(address, |(host, _)| host);
-    (300..400).contains(&response.status) && host.is_some_and(|host| host.split(':').next() != Some(own))
+    (300..400).contains(&response.status)
+        && host.is_some_and(|host| host.split(':').next() != Some(own))
 }
 
 /// The body holds the serving status. A program that is not ready answers with 503.
 fn of_grpc(outcome: &SocketOutcome) -> Option<ProbeResult> {
-    let unhealthy = |state: &str| ProbeResult::Failure(format!("service unhealthy (responded with {state:?})"));
+    let unhealthy =
+        |state: &str| ProbeResult::Failure(format!("service unhealthy (responded with {state:?})"));
     match outcome {
         SocketOutcome::Answered(response) if response.status == 503 => Some(unhealthy("NOT_SERVING")),
         SocketOutcome::Answered(response) => Some(match String::from_utf8_lossy(&response.body).trim() {

@@ -1,4 +1,5 @@
-//! Reads registry credentials from the `imagePullSecrets` of a Pod, and from the Docker configuration of the node.
+//! Reads registry credentials from the `imagePullSecrets` of a Pod, and from the Docker
+//! configuration of the node.
 //!
 //! Models `pkg/credentialprovider/secrets/secrets.go`.
 
@@ -15,17 +16,34 @@ use podlab_model::{Kind, Meta, Pod};
 
 use super::shared::{PodNumber, Scope};
 
-/// The kubelet's root directory, its working directory and root's home. Source: `pkg/credentialprovider/config.go`.
-const CONFIG_JSON_FILES: [&str; 4] =
-    ["/var/lib/kubelet/config.json", "/config.json", "/root/.docker/config.json", "/.docker/config.json"];
-const DOCKERCFG_FILES: [&str; 3] = ["/var/lib/kubelet/.dockercfg", "/.dockercfg", "/root/.dockercfg"];
+/// The kubelet's root directory, its working directory and root's home. Source:
+/// `pkg/credentialprovider/config.go`.
+const CONFIG_JSON_FILES: [&str; 4] = [
+    "/var/lib/kubelet/config.json",
+    "/config.json",
+    "/root/.docker/config.json",
+    "/.docker/config.json",
+];
+const DOCKERCFG_FILES: [&str; 3] =
+    ["/var/lib/kubelet/.dockercfg", "/.dockercfg", "/root/.dockercfg"];
 
-/// The credentials in the pull secrets of a Pod, then those of the node, and the names of missing secrets.
-pub fn credentials(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> (Vec<Credentials>, Vec<String>) {
+/// The credentials in the pull secrets of a Pod, then those of the node, and the names of missing
+/// secrets.
+pub fn credentials(
+    number: PodNumber,
+    pod: &Arc<Pod>,
+    scope: &mut Scope<'_, '_>,
+) -> (Vec<Credentials>, Vec<String>) {
     let (mut found, mut missing) = (Vec::new(), Vec::new());
     for reference in pod.spec.image_pull_secrets.as_deref().unwrap_or_default() {
         let namespace = pod.metadata.namespace();
-        match scope.shared.objects.lookup(number, Kind::Secret, namespace, &reference.name, scope.ctx) {
+        match scope.shared.objects.lookup(
+            number,
+            Kind::Secret,
+            namespace,
+            &reference.name,
+            scope.ctx,
+        ) {
             Lookup::Found(object) => {
                 found.extend(object.get::<Secret>().map(|secret| read(secret)).unwrap_or_default())
             }
@@ -41,7 +59,13 @@ pub fn are_known(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -
     let names = pod.spec.image_pull_secrets.as_deref().unwrap_or_default();
     names.iter().all(|reference| {
         let namespace = pod.metadata.namespace();
-        let lookup = scope.shared.objects.lookup(number, Kind::Secret, namespace, &reference.name, scope.ctx);
+        let lookup = scope.shared.objects.lookup(
+            number,
+            Kind::Secret,
+            namespace,
+            &reference.name,
+            scope.ctx,
+        );
         !matches!(lookup, Lookup::Unknown)
     })
 }
@@ -55,7 +79,9 @@ fn read(secret: &Secret) -> Vec<Credentials> {
 }
 
 fn read_from_node(files: &Directory) -> Vec<Credentials> {
-    let first = |paths: &[&str]| paths.iter().find_map(|path| serde_json::from_str(&files.text(path)?).ok());
+    let first = |paths: &[&str]| {
+        paths.iter().find_map(|path| serde_json::from_str(&files.text(path)?).ok())
+    };
     parse(first(&CONFIG_JSON_FILES), first(&DOCKERCFG_FILES))
 }
 
@@ -77,5 +103,9 @@ fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
     let host = host.split('/').next().unwrap_or_default();
     // `index.docker.io` is an old name of Docker Hub.
     let host = if host == "index.docker.io" { "docker.io" } else { host };
-    Some(Credentials { registry: host.into(), username: username.into(), password: password.into() })
+    Some(Credentials {
+        registry: host.into(),
+        username: username.into(),
+        password: password.into(),
+    })
 }

@@ -11,8 +11,11 @@ use super::shared::Scope;
 /// Adopts the sandboxes and containers of a Pod. Returns whether there were any.
 pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool {
     let uid = worker.pod.metadata.uid();
-    let mut sandboxes: Vec<_> =
-        scope.machine.sandboxes_of(uid).map(|sandbox| (sandbox.id, sandbox.is_ready, sandbox.config.ip)).collect();
+    let mut sandboxes: Vec<_> = scope
+        .machine
+        .sandboxes_of(uid)
+        .map(|sandbox| (sandbox.id, sandbox.is_ready, sandbox.config.ip))
+        .collect();
     let newest = sandboxes.pop();
     worker.old_sandboxes = sandboxes.into_iter().map(|(id, ..)| id).collect();
     let Some((id, is_ready, ip)) = newest else { return false };
@@ -37,7 +40,10 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
         .map(|container| (container.id, container.config.name.to_string(), container.state))
         .collect();
     for (id, name, _) in &found {
-        let Some(slot) = worker.slots.iter_mut().find(|slot| slot.spec(&worker.pod).name == *name) else { continue };
+        let Some(slot) = worker.slots.iter_mut().find(|slot| slot.spec(&worker.pod).name == *name)
+        else {
+            continue;
+        };
         slot.last = slot.current.replace(*id);
         scope.shared.owners.containers.insert(*id, worker.number);
     }

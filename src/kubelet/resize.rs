@@ -1,10 +1,12 @@
-//! In-place resize: allocates changed resources to a running Pod, and applies them to its containers, with a restart
-//! if necessary.
+//! In-place resize: allocates changed resources to a running Pod, and applies them to its
+//! containers, with a restart if necessary.
 //!
-//! The Pod of a worker always has the allocated resources. The wanted ones are in [`Resize::wanted`]. Models
-//! `pkg/kubelet/allocation/allocation_manager.go`, `computePodResizeAction` and `doPodResizeAction` in
-//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`, and the messages of `pkg/kubelet/events`. **Simplified:**
-//! pending resizes are checked after every event; upstream checks them when a Pod ends, and every three minutes.
+//! The Pod of a worker always has the allocated resources. The wanted ones are in
+//! [`Resize::wanted`]. Models `pkg/kubelet/allocation/allocation_manager.go`,
+//! `computePodResizeAction` and `doPodResizeAction` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`, and the messages of `pkg/kubelet/events`.
+//! **Simplified:** pending resizes are checked after every event; upstream checks them when a Pod
+//! ends, and every three minutes.
 
 use std::sync::Arc;
 
@@ -42,13 +44,18 @@ pub struct Resize {
 impl Resize {
     #[must_use]
     pub(super) fn conditions(&self) -> Vec<(&'static str, ConditionValue)> {
-        let pending = self.pending.as_ref().map(|(reason, message)| (true, *reason, message.clone()));
+        let pending =
+            self.pending.as_ref().map(|(reason, message)| (true, *reason, message.clone()));
         let begun = match (&self.error, self.is_in_progress) {
             (Some(error), _) => Some((true, "Error", error.clone())),
             (None, true) => Some((true, "", String::new())),
             (None, false) => None,
         };
-        CONDITIONS.into_iter().zip([pending, begun]).filter_map(|(type_, value)| Some((type_, value?))).collect()
+        CONDITIONS
+            .into_iter()
+            .zip([pending, begun])
+            .filter_map(|(type_, value)| Some((type_, value?)))
+            .collect()
     }
 }
 
@@ -76,18 +83,22 @@ impl ContainerSlot {
         let Some(actual_resources) = self.actual_resources.as_deref() else { return false };
         let differs = |name: &str| {
             [false, true].iter().any(|&is_limit| {
-                amount(Some(actual_resources), is_limit, name) != amount(spec.resources.as_ref(), is_limit, name)
+                amount(Some(actual_resources), is_limit, name)
+                    != amount(spec.resources.as_ref(), is_limit, name)
             })
         };
         let mut policies = spec.resize_policy.iter().flatten();
-        policies.any(|policy| policy.restart_policy == "RestartContainer" && differs(&policy.resource_name))
+        policies.any(|policy| {
+            policy.restart_policy == "RestartContainer" && differs(&policy.resource_name)
+        })
     }
 }
 
 /// Restores the allocated resources after a restart of the kubelet. Upstream keeps them in a file
 /// (`allocated_pods_state`), podlab reads them from the last status.
 pub(super) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
-    let statuses = pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let statuses =
+        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
     let allocated_resources = |one: &Container| {
         let status = statuses.clone().find(|status| status.name == one.name)?;
         let requests = status.allocated_resources.clone()?;
@@ -95,7 +106,8 @@ pub(super) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
         Some(ResourceRequirements { requests: Some(requests), ..before })
     };
     let differs = |one: &Container| {
-        allocated_resources(one).is_some_and(|allocated| !is_same(Some(&allocated), one.resources.as_ref()))
+        allocated_resources(one)
+            .is_some_and(|allocated| !is_same(Some(&allocated), one.resources.as_ref()))
     };
     if !containers(&pod).any(differs) {
         return (pod, Resize::default());
@@ -112,12 +124,17 @@ pub(super) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
 
 impl PodWorker {
     /// The Pod as read from the API, but with the resources that are allocated to it.
-    pub(super) fn with_allocated_resources(&mut self, pod: Arc<Pod>, scope: &mut Scope<'_, '_>) -> Arc<Pod> {
+    pub(super) fn with_allocated_resources(
+        &mut self,
+        pod: Arc<Pod>,
+        scope: &mut Scope<'_, '_>,
+    ) -> Arc<Pod> {
         let before = Arc::clone(&self.pod);
         let allocated_resources =
             |name: &str| containers(&before).find(|one| one.name == name).map(|one| &one.resources);
         let differs = |one: &Container| {
-            allocated_resources(&one.name).is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
+            allocated_resources(&one.name)
+                .is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
         };
         let is_wanted = self.stage == Stage::Sync
             && !Arc::ptr_eq(&before.spec, &pod.spec)
@@ -143,7 +160,8 @@ impl PodWorker {
         Arc::new(allocated)
     }
 
-    /// The requests that count for the node: the allocated ones, or more while containers are being resized.
+    /// The requests that count for the node: the allocated ones, or more while containers are being
+    /// resized.
     #[must_use]
     pub(super) fn allocated_requests(&self) -> Resources {
         let mut most = pod_requests(&self.pod.spec);
@@ -154,7 +172,11 @@ impl PodWorker {
     }
 
     /// Allocates the resources, or reports why they cannot be allocated.
-    fn apply_verdict(&mut self, verdict: Result<(), (&'static str, String)>, scope: &mut Scope<'_, '_>) {
+    fn apply_verdict(
+        &mut self,
+        verdict: Result<(), (&'static str, String)>,
+        scope: &mut Scope<'_, '_>,
+    ) {
         scope.ctx.cause = self.cause;
         match verdict {
             Ok(()) => self.allocate(scope),
@@ -179,7 +201,8 @@ impl PodWorker {
         self.resize = Resize { is_in_progress: true, ..Resize::default() };
         self.update_requests(scope);
         for slot in &mut self.slots {
-            let (old, new) = (slot.spec(&before).resources.as_ref(), slot.spec(&self.pod).resources.as_ref());
+            let (old, new) =
+                (slot.spec(&before).resources.as_ref(), slot.spec(&self.pod).resources.as_ref());
             let has = slot.actual_resources.as_deref().or(old);
             let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
             slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));
@@ -201,7 +224,10 @@ impl PodWorker {
     /// Ends a resize if all containers have the allocated resources.
     pub(super) fn complete_resize(&mut self, scope: &mut Scope<'_, '_>) {
         for slot in &mut self.slots {
-            if slot.actual_resources.is_some() && !slot.is_resizable(scope.machine) && slot.kill.is_none() {
+            if slot.actual_resources.is_some()
+                && !slot.is_resizable(scope.machine)
+                && slot.kill.is_none()
+            {
                 // A container that does not run gets the allocated resources when it starts.
                 slot.actual_resources = None;
             }
@@ -231,11 +257,14 @@ impl PodWorker {
         let now = scope.now();
         for index in 0..self.slots.len() {
             let slot = &mut self.slots[index];
-            let (Some(id), Some(_)) = (slot.current, slot.actual_resources.take()) else { continue };
+            let (Some(id), Some(_)) = (slot.current, slot.actual_resources.take()) else {
+                continue;
+            };
             let resources = slot.spec(&self.pod).resources.as_ref();
             let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
             let cgroup = Cgroup {
-                memory_limit: amount(resources, true, "memory").map(|limit| limit.value().max(0) as u64),
+                memory_limit: amount(resources, true, "memory")
+                    .map(|limit| limit.value().max(0) as u64),
                 cpu_limit_milli: amount(resources, true, "cpu").map(milli),
                 cpu_request_milli: amount(resources, false, "cpu").map_or(0, milli),
             };
@@ -259,9 +288,12 @@ impl PodWorker {
 
     /// A memory limit cannot be set below the current usage. Source: `validateMemoryResizeAction`.
     fn memory_limit_error(&self, machine: &Machine) -> Option<String> {
-        let limit =
-            |list: Option<&ResourceRequirements>| amount(list, true, "memory").map(|limit| limit.value().max(0) as u64);
-        let usage = |slot: &ContainerSlot| slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes);
+        let limit = |list: Option<&ResourceRequirements>| {
+            amount(list, true, "memory").map(|limit| limit.value().max(0) as u64)
+        };
+        let usage = |slot: &ContainerSlot| {
+            slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes)
+        };
         let mut errors = Vec::new();
         let mut lowered = false;
         for slot in self.slots.iter().filter(|slot| slot.actual_resources.is_some()) {
@@ -280,10 +312,14 @@ impl PodWorker {
         let limits: Option<Vec<u64>> =
             living.clone().map(|slot| limit(slot.spec(&self.pod).resources.as_ref())).collect();
         let used: u64 = living.map(usage).sum();
-        if let Some(new) =
-            limits.map(|all| all.into_iter().fold(0, u64::saturating_add)).filter(|new| lowered && used > *new)
+        if let Some(new) = limits
+            .map(|all| all.into_iter().fold(0, u64::saturating_add))
+            .filter(|new| lowered && used > *new)
         {
-            errors.insert(0, format!("attempting to set pod memory limit ({new}) below current usage ({used})"));
+            errors.insert(
+                0,
+                format!("attempting to set pod memory limit ({new}) below current usage ({used})"),
+            );
         }
         match errors.as_slice() {
             [] => None,
@@ -302,7 +338,10 @@ impl Kubelet {
         let rank = |number: &PodNumber| {
             let pod = self.workers.get(number).map(|worker| &worker.pod);
             let class = pod.map_or(QosClass::BestEffort, |pod| qos_class(&pod.spec));
-            let class = [QosClass::Guaranteed, QosClass::Burstable].iter().position(|one| *one == class).unwrap_or(2);
+            let class = [QosClass::Guaranteed, QosClass::Burstable]
+                .iter()
+                .position(|one| *one == class)
+                .unwrap_or(2);
             (pod.map_or(0, |pod| -i64::from(pod.priority())), class, *number)
         };
         let mut waiting: Vec<PodNumber> = self.shared.resizes.iter().copied().collect();
@@ -313,26 +352,37 @@ impl Kubelet {
                 self.shared.resizes.remove(&number);
             }
             if let Some(verdict) = verdict {
-                self.with_worker(number, host, ctx, |worker, scope| worker.apply_verdict(verdict, scope));
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.apply_verdict(verdict, scope)
+                });
             }
         }
     }
 
-    /// Whether the node has the wanted resources. `None` if no resize is pending. Source: `canResizePod`.
+    /// Whether the node has the wanted resources. `None` if no resize is pending. Source:
+    /// `canResizePod`.
     fn can_resize(&self, number: PodNumber) -> Option<Result<(), (&'static str, String)>> {
         let worker = self.workers.get(&number).filter(|worker| worker.stage == Stage::Sync)?;
         let wanted = pod_requests(&worker.resize.wanted.as_ref()?.spec);
         let allocatable = &self.shared.config.allocatable;
         for name in ["memory", "cpu"] {
-            let Some(capacity) = allocatable.get(name).and_then(|text| Quantity::parse(text).ok()) else { continue };
+            let Some(capacity) = allocatable.get(name).and_then(|text| Quantity::parse(text).ok())
+            else {
+                continue;
+            };
             let capacity = if name == "cpu" { capacity.milli_value() } else { capacity.value() };
             let requested = wanted.amount(name);
             if requested > capacity {
                 let text = format!("{name}, requested: {requested}, capacity: {capacity}");
-                return Some(Err(("Infeasible", format!("Node didn't have enough capacity: {text}"))));
+                return Some(Err((
+                    "Infeasible",
+                    format!("Node didn't have enough capacity: {text}"),
+                )));
             }
         }
-        let others = self.workers().filter(|other| other.number != number && !other.has_released_resources());
+        let others = self
+            .workers()
+            .filter(|other| other.number != number && !other.has_released_resources());
         Some(
             admission::fits_allocatable(&wanted, others, allocatable)
                 .map_err(|rejection| ("Deferred", rejection.message)),
@@ -346,19 +396,30 @@ fn resources_json(pod: &Pod, error: &str) -> String {
     let inits = pod.spec.init_containers.as_deref().filter(|all| !all.is_empty());
     let inits = inits.map(|all| format!("\"initContainers\":[{}],", list(all))).unwrap_or_default();
     let apps = &pod.spec.containers[..pod.spec.containers.len() - super::ephemeral::count(pod)];
-    let error = if error.is_empty() { String::new() } else { format!(",\"error\":{}", serde_json::json!(error)) };
+    let error = if error.is_empty() {
+        String::new()
+    } else {
+        format!(",\"error\":{}", serde_json::json!(error))
+    };
     let generation = pod.metadata.common().generation.unwrap_or(0);
     format!("{{{inits}\"containers\":[{}],\"generation\":{generation}{error}}}", list(apps))
 }
 
 fn container_json(container: &Container) -> String {
     let resources = container.resources.as_ref();
-    let part = |name: &str, list: Option<&std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>>| {
+    let part = |name: &str,
+                list: Option<
+        &std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>,
+    >| {
         let list = list.filter(|list| !list.is_empty())?;
         Some(format!("\"{name}\":{}", serde_json::json!(list)))
     };
     let limits = part("limits", resources.and_then(|all| all.limits.as_ref()));
     let requests = part("requests", resources.and_then(|all| all.requests.as_ref()));
     let parts: Vec<String> = [limits, requests].into_iter().flatten().collect();
-    format!("{{\"name\":{},\"resources\":{{{}}}}}", serde_json::json!(container.name), parts.join(","))
+    format!(
+        "{{\"name\":{},\"resources\":{{{}}}}}",
+        serde_json::json!(container.name),
+        parts.join(",")
+    )
 }

@@ -1,10 +1,10 @@
 //! Restarts all containers of a Pod when one of them ends: `restartPolicyRules` with the action
 //! `RestartAllContainers`.
 //!
-//! All containers are killed without a grace period, and init containers run again. The Pod keeps its address,
-//! volumes and UID. Models `RestartAllContainersOnContainerExits` in
-//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`. **Simplified:** upstream removes the old containers at once;
-//! here their logs stay until they are replaced again.
+//! All containers are killed without a grace period, and init containers run again. The Pod keeps
+//! its address, volumes and UID. Models `RestartAllContainersOnContainerExits` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`. **Simplified:** upstream removes the old
+//! containers at once; here their logs stay until they are replaced again.
 
 use podlab_machine::Machine;
 use podlab_model::PodPhase;
@@ -24,7 +24,9 @@ impl PodWorker {
     fn must_restart_all(&self, machine: &Machine) -> bool {
         let has_ended_so = |slot: &ContainerSlot| {
             let code = slot.exit_code(machine).filter(|_| !slot.is_reset);
-            code.is_some_and(|code| restart_policy::should_restart_all(&self.pod, slot.spec(&self.pod), code))
+            code.is_some_and(|code| {
+                restart_policy::should_restart_all(&self.pod, slot.spec(&self.pod), code)
+            })
         };
         self.slots.iter().any(has_ended_so)
     }
@@ -44,7 +46,11 @@ impl PodWorker {
         if self.slots.iter().any(|slot| is_app(slot) && slot.is_running(scope.machine)) {
             return;
         }
-        scope.ctx.record("restart all containers", self.path(), "a container ended as one of its restart rules says");
+        scope.ctx.record(
+            "restart all containers",
+            self.path(),
+            "a container ended as one of its restart rules says",
+        );
         for slot in self.slots.iter_mut().filter(|slot| is_app(slot)) {
             slot.is_reset = slot.current.is_some();
             slot.is_done = false;
@@ -60,12 +66,17 @@ impl PodWorker {
     ) -> Option<(&'static str, ConditionValue)> {
         let inits = self.pod.spec.init_containers.iter().flatten();
         let has_rule = inits.chain(&self.pod.spec.containers).any(restart_policy::may_restart_all);
-        let condition = |is_true, reason, message: &str| (CONDITION, (is_true, reason, message.to_owned()));
+        let condition =
+            |is_true, reason, message: &str| (CONDITION, (is_true, reason, message.to_owned()));
         has_rule.then(|| match phase {
             Some(PodPhase::Succeeded) => condition(false, "PodCompleted", ""),
             Some(PodPhase::Failed) => condition(false, "PodFailed", ""),
             _ if self.must_restart_all(machine) || self.slots.iter().any(|slot| slot.is_reset) => {
-                condition(true, "RestartAllContainersStarted", "container exited with restart policy rule")
+                condition(
+                    true,
+                    "RestartAllContainersStarted",
+                    "container exited with restart policy rule",
+                )
             }
             _ => condition(false, "", ""),
         })

@@ -1,7 +1,7 @@
 //! Decides whether a container that ended is restarted.
 //!
-//! Models `pkg/kubelet/container/helpers.go`, `ShouldContainerBeRestarted`, and the container-level rules of
-//! `pkg/api/v1/pod/util.go`.
+//! Models `pkg/kubelet/container/helpers.go`, `ShouldContainerBeRestarted`, and the container-level
+//! rules of `pkg/api/v1/pod/util.go`.
 
 use podlab_model::core::{Container, ContainerRestartRuleOnExitCodes};
 use podlab_model::{Meta, Pod};

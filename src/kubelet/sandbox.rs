@@ -15,11 +15,13 @@ use super::shared::Scope;
 
 /// Source: `pkg/kubelet/network/dns/dns.go`, `defaultDNSOptions`.
 const NDOTS: &str = "ndots:5";
-/// Limits of `/etc/resolv.conf`. Source: `pkg/apis/core/validation/validation.go`, `MaxDNSNameservers` and following.
+/// Limits of `/etc/resolv.conf`. Source: `pkg/apis/core/validation/validation.go`,
+/// `MaxDNSNameservers` and following.
 const NAMESERVERS_MAX: usize = 3;
 const SEARCHES_MAX: usize = 32;
 const SEARCH_LINE_MAX: usize = 2_048;
-/// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and `kubelet_pods.go`.
+/// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
+/// `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
 
 fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
@@ -53,8 +55,9 @@ impl PodWorker {
             Ok(ip) => ip,
             Err(error) => {
                 scope.machine.remove_sandbox(now, id, cause);
-                let message =
-                    format!("rpc error: code = Unknown desc = failed to setup network for sandbox \"{id}\": {error}");
+                let message = format!(
+                    "rpc error: code = Unknown desc = failed to setup network for sandbox \"{id}\": {error}"
+                );
                 self.sandbox_failed(&message, scope);
                 return;
             }
@@ -143,7 +146,13 @@ impl PodWorker {
     /// The domain of the Pod, if it has a `subdomain`. Source: `GeneratePodHostNameAndDomain` in
     /// `pkg/kubelet/kubelet_pods.go`.
     fn domain(&self, scope: &Scope<'_, '_>) -> String {
-        let subdomain = self.pod.spec.subdomain.as_deref().filter(|_| !self.is_host_network()).unwrap_or_default();
+        let subdomain = self
+            .pod
+            .spec
+            .subdomain
+            .as_deref()
+            .filter(|_| !self.is_host_network())
+            .unwrap_or_default();
         let cluster = &scope.shared.config.cluster_domain;
         if subdomain.is_empty() || cluster.is_empty() {
             return String::new();
@@ -188,13 +197,16 @@ impl PodWorker {
             _ => config.host_dns.clone(),
         };
         let Some(wished) = &self.pod.spec.dns_config else { return self.within_limits(dns, scope) };
-        let servers = wished.nameservers.iter().flatten().filter_map(|server| server.parse::<IpAddr>().ok());
+        let servers =
+            wished.nameservers.iter().flatten().filter_map(|server| server.parse::<IpAddr>().ok());
         dns.nameservers.extend(servers);
         dns.searches.extend(wished.searches.iter().flatten().cloned());
         for option in wished.options.iter().flatten() {
             let name = option.name.clone().unwrap_or_default();
             dns.options.retain(|known| known.split(':').next() != Some(name.as_str()));
-            dns.options.push(option.value.as_ref().map_or(name.clone(), |value| format!("{name}:{value}")));
+            dns.options.push(
+                option.value.as_ref().map_or(name.clone(), |value| format!("{name}:{value}")),
+            );
         }
         self.within_limits(dns, scope)
     }
@@ -203,7 +215,9 @@ impl PodWorker {
     fn within_limits(&self, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) -> DnsConfig {
         let searches = dns.searches.len();
         dns.searches.truncate(SEARCHES_MAX);
-        while dns.searches.iter().map(|search| search.len() + 1).sum::<usize>() > SEARCH_LINE_MAX + 1 {
+        while dns.searches.iter().map(|search| search.len() + 1).sum::<usize>()
+            > SEARCH_LINE_MAX + 1
+        {
             dns.searches.pop();
         }
         if dns.searches.len() < searches {
@@ -215,7 +229,8 @@ impl PodWorker {
         }
         if dns.nameservers.len() > NAMESERVERS_MAX {
             dns.nameservers.truncate(NAMESERVERS_MAX);
-            let line = dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+            let line =
+                dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
             let message = format!(
                 "Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {line}"
             );

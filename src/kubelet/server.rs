@@ -16,7 +16,8 @@ impl Kubelet {
     /// The log of a container.
     ///
     /// # Errors
-    /// The message of the kubelet, such as `container "c" in pod "p" is waiting to start: ContainerCreating`.
+    /// The message of the kubelet, such as `container "c" in pod "p" is waiting to start:
+    /// ContainerCreating`.
     pub fn logs(
         &self,
         namespace: &str,
@@ -28,8 +29,8 @@ impl Kubelet {
         streams::logs(self.find(namespace, pod)?, options, machine, now)
     }
 
-    /// Follows the log of a container. Returns what it has written so far; [`take_streams`](Self::take_streams)
-    /// returns the rest.
+    /// Follows the log of a container. Returns what it has written so far;
+    /// [`take_streams`](Self::take_streams) returns the rest.
     ///
     /// # Errors
     /// As [`logs`](Self::logs).
@@ -73,7 +74,13 @@ impl Kubelet {
     ///
     /// # Errors
     /// As [`exec`](Self::exec).
-    pub fn can_exec(&self, namespace: &str, pod: &str, options: &ExecOptions, machine: &Machine) -> Result<(), String> {
+    pub fn can_exec(
+        &self,
+        namespace: &str,
+        pod: &str,
+        options: &ExecOptions,
+        machine: &Machine,
+    ) -> Result<(), String> {
         streams::exec_target(self.find(namespace, pod)?, options, machine).map(|_| ())
     }
 
@@ -100,16 +107,26 @@ impl Kubelet {
     /// The message of the kubelet if the Pod has no sandbox.
     pub fn forward(&self, namespace: &str, pod: &str) -> Result<SandboxId, String> {
         let sandbox = self.find(namespace, pod)?.sandbox;
-        sandbox.map(|sandbox| sandbox.id).ok_or_else(|| format!("pod not found (\"{pod}_{namespace}\")"))
+        sandbox
+            .map(|sandbox| sandbox.id)
+            .ok_or_else(|| format!("pod not found (\"{pod}_{namespace}\")"))
     }
 
-    pub fn write_input(&mut self, stream: StreamId, input: &StreamInput, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub fn write_input(
+        &mut self,
+        stream: StreamId,
+        input: &StreamInput,
+        host: &mut Host<'_>,
+        ctx: &mut Ctx<'_>,
+    ) {
         streams::write_input(stream, input, &mut scope(&mut self.shared, host, ctx));
     }
 
     fn find(&self, namespace: &str, name: &str) -> Result<&PodWorker, String> {
         let is_it = |worker: &&PodWorker| {
-            worker.pod.metadata.namespace() == namespace && worker.pod.metadata.name() == name && !worker.is_gone
+            worker.pod.metadata.namespace() == namespace
+                && worker.pod.metadata.name() == name
+                && !worker.is_gone
         };
         self.workers().find(is_it).ok_or_else(|| format!("pod '{name}.{namespace}' not found"))
     }

@@ -1,6 +1,7 @@
 //! Environment variables for the Services that exist when a container is created.
 //!
-//! Models `pkg/kubelet/envvars/envvars.go` and `getServiceEnvVarMap` in `pkg/kubelet/kubelet_pods.go`.
+//! Models `pkg/kubelet/envvars/envvars.go` and `getServiceEnvVarMap` in
+//! `pkg/kubelet/kubelet_pods.go`.
 
 use std::sync::Arc;
 
@@ -20,7 +21,12 @@ pub struct ServiceEnvCache {
 }
 
 impl ServiceEnvCache {
-    pub fn variables(&mut self, services: &Informer, namespace: &str, links: bool) -> ServiceVariables {
+    pub fn variables(
+        &mut self,
+        services: &Informer,
+        namespace: &str,
+        links: bool,
+    ) -> ServiceVariables {
         if self.revision != services.revision() {
             self.revision = services.revision();
             self.variables.clear();
@@ -38,7 +44,10 @@ fn linked_services(services: &Store, namespace: &str, links: bool) -> Vec<Arc<Se
     let api_service = services.get("default", "kubernetes");
     let has_own = links && services.get(namespace, "kubernetes").is_some();
     let own = services.in_namespace(namespace).filter(|_| links);
-    own.chain(api_service.filter(|_| !has_own)).filter_map(Object::get::<Service>).cloned().collect()
+    own.chain(api_service.filter(|_| !has_own))
+        .filter_map(Object::get::<Service>)
+        .cloned()
+        .collect()
 }
 
 fn service_variables(services: &[Arc<Service>]) -> Vec<(String, String)> {
@@ -61,7 +70,9 @@ fn add_service(service: &Service, variables: &mut Vec<(String, String)>) {
             put(&format!("SERVICE_PORT_{}", env_name(port_name)), port.port.to_string());
         }
     }
-    let url = |number: i32, protocol: &str| format!("{}://{}:{number}", protocol.to_lowercase(), url_host(ip));
+    let url = |number: i32, protocol: &str| {
+        format!("{}://{}:{number}", protocol.to_lowercase(), url_host(ip))
+    };
     put("PORT", url(first.port, first.protocol.as_deref().unwrap_or("TCP")));
     for port in ports {
         let protocol = port.protocol.as_deref().unwrap_or("TCP");

@@ -6,7 +6,9 @@ use std::sync::Arc;
 use podlab_client::CallId;
 use podlab_client::{Ctx, EventType, Informer, Recorder, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
-use podlab_machine::{ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins};
+use podlab_machine::{
+    ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins,
+};
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Pod};
 
@@ -146,7 +148,13 @@ impl Scope<'_, '_> {
         self.ctx.random.jitter(span, 50)
     }
 
-    pub fn pod_event(&mut self, pod: &Arc<Pod>, event_type: EventType, reason: &str, message: impl AsRef<str>) {
+    pub fn pod_event(
+        &mut self,
+        pod: &Arc<Pod>,
+        event_type: EventType,
+        reason: &str,
+        message: impl AsRef<str>,
+    ) {
         self.shared.recorder.pod_event(self.ctx, (pod, ""), event_type, reason, message.as_ref());
     }
 
@@ -159,7 +167,13 @@ impl Scope<'_, '_> {
         reason: &str,
         message: impl AsRef<str>,
     ) {
-        self.shared.recorder.pod_event(self.ctx, (pod, &field), event_type, reason, message.as_ref());
+        self.shared.recorder.pod_event(
+            self.ctx,
+            (pod, &field),
+            event_type,
+            reason,
+            message.as_ref(),
+        );
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.

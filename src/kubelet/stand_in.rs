@@ -1,4 +1,5 @@
-//! What a Pod expects of a container whose image is a stand-in. The real kubelet has no counterpart.
+//! What a Pod expects of a container whose image is a stand-in. The real kubelet has no
+//! counterpart.
 
 use podlab_machine::Expectations;
 use podlab_model::Pod;
@@ -6,25 +7,38 @@ use podlab_model::core::Container;
 use podlab_model::metav1::IntOrString;
 
 pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
-    let declared =
-        container.ports.iter().flatten().filter(|port| port.protocol.as_deref().is_none_or(|name| name == "TCP"));
+    let declared = container
+        .ports
+        .iter()
+        .flatten()
+        .filter(|port| port.protocol.as_deref().is_none_or(|name| name == "TCP"));
     let mut ports: Vec<i32> = declared.map(|port| port.container_port).collect();
     // A named port is among the declared ones.
-    let number = |port: &IntOrString| if let IntOrString::Int(number) = port { Some(*number) } else { None };
+    let number =
+        |port: &IntOrString| if let IntOrString::Int(number) = port { Some(*number) } else { None };
     let mut commands = Vec::new();
-    for probe in [&container.startup_probe, &container.readiness_probe, &container.liveness_probe].into_iter().flatten()
+    for probe in [&container.startup_probe, &container.readiness_probe, &container.liveness_probe]
+        .into_iter()
+        .flatten()
     {
         ports.extend(probe.http_get.as_ref().and_then(|get| number(&get.port)));
         ports.extend(probe.tcp_socket.as_ref().and_then(|tcp| number(&tcp.port)));
         ports.extend(probe.grpc.as_ref().map(|grpc| grpc.port));
         commands.extend(probe.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
-    for hook in container.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten() {
+    for hook in
+        container.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten()
+    {
         ports.extend(hook.http_get.as_ref().and_then(|get| number(&get.port)));
         commands.extend(hook.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
     let is_init = pod.spec.init_containers.iter().flatten().any(|init| init.name == container.name);
-    let is_batch = ports.is_empty() && pod.spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always");
+    let is_batch = ports.is_empty()
+        && pod.spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always");
     let completes = (is_init || is_batch) && container.restart_policy.as_deref() != Some("Always");
-    Expectations { ports: ports.into_iter().filter_map(|port| port.try_into().ok()).collect(), commands, completes }
+    Expectations {
+        ports: ports.into_iter().filter_map(|port| port.try_into().ok()).collect(),
+        commands,
+        completes,
+    }
 }

@@ -29,7 +29,9 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     let node = scope.node_name();
     let mut pod = manifest.clone();
     let name = pod.metadata.name().to_owned();
-    let namespace = Some(pod.metadata.namespace()).filter(|namespace| !namespace.is_empty()).unwrap_or("default");
+    let namespace = Some(pod.metadata.namespace())
+        .filter(|namespace| !namespace.is_empty())
+        .unwrap_or("default");
     let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
     pod.metadata.namespace = Some(namespace.to_owned());
     pod.metadata.name = Some(format!("{name}-{node}"));
@@ -50,8 +52,10 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
 
 /// A hash of 32 hexadecimal digits.
 fn hash(text: &str) -> String {
-    let fold =
-        |basis: u64| text.bytes().fold(basis, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
+    let fold = |basis: u64| {
+        text.bytes()
+            .fold(basis, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    };
     format!("{:016x}{:016x}", fold(0xcbf2_9ce4_8422_2325), fold(0x9e37_79b9_7f4a_7c15))
 }
 
@@ -59,7 +63,11 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
     let mut mirror = Pod::clone(pod);
     mirror.metadata.uid = None;
     let hash = pod.metadata.annotation(HASH_ANNOTATION).unwrap_or_default().to_owned();
-    mirror.metadata.annotations.get_or_insert_with(BTreeMap::new).insert(MIRROR_ANNOTATION.to_owned(), hash);
+    mirror
+        .metadata
+        .annotations
+        .get_or_insert_with(BTreeMap::new)
+        .insert(MIRROR_ANNOTATION.to_owned(), hash);
     if let Some(node) = scope.node() {
         mirror.metadata.owner_references = Some(vec![OwnerReference {
             api_version: "v1".to_owned(),
@@ -70,7 +78,11 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
             ..OwnerReference::default()
         }]);
     }
-    scope.ctx.record("create mirror", format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()), "");
+    scope.ctx.record(
+        "create mirror",
+        format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()),
+        "",
+    );
     let request = scope.ctx.request_with(Verb::Create, Object::Pod(Arc::new(mirror)));
     let ticket = scope.ctx.send(request);
     scope.shared.calls.insert(ticket, Call::Mirror(number));
@@ -84,7 +96,9 @@ pub fn is_mirror(pod: &Pod) -> bool {
 /// If a user deletes the mirror Pod, the kubelet creates it again.
 pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut Scope<'_, '_>) {
     let hash = worker.pod.metadata.annotation(HASH_ANNOTATION);
-    if let Some(outdated) = mirror.as_ref().filter(|mirror| mirror.metadata.annotation(MIRROR_ANNOTATION) != hash) {
+    if let Some(outdated) =
+        mirror.as_ref().filter(|mirror| mirror.metadata.annotation(MIRROR_ANNOTATION) != hash)
+    {
         return delete_mirror(outdated, scope);
     }
     let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
@@ -121,7 +135,8 @@ pub fn on_manifest_removed(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
 /// Deletes a mirror Pod without a grace period.
 fn delete_mirror(mirror: &Pod, scope: &mut Scope<'_, '_>) {
     let uid = mirror.metadata.uid().into();
-    let options = DeleteOptions { grace_period_seconds: Some(0), uid: Some(uid), ..DeleteOptions::default() };
+    let options =
+        DeleteOptions { grace_period_seconds: Some(0), uid: Some(uid), ..DeleteOptions::default() };
     let request = scope.ctx.request(Verb::Delete, Kind::Pod, mirror.metadata.namespace());
     scope.ctx.send(request.named(mirror.metadata.name()).body(Body::Delete(options)));
 }

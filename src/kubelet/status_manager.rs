@@ -26,7 +26,8 @@ impl PodWorker {
         self.report.final_phase = final_phase;
         if *self.report.status == status {
             // After a restart, the API server may already have this status.
-            if self.report.in_flight.is_none() && !self.report.is_stale && self.api_pod().is_some() {
+            if self.report.in_flight.is_none() && !self.report.is_stale && self.api_pod().is_some()
+            {
                 self.report.is_acknowledged = true;
             }
             return;
@@ -43,7 +44,8 @@ impl PodWorker {
     /// Returns whether the status can wait for the first container.
     fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
         let deadline = self.seen_at + FAST_START_SILENCE;
-        let is_starting = self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
+        let is_starting =
+            self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
         let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
         if !can_wait {
             scope.shared.silent.remove(&self.number);
@@ -57,8 +59,9 @@ impl PodWorker {
         true
     }
 
-    /// Sends the status again if the node controller has marked the Pod as not ready while the node was unreachable. That leaves
-    /// `ContainersReady` alone, which tells it from an earlier status of our own. Source: `needsReconcile`.
+    /// Sends the status again if the node controller has marked the Pod as not ready while the node
+    /// was unreachable. That leaves `ContainersReady` alone, which tells it from an earlier status
+    /// of our own. Source: `needsReconcile`.
     pub fn reconcile_readiness(&mut self, scope: &mut Scope<'_, '_>) {
         let is_marked = self.pod.status.holds("ContainersReady") && !self.pod.status.holds("Ready");
         if is_marked && self.report.is_acknowledged && self.report.status.holds("Ready") {
@@ -74,7 +77,8 @@ impl PodWorker {
             return;
         }
         let Some(api) = self.api_pod() else { return };
-        // Of the patch, the status and the uid count. Source: `pkg/util/pod/pod.go`, `preparePatchBytesForPodStatus`.
+        // Of the patch, the status and the uid count. Source: `pkg/util/pod/pod.go`,
+        // `preparePatchBytesForPodStatus`.
         let pod = Pod::with_status_only(api.metadata.clone(), Arc::clone(&self.report.status));
         let request = scope.ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace());
         let request = request.named(pod.metadata.shared_name()).part(Subresource::Status);
@@ -106,14 +110,23 @@ impl PodWorker {
     /// Deletes a terminated Pod from the API as soon as the API server has its final status.
     pub fn delete_when_reported(&mut self, scope: &mut Scope<'_, '_>) {
         let Some(api) = self.api_pod() else { return };
-        let is_done = self.stage == Stage::Terminated && self.report.is_acknowledged && !self.report.is_delete_sent;
+        let is_done = self.stage == Stage::Terminated
+            && self.report.is_acknowledged
+            && !self.report.is_delete_sent;
         let holds_volumes = !self.volumes.mounted.is_empty();
         if !is_done || holds_volumes || self.is_gone || !api.metadata.is_terminating() {
             return;
         }
         let uid = api.metadata.uid().into();
-        let options = DeleteOptions { grace_period_seconds: Some(0), uid: Some(uid), ..DeleteOptions::default() };
-        let request = scope.ctx.request(Verb::Delete, Kind::Pod, api.metadata.namespace()).named(api.metadata.name());
+        let options = DeleteOptions {
+            grace_period_seconds: Some(0),
+            uid: Some(uid),
+            ..DeleteOptions::default()
+        };
+        let request = scope
+            .ctx
+            .request(Verb::Delete, Kind::Pod, api.metadata.namespace())
+            .named(api.metadata.name());
         scope.ctx.record("remove from API", self.path(), "everything has stopped");
         let ticket = scope.ctx.send(request.body(Body::Delete(options)));
         scope.shared.calls.insert(ticket, Call::Delete(self.number));

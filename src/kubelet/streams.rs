@@ -1,13 +1,15 @@
 //! Streams between users and containers: followed logs, commands, attached terminals.
 //!
-//! Models `pkg/kubelet/server/server.go` and `pkg/kubelet/kubelet_pods.go`. The error messages are those that kubectl
-//! shows.
+//! Models `pkg/kubelet/server/server.go` and `pkg/kubelet/kubelet_pods.go`. The error messages are
+//! those that kubectl shows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use podlab_client::{ExecOptions, LogOptions, StreamChunk, Timer};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_machine::{ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions};
+use podlab_machine::{
+    ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions,
+};
 use podlab_model::Meta;
 use podlab_model::time;
 
@@ -15,8 +17,8 @@ use super::container_slot::ContainerSlot;
 use super::pod_worker::PodWorker;
 use super::shared::{Requester, Scope, purpose};
 
-/// How often a followed log is read. Upstream (`k8s.io/cri-client/pkg/logs`) reacts to inotify; this is the delay
-/// that a user sees.
+/// How often a followed log is read. Upstream (`k8s.io/cri-client/pkg/logs`) reacts to inotify;
+/// this is the delay that a user sees.
 const FOLLOW_PERIOD: SimDuration = SimDuration::from_millis(100);
 
 /// Identifies a stream for the caller that opened it.
@@ -68,23 +70,29 @@ struct FollowedLog {
 }
 
 impl Streams {
-    /// Takes the output since the last call, in order. A chunk with an exit code, or an error, is the last one of its
-    /// stream.
+    /// Takes the output since the last call, in order. A chunk with an exit code, or an error, is
+    /// the last one of its stream.
     pub fn take(&mut self) -> Vec<(StreamId, Result<StreamChunk, String>)> {
         let chunk = |piece: OutputPiece| StreamChunk {
             stdout: piece.stdout.into(),
             stderr: piece.stderr.into(),
             exit_code: piece.exit_code,
         };
-        std::mem::take(&mut self.output).into_iter().map(|(stream, result)| (stream, result.map(chunk))).collect()
+        std::mem::take(&mut self.output)
+            .into_iter()
+            .map(|(stream, result)| (stream, result.map(chunk)))
+            .collect()
     }
 
-    /// Joins output of the same instant into one piece. Standard output of a piece is read before standard error, so
-    /// pieces are not joined if that would change the order.
+    /// Joins output of the same instant into one piece. Standard output of a piece is read before
+    /// standard error, so pieces are not joined if that would change the order.
     fn push(&mut self, stream: StreamId, piece: OutputPiece) {
-        let keeps_order = |before: &OutputPiece| before.stderr.is_empty() || piece.stdout.is_empty();
+        let keeps_order =
+            |before: &OutputPiece| before.stderr.is_empty() || piece.stdout.is_empty();
         match self.output.last_mut() {
-            Some((last, Ok(before))) if *last == stream && before.exit_code.is_none() && keeps_order(before) => {
+            Some((last, Ok(before)))
+                if *last == stream && before.exit_code.is_none() && keeps_order(before) =>
+            {
                 before.stdout.extend(piece.stdout);
                 before.stderr.extend(piece.stderr);
                 before.exit_code = piece.exit_code;
@@ -102,9 +110,11 @@ impl Streams {
             MachineEventKind::ExecOutput { bytes, .. } => {
                 OutputPiece { stderr: bytes.to_vec(), ..OutputPiece::default() }
             }
-            MachineEventKind::ExecFinished { stdout, stderr, exit_code, .. } => {
-                OutputPiece { stdout: stdout.clone(), stderr: stderr.clone(), exit_code: Some(*exit_code) }
-            }
+            MachineEventKind::ExecFinished { stdout, stderr, exit_code, .. } => OutputPiece {
+                stdout: stdout.clone(),
+                stderr: stderr.clone(),
+                exit_code: Some(*exit_code),
+            },
             MachineEventKind::ExecFailed { error, .. } => {
                 let text = format!(
                     "Internal error occurred: Internal error occurred: error executing command in container: {error}"
@@ -130,21 +140,36 @@ impl Streams {
 ///
 /// # Errors
 /// The message of the API server.
-fn find_container<'a>(worker: &'a PodWorker, name: Option<&str>) -> Result<(usize, &'a ContainerSlot), String> {
+fn find_container<'a>(
+    worker: &'a PodWorker,
+    name: Option<&str>,
+) -> Result<(usize, &'a ContainerSlot), String> {
     let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
     let Some(name) = name.filter(|name| !name.is_empty()) else {
-        let mut apps =
-            worker.slots.iter().enumerate().filter(|(_, slot)| slot.role == super::container_slot::Role::App);
+        let mut apps = worker
+            .slots
+            .iter()
+            .enumerate()
+            .filter(|(_, slot)| slot.role == super::container_slot::Role::App);
         return match (apps.next(), apps.next()) {
             (Some(only), None) => Ok(only),
             _ => {
-                let names: Vec<_> =
-                    worker.pod.spec.containers.iter().map(|container| container.name.as_str()).collect();
-                Err(format!("a container name must be specified for pod {pod}, choose one of: [{}]", names.join(" ")))
+                let names: Vec<_> = worker
+                    .pod
+                    .spec
+                    .containers
+                    .iter()
+                    .map(|container| container.name.as_str())
+                    .collect();
+                Err(format!(
+                    "a container name must be specified for pod {pod}, choose one of: [{}]",
+                    names.join(" ")
+                ))
             }
         };
     };
-    let found = worker.slots.iter().enumerate().find(|(_, slot)| slot.spec(&worker.pod).name == name);
+    let found =
+        worker.slots.iter().enumerate().find(|(_, slot)| slot.spec(&worker.pod).name == name);
     found.ok_or_else(|| format!("container {name} is not valid for pod {pod}"))
 }
 
@@ -152,7 +177,11 @@ fn find_container<'a>(worker: &'a PodWorker, name: Option<&str>) -> Result<(usiz
 ///
 /// # Errors
 /// The message of the kubelet if there is no log.
-fn log_container(worker: &PodWorker, options: &LogOptions, machine: &Machine) -> Result<ContainerId, String> {
+fn log_container(
+    worker: &PodWorker,
+    options: &LogOptions,
+    machine: &Machine,
+) -> Result<ContainerId, String> {
     let (_, slot) = find_container(worker, options.container.as_deref())?;
     let name = &slot.spec(&worker.pod).name;
     let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
@@ -160,26 +189,31 @@ fn log_container(worker: &PodWorker, options: &LogOptions, machine: &Machine) ->
         // While a container waits for its restart, its last instance is the previous one.
         let waits = slot.reason.is_some() && slot.exit_code(machine).is_some();
         let previous = if waits { slot.current } else { slot.last };
-        return previous
-            .filter(|id| machine.container(*id).is_some())
-            .ok_or_else(|| format!("previous terminated container \"{name}\" in pod \"{pod}\" not found"));
+        return previous.filter(|id| machine.container(*id).is_some()).ok_or_else(|| {
+            format!("previous terminated container \"{name}\" in pod \"{pod}\" not found")
+        });
     }
-    if let Some(id) =
-        slot.current.filter(|id| machine.container(*id).is_some_and(|it| it.started_at.is_some() || it.exit.is_some()))
-    {
+    if let Some(id) = slot.current.filter(|id| {
+        machine.container(*id).is_some_and(|it| it.started_at.is_some() || it.exit.is_some())
+    }) {
         return Ok(id);
     }
     if let Some(last) = slot.last {
         return Ok(last);
     }
     let status = &worker.report.status;
-    let lists = [&status.container_statuses, &status.init_container_statuses, &status.ephemeral_container_statuses];
+    let lists = [
+        &status.container_statuses,
+        &status.init_container_statuses,
+        &status.ephemeral_container_statuses,
+    ];
     let statuses = lists.into_iter().flatten();
     let waiting = statuses
         .flatten()
         .find(|status| status.name == *name)
         .and_then(|status| status.state.as_ref()?.waiting.as_ref());
-    let reason = waiting.and_then(|waiting| waiting.reason.as_deref()).unwrap_or("ContainerCreating");
+    let reason =
+        waiting.and_then(|waiting| waiting.reason.as_deref()).unwrap_or("ContainerCreating");
     let why = match reason {
         "ErrImagePull" => "image can't be pulled",
         "ImagePullBackOff" => "trying and failing to pull image",
@@ -191,10 +225,17 @@ fn log_container(worker: &PodWorker, options: &LogOptions, machine: &Machine) ->
 /// The requested part of a log.
 ///
 /// # Errors
-/// The message of the kubelet, such as `container "c" in pod "p" is waiting to start: ContainerCreating`.
-pub fn logs(worker: &PodWorker, options: &LogOptions, machine: &Machine, now: SimTime) -> Result<String, String> {
+/// The message of the kubelet, such as `container "c" in pod "p" is waiting to start:
+/// ContainerCreating`.
+pub fn logs(
+    worker: &PodWorker,
+    options: &LogOptions,
+    machine: &Machine,
+    now: SimTime,
+) -> Result<String, String> {
     let id = log_container(worker, options, machine)?;
-    // The runtime keeps only one terminated instance. Source: `pod_container_deletor.go`, `MaxPerPodContainerCount`.
+    // The runtime keeps only one terminated instance. Source: `pod_container_deletor.go`,
+    // `MaxPerPodContainerCount`.
     let newest = worker.slots.iter().find(|slot| slot.last == Some(id));
     if newest.is_some_and(|slot| slot.exit_code(machine).is_some()) {
         return Ok(format!("unable to retrieve container logs for containerd://{id}"));
@@ -204,15 +245,20 @@ pub fn logs(worker: &PodWorker, options: &LogOptions, machine: &Machine, now: Si
     }
     let since = match options.since_time.as_deref().and_then(|text| text.parse().ok()) {
         Some(at) => Some(time::sim_time(at)),
-        None => options.since_seconds.map(|seconds| now.saturating_sub(SimDuration::from_secs(seconds))),
+        None => {
+            options.since_seconds.map(|seconds| now.saturating_sub(SimDuration::from_secs(seconds)))
+        }
     };
-    let mut lines: Vec<&LogLine> = machine.logs(id).filter(|line| since.is_none_or(|since| line.at >= since)).collect();
+    let mut lines: Vec<&LogLine> =
+        machine.logs(id).filter(|line| since.is_none_or(|since| line.at >= since)).collect();
     if let Some(tail) = options.tail {
         lines.drain(..lines.len().saturating_sub(tail));
     }
-    let mut text: String = lines.into_iter().map(|line| format_line(line, options.timestamps)).collect();
+    let mut text: String =
+        lines.into_iter().map(|line| format_line(line, options.timestamps)).collect();
     if let Some(limit) = options.limit_bytes {
-        let fits = (0..=limit.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
+        let fits =
+            (0..=limit.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
         text.truncate(fits);
     }
     Ok(text)
@@ -237,7 +283,8 @@ pub fn follow(
 ) -> Result<String, String> {
     let text = logs(worker, options, scope.machine, scope.ctx.now)?;
     let container = log_container(worker, options, scope.machine)?;
-    let lines_sent = scope.machine.container(container).map_or(0, |container| container.log.lines_written());
+    let lines_sent =
+        scope.machine.container(container).map_or(0, |container| container.log.lines_written());
     let follow = FollowedLog { container, timestamps: options.timestamps, lines_sent };
     scope.shared.streams.followed_logs.insert(stream, follow);
     scope.ctx.timer(FOLLOW_PERIOD, Timer::new(purpose::FOLLOW, stream.0));
@@ -250,12 +297,22 @@ pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
     let machine = &*scope.machine;
     let mut stdout = String::new();
     if let Some(container) = machine.container(follow.container) {
-        stdout.extend(container.log.lines_from(follow.lines_sent).map(|line| format_line(line, follow.timestamps)));
+        stdout.extend(
+            container
+                .log
+                .lines_from(follow.lines_sent)
+                .map(|line| format_line(line, follow.timestamps)),
+        );
         follow.lines_sent = container.log.lines_written();
     }
-    let has_ended = machine.container(follow.container).is_none_or(|container| container.exit.is_some());
+    let has_ended =
+        machine.container(follow.container).is_none_or(|container| container.exit.is_some());
     if !stdout.is_empty() || has_ended {
-        let piece = OutputPiece { stdout: stdout.into_bytes(), stderr: Vec::new(), exit_code: has_ended.then_some(0) };
+        let piece = OutputPiece {
+            stdout: stdout.into_bytes(),
+            stderr: Vec::new(),
+            exit_code: has_ended.then_some(0),
+        };
         scope.shared.streams.push(stream, piece);
     }
     if has_ended {
@@ -301,7 +358,8 @@ pub fn exec(
     let (index, id) = exec_target(worker, options, scope.machine)?;
     let argv: Vec<String> = options.command.iter().map(ToString::to_string).collect();
     let stdin = options.stdin.as_ref().map(|text| text.as_bytes().to_vec()).unwrap_or_default();
-    let live = options.live.then_some(StreamOptions { stdin: options.takes_stdin, tty: options.tty });
+    let live =
+        options.live.then_some(StreamOptions { stdin: options.takes_stdin, tty: options.tty });
     let cause = scope.ctx.record("exec", worker.container_path(index), argv.join(" "));
     let now = scope.now();
     let exec = scope.machine.exec(now, id, ExecConfig { argv, stdin, timeout: None, live }, cause);
@@ -335,11 +393,12 @@ pub fn attach(
     let takes_input = options.takes_stdin && spec.stdin == Some(true);
     let cause = scope.ctx.record("attach", worker.container_path(index), "");
     let now = scope.now();
-    let exec = scope.machine.attach(now, id, takes_input, cause).map_err(|error| error.to_string())?;
+    let exec =
+        scope.machine.attach(now, id, takes_input, cause).map_err(|error| error.to_string())?;
     scope.shared.owners.execs.insert(exec, Requester::Session(stream));
     scope.shared.streams.sessions.insert(stream, exec);
-    // The connection ends with the input of the user, unless the container waits for the end of its input
-    // (containerd's `internal/cri/io/container_io.go`, `Attach`).
+    // The connection ends with the input of the user, unless the container waits for the end of its
+    // input (containerd's `internal/cri/io/container_io.go`, `Attach`).
     let closes_input = spec.stdin_once == Some(true) && spec.tty != Some(true);
     if takes_input && !closes_input {
         scope.shared.streams.detachable.insert(stream);
@@ -364,10 +423,15 @@ pub fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, 
         StreamInput::Eof if scope.shared.streams.detachable.contains(&stream) => {
             scope.shared.streams.forget(stream);
             scope.machine.hang_up(now, exec, cause);
-            scope.shared.streams.push(stream, OutputPiece { exit_code: Some(0), ..OutputPiece::default() });
+            scope
+                .shared
+                .streams
+                .push(stream, OutputPiece { exit_code: Some(0), ..OutputPiece::default() });
         }
         StreamInput::Eof => scope.machine.close_stdin(now, exec),
-        StreamInput::Resize(columns, rows) => scope.machine.resize(now, exec, (*columns, *rows), cause),
+        StreamInput::Resize(columns, rows) => {
+            scope.machine.resize(now, exec, (*columns, *rows), cause)
+        }
         StreamInput::Closed => {
             scope.shared.streams.forget(stream);
             scope.machine.hang_up(now, exec, cause);

@@ -1,8 +1,10 @@
-//! The metrics endpoints of a kubelet: `/stats/summary`, `/metrics/resource` and `/metrics/cadvisor`.
+//! The metrics endpoints of a kubelet: `/stats/summary`, `/metrics/resource` and
+//! `/metrics/cadvisor`.
 //!
-//! Models `pkg/kubelet/server/stats/summary.go`, `pkg/kubelet/metrics/collectors/resource_metrics.go`, and those
-//! metrics of cAdvisor that dashboards use. **Not modelled:** page faults, inodes of volumes, network counters,
-//! system daemons.
+//! Models `pkg/kubelet/server/stats/summary.go`,
+//! `pkg/kubelet/metrics/collectors/resource_metrics.go`, and those metrics of cAdvisor that
+//! dashboards use. **Not modelled:** page faults, inodes of volumes, network counters, system
+//! daemons.
 
 use std::fmt::Write;
 
@@ -18,11 +20,18 @@ use super::kubelet::Kubelet;
 impl Kubelet {
     /// The response of the kubelet's HTTP server. `None` if the path does not exist.
     #[must_use]
-    pub fn http_get(&self, path: &str, machine: &mut Machine, now: SimTime) -> Option<(&'static str, String)> {
+    pub fn http_get(
+        &self,
+        path: &str,
+        machine: &mut Machine,
+        now: SimTime,
+    ) -> Option<(&'static str, String)> {
         const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
         machine.settle_cpu(now);
         match path.split('?').next().unwrap_or_default().trim_end_matches('/') {
-            "/stats/summary" => Some(("application/json", format!("{:#}", self.summary(machine, now)))),
+            "/stats/summary" => {
+                Some(("application/json", format!("{:#}", self.summary(machine, now))))
+            }
             "/metrics/resource" => Some((TEXT, self.resource_text(machine, now))),
             "/metrics/cadvisor" => Some((TEXT, self.cadvisor_text(machine, now))),
             "/healthz" => Some(("text/plain; charset=utf-8", "ok".to_owned())),
@@ -66,9 +75,11 @@ impl Kubelet {
             for (id, name, started) in running(worker, machine) {
                 let usage = machine.container_usage(id);
                 let spent = machine.container_cpu_micros(id);
-                (milli, micros, bytes) = (milli + usage.cpu_milli, micros + spent, bytes + usage.memory_bytes);
+                (milli, micros, bytes) =
+                    (milli + usage.cpu_milli, micros + spent, bytes + usage.memory_bytes);
                 (disk, count) = (disk + usage.disk_bytes, count + usage.processes);
-                let limit = machine.container(id).and_then(|container| container.config.memory_limit);
+                let limit =
+                    machine.container(id).and_then(|container| container.config.memory_limit);
                 let logs = machine.container(id).map_or(0, |container| container.log.bytes);
                 containers.push(json!({
                     "name": name,
@@ -106,8 +117,17 @@ impl Kubelet {
             "Cumulative cpu time consumed by the container in core-seconds",
         );
         for one in &metrics.containers {
-            let labels = format!("container={:?},namespace={:?},pod={:?}", &*one.name, &*one.namespace, &*one.pod);
-            write_sample(&mut text, "container_cpu_usage_seconds_total", &labels, &seconds(one.counters.cpu), millis);
+            let labels = format!(
+                "container={:?},namespace={:?},pod={:?}",
+                &*one.name, &*one.namespace, &*one.pod
+            );
+            write_sample(
+                &mut text,
+                "container_cpu_usage_seconds_total",
+                &labels,
+                &seconds(one.counters.cpu),
+                millis,
+            );
         }
         write_header(
             &mut text,
@@ -116,7 +136,10 @@ impl Kubelet {
             "Current working set of the container in bytes",
         );
         for one in &metrics.containers {
-            let labels = format!("container={:?},namespace={:?},pod={:?}", &*one.name, &*one.namespace, &*one.pod);
+            let labels = format!(
+                "container={:?},namespace={:?},pod={:?}",
+                &*one.name, &*one.namespace, &*one.pod
+            );
             write_sample(
                 &mut text,
                 "container_memory_working_set_bytes",
@@ -131,9 +154,26 @@ impl Kubelet {
             "counter",
             "Cumulative cpu time consumed by the node in core-seconds",
         );
-        write_sample(&mut text, "node_cpu_usage_seconds_total", "", &seconds(metrics.node.cpu), millis);
-        write_header(&mut text, "node_memory_working_set_bytes", "gauge", "Current working set of the node in bytes");
-        write_sample(&mut text, "node_memory_working_set_bytes", "", &metrics.node.memory.to_string(), millis);
+        write_sample(
+            &mut text,
+            "node_cpu_usage_seconds_total",
+            "",
+            &seconds(metrics.node.cpu),
+            millis,
+        );
+        write_header(
+            &mut text,
+            "node_memory_working_set_bytes",
+            "gauge",
+            "Current working set of the node in bytes",
+        );
+        write_sample(
+            &mut text,
+            "node_memory_working_set_bytes",
+            "",
+            &metrics.node.memory.to_string(),
+            millis,
+        );
         text
     }
 
@@ -152,21 +192,36 @@ impl Kubelet {
                 "Current memory usage in bytes, including all memory regardless of when it was accessed",
                 |machine, id| machine.container_usage(id).memory_bytes.to_string(),
             ),
-            ("container_memory_working_set_bytes", "gauge", "Current working set in bytes.", |machine, id| {
-                machine.container_usage(id).memory_bytes.to_string()
-            }),
-            ("container_spec_memory_limit_bytes", "gauge", "Memory limit for the container.", |machine, id| {
-                machine.container(id).and_then(|one| one.config.memory_limit).unwrap_or(0).to_string()
-            }),
+            (
+                "container_memory_working_set_bytes",
+                "gauge",
+                "Current working set in bytes.",
+                |machine, id| machine.container_usage(id).memory_bytes.to_string(),
+            ),
+            (
+                "container_spec_memory_limit_bytes",
+                "gauge",
+                "Memory limit for the container.",
+                |machine, id| {
+                    machine
+                        .container(id)
+                        .and_then(|one| one.config.memory_limit)
+                        .unwrap_or(0)
+                        .to_string()
+                },
+            ),
             (
                 "container_fs_usage_bytes",
                 "gauge",
                 "Number of bytes that are consumed by the container on this filesystem.",
                 |machine, id| machine.container_usage(id).disk_bytes.to_string(),
             ),
-            ("container_processes", "gauge", "Number of processes running inside the container.", |machine, id| {
-                machine.container_usage(id).processes.to_string()
-            }),
+            (
+                "container_processes",
+                "gauge",
+                "Number of processes running inside the container.",
+                |machine, id| machine.container_usage(id).processes.to_string(),
+            ),
         ];
         let mut text = String::new();
         for (name, kind, help, value) in families {
@@ -174,13 +229,22 @@ impl Kubelet {
             for worker in self.workers() {
                 let meta = &worker.pod.metadata;
                 for (id, container, _) in running(worker, machine) {
-                    let image = machine.container(id).map(|one| one.config.image.to_string()).unwrap_or_default();
+                    let image = machine
+                        .container(id)
+                        .map(|one| one.config.image.to_string())
+                        .unwrap_or_default();
                     let labels = format!(
                         "container={container:?},image={image:?},namespace={:?},pod={:?}",
                         meta.namespace(),
                         meta.name()
                     );
-                    write_sample(&mut text, name, &labels, &value(machine, id), timestamp(now).as_millisecond());
+                    write_sample(
+                        &mut text,
+                        name,
+                        &labels,
+                        &value(machine, id),
+                        timestamp(now).as_millisecond(),
+                    );
                 }
             }
         }
@@ -209,7 +273,8 @@ fn cpu(at: &str, milli: u64, micros: u64) -> Value {
 }
 
 fn memory(at: &str, bytes: u64, limit: Option<u64>) -> Value {
-    let mut stats = json!({"time": at, "usageBytes": bytes, "workingSetBytes": bytes, "rssBytes": bytes});
+    let mut stats =
+        json!({"time": at, "usageBytes": bytes, "workingSetBytes": bytes, "rssBytes": bytes});
     if let (Some(limit), Some(fields)) = (limit, stats.as_object_mut()) {
         fields.insert("availableBytes".into(), limit.saturating_sub(bytes).into());
     }

@@ -1,4 +1,5 @@
-//! Runs a Pod: compares its containers with the spec, and starts what is missing, one container after another.
+//! Runs a Pod: compares its containers with the spec, and starts what is missing, one container
+//! after another.
 //!
 //! Models `Kubelet.SyncPod` in `pkg/kubelet/kubelet.go` and `computePodActions` in
 //! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
@@ -14,7 +15,8 @@ use super::pod_worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use super::restart_policy;
 use super::shared::Scope;
 
-/// How often a Pod waits for the network of the node. Source: `pod_workers.go`, `backOffOnTransientErrorPeriod`.
+/// How often a Pod waits for the network of the node. Source: `pod_workers.go`,
+/// `backOffOnTransientErrorPeriod`.
 const NETWORK_RETRY: SimDuration = SimDuration::from_secs(1);
 
 impl PodWorker {
@@ -34,8 +36,8 @@ impl PodWorker {
             return;
         }
         if let Some(error) = self.network_error(scope) {
-            // Without its Node, the kubelet does not know the Pod CIDR yet. Upstream finds the plugin configuration
-            // on the disk.
+            // Without its Node, the kubelet does not know the Pod CIDR yet. Upstream finds the
+            // plugin configuration on the disk.
             if scope.node().is_some() {
                 let message = format!("network is not ready: {error}");
                 scope.pod_event(&self.pod, EventType::Warning, "NetworkNotReady", message);
@@ -61,7 +63,10 @@ impl PodWorker {
         scope.pod_event(&self.pod, EventType::Normal, "DeadlineExceeded", message);
         let (reason, message) = ("DeadlineExceeded".into(), message.into());
         self.activity = Activity::AwaitingRelist;
-        self.kill_pod(Termination { reason, message, grace: None, is_disruption: false, is_rejection: false }, scope);
+        self.kill_pod(
+            Termination { reason, message, grace: None, is_disruption: false, is_rejection: false },
+            scope,
+        );
     }
 
     fn network_error(&self, scope: &Scope<'_, '_>) -> Option<String> {
@@ -83,8 +88,9 @@ impl PodWorker {
 
     /// Creates the sandbox if necessary, and then starts the containers.
     pub fn on_volumes_mounted(&mut self, scope: &mut Scope<'_, '_>) {
-        let is_ready =
-            self.sandbox.is_some_and(|sandbox| scope.machine.sandbox(sandbox.id).is_some_and(|it| it.is_ready));
+        let is_ready = self
+            .sandbox
+            .is_some_and(|sandbox| scope.machine.sandbox(sandbox.id).is_some_and(|it| it.is_ready));
         if is_ready {
             self.sync_containers(scope);
             return;
@@ -106,9 +112,11 @@ impl PodWorker {
 
     /// A Pod whose containers have all succeeded needs no new sandbox.
     fn needs_sandbox(&self, machine: &Machine) -> bool {
-        self.slots.iter().filter(|slot| slot.role == Role::App).any(|slot| match slot.exit_code(machine) {
-            Some(code) => restart_policy::should_restart(&self.pod, slot.spec(&self.pod), code),
-            None => true,
+        self.slots.iter().filter(|slot| slot.role == Role::App).any(|slot| {
+            match slot.exit_code(machine) {
+                Some(code) => restart_policy::should_restart(&self.pod, slot.spec(&self.pod), code),
+                None => true,
+            }
         })
     }
 
@@ -148,14 +156,17 @@ impl PodWorker {
             }
             let spec = slot.spec(&self.pod);
             let name = &spec.name;
-            let changed =
-                slot.status(scope.machine).is_some_and(|status| Some(&*status.image) != spec.image.as_deref());
+            let changed = slot
+                .status(scope.machine)
+                .is_some_and(|status| Some(&*status.image) != spec.image.as_deref());
             let message: Option<Arc<str>> = match &slot.restart_reason {
                 Some(message) => Some(Arc::clone(message)),
-                None if changed => Some(format!("Container {name} definition changed, will be restarted").into()),
-                None => {
-                    slot.resizes_by_restart(spec).then(|| format!("Container {name} resize requires restart").into())
+                None if changed => {
+                    Some(format!("Container {name} definition changed, will be restarted").into())
                 }
+                None => slot
+                    .resizes_by_restart(spec)
+                    .then(|| format!("Container {name} resize requires restart").into()),
             };
             if let Some(message) = message {
                 let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
@@ -173,13 +184,20 @@ impl PodWorker {
             !slot.is_reset && container.is_some_and(|container| sandbox == Some(container.sandbox))
         };
         let has_begun = self.slots.iter().any(|slot| slot.role == Role::App && is_here(slot));
-        let is_new = |(_, slot): &(usize, &ContainerSlot)| slot.role == Role::Ephemeral && slot.current.is_none();
-        let mut start: Vec<usize> = self.slots.iter().enumerate().filter(is_new).map(|(index, _)| index).collect();
+        let is_new = |(_, slot): &(usize, &ContainerSlot)| {
+            slot.role == Role::Ephemeral && slot.current.is_none()
+        };
+        let mut start: Vec<usize> =
+            self.slots.iter().enumerate().filter(is_new).map(|(index, _)| index).collect();
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
             // After a new sandbox, all containers run again, including init containers.
             let is_stale = slot.is_reset || (slot.role == Role::Init && !is_here(slot));
-            let (state, code) = if is_stale { (None, None) } else { (slot.state(machine), slot.exit_code(machine)) };
+            let (state, code) = if is_stale {
+                (None, None)
+            } else {
+                (slot.state(machine), slot.exit_code(machine))
+            };
             let spec = slot.spec(&self.pod);
             match slot.role {
                 Role::Init if has_begun || slot.is_done => {}
@@ -207,7 +225,9 @@ impl PodWorker {
                     }
                 }
                 Role::App => match code {
-                    Some(code) if restart_policy::should_restart(&self.pod, spec, code) => start.push(index),
+                    Some(code) if restart_policy::should_restart(&self.pod, spec, code) => {
+                        start.push(index)
+                    }
                     None if state.is_none() => start.push(index),
                     _ => {}
                 },
@@ -249,14 +269,21 @@ impl PodWorker {
         let message = format!("back-off {wait} restarting failed container={name} pod={full}");
         self.set_waiting_reason(index, "CrashLoopBackOff", message);
         self.retry_within(remaining);
-        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a second later.
+        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
+        // second later.
         self.refresh_after(SimDuration::from_secs(1), scope);
         true
     }
 
     /// Sets the reason that the next status shows.
-    pub fn set_waiting_reason(&mut self, slot: usize, reason: &'static str, message: impl Into<Arc<str>>) {
-        self.slots[slot].reason = Some(super::container_slot::WaitingReason { reason, message: message.into() });
+    pub fn set_waiting_reason(
+        &mut self,
+        slot: usize,
+        reason: &'static str,
+        message: impl Into<Arc<str>>,
+    ) {
+        self.slots[slot].reason =
+            Some(super::container_slot::WaitingReason { reason, message: message.into() });
     }
 
     /// Records that a container could not be started, and retries later.
@@ -268,7 +295,13 @@ impl PodWorker {
         scope: &mut Scope<'_, '_>,
     ) {
         let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Warning, "Failed", format!("Error: {message}"));
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Warning,
+            "Failed",
+            format!("Error: {message}"),
+        );
         self.set_waiting_reason(slot, reason, message);
         self.retry(scope);
     }
@@ -289,7 +322,9 @@ impl PodWorker {
                     self.start_next(scope);
                 }
             }
-            (Stage::Sync, Activity::Container(slot, Step::ReadingObjects)) => self.create_container(slot, scope),
+            (Stage::Sync, Activity::Container(slot, Step::ReadingObjects)) => {
+                self.create_container(slot, scope)
+            }
             (Stage::Sync, _) => self.refresh_volumes(scope),
             _ => {}
         }
@@ -313,6 +348,12 @@ impl PodWorker {
     pub fn note_not_modelled(&mut self, id: ContainerId, note: &str, scope: &mut Scope<'_, '_>) {
         let Some(slot) = self.slots.iter().find(|slot| slot.current == Some(id)) else { return };
         let field = slot.field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Normal, "NotModelled", format!("podlab: {note}"));
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Normal,
+            "NotModelled",
+            format!("podlab: {note}"),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Terminates a Pod: stops its containers, tears down the sandbox, reports the final status, deletes it from the API.
+//! Terminates a Pod: stops its containers, tears down the sandbox, reports the final status,
+//! deletes it from the API.
 //!
 //! Models `SyncTerminatingPod` and `SyncTerminatedPod` in `pkg/kubelet/kubelet.go`.
 
@@ -12,8 +13,8 @@ use podlab_model::Meta;
 use super::pod_worker::{Activity, BACK_OFF_PERIOD, PodWorker, Source, Stage, Step, Termination};
 use super::shared::Scope;
 
-/// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended. Otherwise it is 1.5
-/// times the grace period.
+/// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended.
+/// Otherwise it is 1.5 times the grace period.
 const KILL_TIMEOUT_MIN: u64 = 10;
 
 /// Source: `pkg/apis/core/v1/defaults.go`, `DefaultTerminationGracePeriodSeconds`.
@@ -28,14 +29,22 @@ impl PodWorker {
 
     /// The grace period of the deletion, or of the eviction, or of the spec; at least one second.
     fn termination_grace(&self) -> u64 {
-        let of_deletion = self.pod.metadata.common().deletion_grace_period_seconds.map(|grace| grace.max(0) as u64);
+        let of_deletion = self
+            .pod
+            .metadata
+            .common()
+            .deletion_grace_period_seconds
+            .map(|grace| grace.max(0) as u64);
         let of_ending = self.termination.as_ref().and_then(|termination| termination.grace);
         of_deletion.or(of_ending).unwrap_or_else(|| self.spec_grace()).max(1)
     }
 
-    /// Reports an evicted Pod that has not ended in time. Source: `killPodNow` in `pkg/kubelet/pod_workers.go`.
+    /// Reports an evicted Pod that has not ended in time. Source: `killPodNow` in
+    /// `pkg/kubelet/pod_workers.go`.
     pub fn check_kill_timeout(&mut self, scope: &mut Scope<'_, '_>) {
-        if self.kill_timeout_at.take_if(|at| *at <= scope.now()).is_some() && self.stage == Stage::Terminating {
+        if self.kill_timeout_at.take_if(|at| *at <= scope.now()).is_some()
+            && self.stage == Stage::Terminating
+        {
             let message = "Container runtime did not kill the pod within specified grace period.";
             scope.pod_event(&self.pod, EventType::Warning, "ExceededGracePeriod", message);
         }
@@ -44,11 +53,16 @@ impl PodWorker {
     /// Ends a Pod that nobody deleted: an eviction, a deadline, a rejection.
     pub fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
         if self.stage == Stage::Sync && self.termination.is_none() {
-            scope.ctx.record("end pod", self.path(), format!("{}: {}", termination.reason, termination.message));
+            scope.ctx.record(
+                "end pod",
+                self.path(),
+                format!("{}: {}", termination.reason, termination.message),
+            );
             self.cause = scope.cause();
             if termination.is_disruption || &*termination.reason == "Evicted" {
                 let grace = termination.grace.unwrap_or_else(|| self.spec_grace());
-                let at = scope.now() + SimDuration::from_secs((grace + grace / 2).max(KILL_TIMEOUT_MIN));
+                let at =
+                    scope.now() + SimDuration::from_secs((grace + grace / 2).max(KILL_TIMEOUT_MIN));
                 self.kill_timeout_at = Some(at);
                 scope.wake(self.number, at);
             }
@@ -70,8 +84,10 @@ impl PodWorker {
         if self.stage == Stage::Sync {
             self.stage = Stage::Terminating;
             let is_at_rest = self.activity == Activity::Idle && self.sandbox.is_some();
-            let is_rejected = self.termination.as_ref().is_some_and(|termination| termination.is_rejection);
-            self.activity = if is_at_rest || is_rejected { Activity::Idle } else { Activity::AwaitingRelist };
+            let is_rejected =
+                self.termination.as_ref().is_some_and(|termination| termination.is_rejection);
+            self.activity =
+                if is_at_rest || is_rejected { Activity::Idle } else { Activity::AwaitingRelist };
             self.to_start.clear();
             self.step_at = None;
             self.sync_at = None;
@@ -92,7 +108,8 @@ impl PodWorker {
         let grace = self.grace.unwrap_or(1);
         for slot in 0..self.slots.len() {
             if self.slots[slot].kill.is_none() && self.slots[slot].is_running(scope.machine) {
-                let message = format!("Stopping container {}", self.slots[slot].spec(&self.pod).name);
+                let message =
+                    format!("Stopping container {}", self.slots[slot].spec(&self.pod).name);
                 self.begin_kill(slot, &message, grace, scope);
             }
         }
@@ -115,7 +132,8 @@ impl PodWorker {
     /// Retries later if the network plugin fails.
     pub fn tear_down_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         self.step_at = None;
-        let teardown_error = scope.shared.network.teardown_error().filter(|_| !self.is_host_network());
+        let teardown_error =
+            scope.shared.network.teardown_error().filter(|_| !self.is_host_network());
         if let (Some(why), Some(sandbox)) = (teardown_error, self.sandbox) {
             let message = format!(
                 "error killing pod: failed to \"KillPodSandbox\" for \"{}\" with KillPodSandboxError: \"rpc error: code = Unknown desc = failed to destroy network for sandbox \\\"{}\\\": {}\"",
@@ -155,7 +173,9 @@ impl PodWorker {
     }
 
     pub fn on_exit(&mut self, id: ContainerId, scope: &mut Scope<'_, '_>) {
-        let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else { return };
+        let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else {
+            return;
+        };
         let state = &mut self.slots[slot];
         state.kill = None;
         state.restart_reason = None;

@@ -1,5 +1,5 @@
-//! The volume manager: mounts the volumes of a Pod before its first container starts, and unmounts them after the
-//! last one ended.
+//! The volume manager: mounts the volumes of a Pod before its first container starts, and unmounts
+//! them after the last one ended.
 //!
 //! Models `pkg/kubelet/volumemanager/` and the retry times of `pkg/volume/util/operationexecutor`.
 
@@ -8,18 +8,21 @@ use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType, Subresource, Verb};
 use podlab_engine::{SimDuration, SimTime, VecMap};
-use podlab_machine::{Lookup, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest};
+use podlab_machine::{
+    Lookup, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest,
+};
 use podlab_model::{Kind, Object, Pod};
 
 use super::object_cache::ObjectCache;
 use super::pod_worker::{Activity, PodWorker, Stage};
 use super::shared::{PodNumber, Scope};
 
-/// The shortest and longest wait after a failed operation. Source: `pkg/util/goroutinemap/exponentialbackoff`.
+/// The shortest and longest wait after a failed operation. Source:
+/// `pkg/util/goroutinemap/exponentialbackoff`.
 const RETRY_FIRST: SimDuration = SimDuration::from_millis(500);
 const RETRY_LONGEST: SimDuration = SimDuration::from_secs(122);
-/// Files of a ConfigMap volume are updated at the next sync of the Pod, after this time at the latest. Source:
-/// `syncFrequency`.
+/// Files of a ConfigMap volume are updated at the next sync of the Pod, after this time at the
+/// latest. Source: `syncFrequency`.
 const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
 
 #[derive(Clone, Debug, Default)]
@@ -66,7 +69,8 @@ impl PodWorker {
             return Vec::new();
         }
         let wanted = mounted_names(&self.pod);
-        let is_missing = |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
+        let is_missing =
+            |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
         (0..volumes.len())
             .filter(|index| volumes[*index].image.is_none() && is_missing(&volumes[*index].name))
             .collect()
@@ -80,12 +84,17 @@ impl PodWorker {
         for index in self.missing_volumes() {
             let volume = &volumes[index];
             let name: Arc<str> = volume.name.as_str().into();
-            if self.volumes.failures.get(&name).is_some_and(|(_, again_at)| *again_at > scope.now()) {
+            if self.volumes.failures.get(&name).is_some_and(|(_, again_at)| *again_at > scope.now())
+            {
                 continue;
             }
-            let result = with_plugins(self.number, &pod, index, scope, |plugins, request, objects, machine| {
-                plugins.set_up(request, objects, machine)
-            });
+            let result = with_plugins(
+                self.number,
+                &pod,
+                index,
+                scope,
+                |plugins, request, objects, machine| plugins.set_up(request, objects, machine),
+            );
             if result.is_err() {
                 self.advise(index, scope);
             }
@@ -97,7 +106,9 @@ impl PodWorker {
                     self.expand_volume(index, scope);
                 }
                 Err(VolumeError::Wait) => {}
-                Err(VolumeError::Process(error)) => invalid.push((pod.volume_name(&volume.name).to_owned(), error)),
+                Err(VolumeError::Process(error)) => {
+                    invalid.push((pod.volume_name(&volume.name).to_owned(), error))
+                }
                 Err(error) => self.mount_failed(name, &error, scope),
             }
         }
@@ -111,11 +122,12 @@ impl PodWorker {
     }
 
     fn advise(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
-        let advice = with_plugins(self.number, &self.pod, index, scope, |plugins, request, objects, _| {
-            plugins
-                .advice(request, objects)
-                .map(|advice| format!("podlab: volume \"{}\" {advice}", request.volume.name))
-        });
+        let advice =
+            with_plugins(self.number, &self.pod, index, scope, |plugins, request, objects, _| {
+                plugins
+                    .advice(request, objects)
+                    .map(|advice| format!("podlab: volume \"{}\" {advice}", request.volume.name))
+            });
         if let Some(advice) = advice.filter(|_| !self.volumes.advised.contains(&index)) {
             self.volumes.advised.push(index);
             scope.pod_event(&self.pod, EventType::Normal, "Advice", advice);
@@ -124,15 +136,29 @@ impl PodWorker {
 
     /// Grows the file system of a mounted volume whose disk has grown.
     fn expand_volume(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
-        let claim = with_plugins(self.number, &self.pod, index, scope, |plugins, request, objects, machine| {
-            plugins.expand(request, objects, machine)
-        });
+        let claim = with_plugins(
+            self.number,
+            &self.pod,
+            index,
+            scope,
+            |plugins, request, objects, machine| plugins.expand(request, objects, machine),
+        );
         let Some(claim) = claim else { return };
-        let volume = claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
-        let message = format!("MountVolume.NodeExpandVolume succeeded for volume \"{volume}\" {}", scope.node_name());
+        let volume =
+            claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
+        let message = format!(
+            "MountVolume.NodeExpandVolume succeeded for volume \"{volume}\" {}",
+            scope.node_name()
+        );
         let claim = Object::from(claim);
         for about in [&Object::Pod(Arc::clone(&self.pod)), &claim] {
-            scope.shared.recorder.event(scope.ctx, about, EventType::Normal, "FileSystemResizeSuccessful", &*message);
+            scope.shared.recorder.event(
+                scope.ctx,
+                about,
+                EventType::Normal,
+                "FileSystemResizeSuccessful",
+                &*message,
+            );
         }
         let request = scope.ctx.request_with(Verb::Update, claim).part(Subresource::Status);
         scope.ctx.send_and_forget(request);
@@ -145,11 +171,15 @@ impl PodWorker {
         let pod = Arc::clone(&self.pod);
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         let missing = self.missing_volumes();
-        let unmounted =
-            missing.iter().map(|index| pod.volume_name(&volumes[*index].name)).collect::<Vec<_>>().join(" ");
+        let unmounted = missing
+            .iter()
+            .map(|index| pod.volume_name(&volumes[*index].name))
+            .collect::<Vec<_>>()
+            .join(" ");
         let names = invalid.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" ");
         let errors: Vec<_> = invalid.iter().map(|(_, error)| error.as_str()).collect();
-        let errors = if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
+        let errors =
+            if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
         let message = format!(
             "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[], failed to process volumes=[{names}]: {errors}"
         );
@@ -167,12 +197,21 @@ impl PodWorker {
                 scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
             }
             VolumeError::NotModelled(note) => {
-                scope.pod_event(&self.pod, EventType::Warning, "NotModelled", format!("podlab: {note}"));
+                scope.pod_event(
+                    &self.pod,
+                    EventType::Warning,
+                    "NotModelled",
+                    format!("podlab: {note}"),
+                );
             }
             VolumeError::Wait | VolumeError::Process(_) => {}
         }
         let entry = self.volumes.failures.entry(name).or_insert((SimDuration::ZERO, SimTime::ZERO));
-        let wait = if entry.0 == SimDuration::ZERO { RETRY_FIRST } else { (entry.0 * 2).min(RETRY_LONGEST) };
+        let wait = if entry.0 == SimDuration::ZERO {
+            RETRY_FIRST
+        } else {
+            (entry.0 * 2).min(RETRY_LONGEST)
+        };
         let at = scope.now() + wait;
         *entry = (wait, at);
         scope.wake(self.number, at);
@@ -182,7 +221,11 @@ impl PodWorker {
     pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         let is_retry_due = self.volumes.failures.values().any(|(_, at)| *at <= now);
-        if self.stage == Stage::Sync && self.activity == Activity::Mounting && is_retry_due && self.step_at.is_none() {
+        if self.stage == Stage::Sync
+            && self.activity == Activity::Mounting
+            && is_retry_due
+            && self.step_at.is_none()
+        {
             self.try_mount(scope);
         }
         if self.volumes.refresh_at.take_if(|at| *at <= now).is_some() {
@@ -190,9 +233,14 @@ impl PodWorker {
         }
     }
 
-    /// Updates the files of ConfigMap, Secret and similar volumes, and the size of file systems, within a minute.
+    /// Updates the files of ConfigMap, Secret and similar volumes, and the size of file systems,
+    /// within a minute.
     pub fn refresh_volumes(&mut self, scope: &mut Scope<'_, '_>) {
-        let may_change = self.volumes.mounted.values().any(|mounted| mounted.is_live || mounted.device.is_some());
+        let may_change = self
+            .volumes
+            .mounted
+            .values()
+            .any(|mounted| mounted.is_live || mounted.device.is_some());
         if may_change && self.volumes.refresh_at.is_none() {
             let wait = scope.ctx.random.between(SimDuration::from_secs(1), REFRESH_LONGEST);
             let at = scope.now() + wait;
@@ -212,10 +260,17 @@ impl PodWorker {
         let pod = Arc::clone(&self.pod);
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         for (index, volume) in volumes.iter().enumerate() {
-            if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|mounted| mounted.is_live) {
-                with_plugins(self.number, &pod, index, scope, |plugins, request, objects, machine| {
-                    plugins.refresh(request, objects, machine);
-                });
+            if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|mounted| mounted.is_live)
+            {
+                with_plugins(
+                    self.number,
+                    &pod,
+                    index,
+                    scope,
+                    |plugins, request, objects, machine| {
+                        plugins.refresh(request, objects, machine);
+                    },
+                );
             } else if self.volumes.mounted.contains_key(volume.name.as_str()) {
                 self.expand_volume(index, scope);
             }

@@ -1,4 +1,5 @@
-//! The volume plugin interface: traits that keep the kubelet and the volume plugins independent of each other.
+//! The volume plugin interface: traits that keep the kubelet and the volume plugins independent of
+//! each other.
 //!
 //! Corresponds to `pkg/volume/plugins.go` and the CSI node service.
 
@@ -54,7 +55,8 @@ pub enum VolumeCleanup {
     Nothing,
     /// Delete it with the Pod.
     Pod(VolumeHandle),
-    /// A cluster disk, and the Pod volume that uses it: write its contents back to the cluster's storage.
+    /// A cluster disk, and the Pod volume that uses it: write its contents back to the cluster's
+    /// storage.
     Disk(VolumeHandle, Arc<str>),
 }
 
@@ -65,7 +67,8 @@ pub enum VolumeError {
     Wait,
     /// The volume's spec cannot be resolved: `error processing PVC default/data: PVC is not bound`.
     Process(String),
-    /// An operation failed: `MountVolume.SetUp`, `MountVolume.MountDevice`…, the name of what failed, and the error.
+    /// An operation failed: `MountVolume.SetUp`, `MountVolume.MountDevice`…, the name of what
+    /// failed, and the error.
     Operation(&'static str, String, String),
     /// podlab does not model this type of volume.
     NotModelled(String),
@@ -80,10 +83,16 @@ pub trait VolumePlugins {
         machine: &mut Machine,
     ) -> Result<MountedVolume, VolumeError>;
 
-    /// podlab's own advice on a volume that cannot be mounted in this cluster, to follow the volume's name in a sentence.
-    fn advice(&self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects) -> Option<String>;
+    /// podlab's own advice on a volume that cannot be mounted in this cluster, to follow the
+    /// volume's name in a sentence.
+    fn advice(
+        &self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+    ) -> Option<String>;
 
-    /// Grows the file system of a mounted volume if its claim waits for that. Returns the claim with the status to write.
+    /// Grows the file system of a mounted volume if its claim waits for that. Returns the claim
+    /// with the status to write.
     fn expand(
         &mut self,
         request: &VolumeRequest<'_>,
@@ -92,13 +101,23 @@ pub trait VolumePlugins {
     ) -> Option<PersistentVolumeClaim>;
 
     /// What a container reports about its node in `zone`, if it is a running CSI node plugin.
-    fn node_plugin(&self, container: ContainerId, zone: Option<&str>, machine: &Machine) -> Option<CSINodeDriver>;
+    fn node_plugin(
+        &self,
+        container: ContainerId,
+        zone: Option<&str>,
+        machine: &Machine,
+    ) -> Option<CSINodeDriver>;
 
     /// Brings the files of a live volume up to date.
-    fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine);
+    fn refresh(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    );
 
-    /// Makes a copy of one file or folder of a live volume: a container that mounts it by `subPath` does not see changes.
-    /// Returns whether there is such a file.
+    /// Makes a copy of one file or folder of a live volume: a container that mounts it by `subPath`
+    /// does not see changes. Returns whether there is such a file.
     fn snapshot_sub_path(
         &mut self,
         mounted: &MountedVolume,
@@ -110,6 +129,7 @@ pub trait VolumePlugins {
     /// Unmounts a volume once its Pod is gone.
     fn tear_down(&mut self, mounted: &MountedVolume, machine: &mut Machine);
 
-    /// Flushes the machine's writes to cluster disks, and fetches other machines' writes to shared disks.
+    /// Flushes the machine's writes to cluster disks, and fetches other machines' writes to shared
+    /// disks.
     fn sync_disks(&mut self, machine: &mut Machine);
 }

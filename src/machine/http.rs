@@ -1,15 +1,25 @@
-//! HTTP/1.1 as text, for clients and servers in containers: request lines, status lines and query strings.
+//! HTTP/1.1 as text, for clients and servers in containers: request lines, status lines and query
+//! strings.
 
 use crate::cri::{HttpRequest, HttpResponse};
 
 /// `None` unless the bytes begin with a request line.
 pub(crate) fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     let text = std::str::from_utf8(bytes).ok()?;
-    let (head, body) = text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
+    let (head, body) =
+        text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
     let mut lines = head.lines();
-    let [method, path, "HTTP/1.0" | "HTTP/1.1"] = lines.next()?.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let [method, path, "HTTP/1.0" | "HTTP/1.1"] = lines.next()?.split(' ').collect::<Vec<_>>()[..]
+    else {
+        return None;
+    };
     let headers = lines.filter_map(parse_header).collect();
-    Some(HttpRequest { method: method.into(), headers, body: body.into(), ..HttpRequest::get(port, path) })
+    Some(HttpRequest {
+        method: method.into(),
+        headers,
+        body: body.into(),
+        ..HttpRequest::get(port, path)
+    })
 }
 
 /// Requests in other protocols have no such path.
@@ -22,8 +32,13 @@ pub(crate) fn format_request(request: &HttpRequest) -> Vec<u8> {
     if !is_http(request) {
         return request.body.clone();
     }
-    let headers: String = request.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-    [format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path).as_bytes(), &request.body].concat()
+    let headers: String =
+        request.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    [
+        format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path).as_bytes(),
+        &request.body,
+    ]
+    .concat()
 }
 
 /// `None` unless the bytes begin with a status line.
@@ -45,9 +60,13 @@ pub(crate) fn parse_header(line: &str) -> Option<(String, String)> {
 
 /// The status line, the headers and the empty line after them.
 pub(crate) fn format_head(response: &HttpResponse) -> String {
-    let headers: String = response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    let headers: String =
+        response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
     let (status, length) = (response.status, response.body.len());
-    format!("HTTP/1.1 {status} {}\r\n{headers}Content-Length: {length}\r\n\r\n", reason_phrase(status))
+    format!(
+        "HTTP/1.1 {status} {}\r\n{headers}Content-Length: {length}\r\n\r\n",
+        reason_phrase(status)
+    )
 }
 
 /// The reply to bytes that are not HTTP. Source: Go, `net/http/server.go`.
@@ -67,7 +86,10 @@ pub(crate) fn split_target(target: &str) -> (&str, &str) {
 pub(crate) fn parameter(request: &HttpRequest, name: &str) -> String {
     let form = std::str::from_utf8(&request.body).unwrap_or_default();
     let mut pairs = form.split('&').chain(split_target(&request.path).1.split('&'));
-    pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('=')).map(url_decode).unwrap_or_default()
+    pairs
+        .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
+        .map(url_decode)
+        .unwrap_or_default()
 }
 
 /// In a path, unlike in a query, `+` is no space.

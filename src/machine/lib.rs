@@ -1,18 +1,23 @@
-//! A simulated Linux host for the kubelet: processes, signals, files, images, memory and the container runtime.
+//! A simulated Linux host for the kubelet: processes, signals, files, images, memory and the
+//! container runtime.
 //!
-//! Inputs are runtime calls ([`cri`]), each with a time and a cause, and the passing of time ([`Machine::advance`]). Outputs
-//! are [`MachineEvent`]s. A container runs either shell scripts, interpreted in virtual time ([`shell`]), or programs of the
-//! image catalogue, described as data ([`image`]). Models Linux with cgroup v2 and containerd 2.x
+//! Inputs are runtime calls ([`cri`]), each with a time and a cause, and the passing of time
+//! ([`Machine::advance`]). Outputs are [`MachineEvent`]s. A container runs either shell scripts,
+//! interpreted in virtual time ([`shell`]), or programs of the image catalogue, described as data
+//! ([`image`]). Models Linux with cgroup v2 and containerd 2.x
 //! (<https://kubernetes.io/docs/concepts/containers/cri/>).
 //!
-//! **Invariants.** A machine is a value: a clone is a checkpoint, and nothing in it is a thread or a clock. It knows
-//! nothing of Pods beyond what a CRI runtime is told. An idle machine has nothing on its agenda. What is shared by all
-//! machines (catalogue, image layers) is behind `Arc`; file trees are copied on write.
+//! **Invariants.** A machine is a value: a clone is a checkpoint, and nothing in it is a thread or
+//! a clock. It knows nothing of Pods beyond what a CRI runtime is told. An idle machine has nothing
+//! on its agenda. What is shared by all machines (catalogue, image layers) is behind `Arc`; file
+//! trees are copied on write.
 //!
-//! **Not modelled.** Instruction-level CPU, raw terminals, job control, ptrace, SELinux, user namespaces, swap.
-//! An unknown command fails as in a shell (`not found`, 127) and emits a [`MachineEventKind::NotModelled`].
+//! **Not modelled.** Instruction-level CPU, raw terminals, job control, ptrace, SELinux, user
+//! namespaces, swap. An unknown command fails as in a shell (`not found`, 127) and emits a
+//! [`MachineEventKind::NotModelled`].
 //!
-//! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`], [`program`], [`data`], [`shell`], [`command`], [`runtime`].
+//! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`],
+//! [`program`], [`data`], [`shell`], [`command`], [`runtime`].
 
 pub mod command;
 pub mod cri;
@@ -32,7 +37,9 @@ pub mod shell;
 pub mod signal;
 
 pub use cri::*;
-pub use csi::{Lookup, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects, VolumePlugins, VolumeRequest};
+pub use csi::{
+    Lookup, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects, VolumePlugins, VolumeRequest,
+};
 pub use image::Catalogue;
 pub use runtime::Machine;
 pub use runtime::ledger::Ledger;

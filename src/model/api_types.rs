@@ -1,7 +1,8 @@
-//! Field metadata from the Go declarations of the API types: protobuf numbers, pointers, patch strategies, list types, enum
-//! values.
+//! Field metadata from the Go declarations of the API types: protobuf numbers, pointers, patch
+//! strategies, list types, enum values.
 //!
-//! The data is in `assets/kubernetes/fields.txt`, which `fields.py` in the same folder generates from the Kubernetes sources.
+//! The data is in `assets/kubernetes/fields.txt`, which `fields.py` in the same folder generates
+//! from the Kubernetes sources.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -169,7 +170,8 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
     if is_map {
         word = words.next()?;
     }
-    let (word, is_always_serialized) = word.strip_suffix('!').map_or((word, false), |word| (word, true));
+    let (word, is_always_serialized) =
+        word.strip_suffix('!').map_or((word, false), |word| (word, true));
     let (word, is_pointer) = word.strip_prefix('*').map_or((word, false), |word| (word, true));
     let (cardinality, type_) = parse_type(package, word);
     let mut field = Field {
@@ -189,8 +191,11 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
             "list" => field.list_type = Some(value.split(':').collect()),
             "map" => field.map_type = Some(value),
             "patch" => {
-                field.patch =
-                    Some(value.split_once(':').map_or((value, None), |(strategy, key)| (strategy, Some(key))));
+                field.patch = Some(
+                    value
+                        .split_once(':')
+                        .map_or((value, None), |(strategy, key)| (strategy, Some(key))),
+                );
             }
             _ => {}
         }
@@ -199,8 +204,9 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
 }
 
 fn parse_type(package: &'static str, word: &'static str) -> (Cardinality, Type) {
-    let (word, cardinality) =
-        word.strip_prefix("[]").map_or((word, Cardinality::Single), |word| (word, Cardinality::List));
+    let (word, cardinality) = word
+        .strip_prefix("[]")
+        .map_or((word, Cardinality::Single), |word| (word, Cardinality::List));
     let type_ = match word {
         "string" => Type::Text,
         "bool" => Type::Bool,
@@ -223,8 +229,12 @@ mod tests {
     fn field_lines_are_parsed_completely() {
         let table = Fields::get();
         let container = table.message(("k8s.io.api.core.v1", "Container")).unwrap();
-        let field_named = |name: &str| container.fields.iter().find(|field| field.json == Some(name)).unwrap();
-        assert_eq!(field_named("ports").list_type.as_deref(), Some(["map", "containerPort", "protocol"].as_slice()));
+        let field_named =
+            |name: &str| container.fields.iter().find(|field| field.json == Some(name)).unwrap();
+        assert_eq!(
+            field_named("ports").list_type.as_deref(),
+            Some(["map", "containerPort", "protocol"].as_slice())
+        );
         assert_eq!(field_named("ports").patch, Some(("merge", Some("containerPort"))));
         assert_eq!(field_named("imagePullPolicy").enum_values, ["Always", "IfNotPresent", "Never"]);
         assert!(field_named("livenessProbe").is_pointer && !field_named("resources").is_pointer);
@@ -233,13 +243,23 @@ mod tests {
     #[test]
     fn kinds_lead_to_their_messages_and_shared_kinds_to_meta() {
         let table = Fields::get();
-        assert_eq!(table.message_for_kind("apps/v1", "Deployment"), Some(("k8s.io.api.apps.v1", "Deployment")));
-        assert_eq!(table.message_for_kind("policy/v1", "DeleteOptions"), Some((META, "DeleteOptions")));
+        assert_eq!(
+            table.message_for_kind("apps/v1", "Deployment"),
+            Some(("k8s.io.api.apps.v1", "Deployment"))
+        );
+        assert_eq!(
+            table.message_for_kind("policy/v1", "DeleteOptions"),
+            Some((META, "DeleteOptions"))
+        );
         assert_eq!(table.message_for_kind("apps/v1", "Gizmo"), None);
     }
 
     /// Includes the fields of inlined messages.
-    fn collect_json_names(table: &Fields, id: MessageId, into: &mut std::collections::BTreeSet<&'static str>) {
+    fn collect_json_names(
+        table: &Fields,
+        id: MessageId,
+        into: &mut std::collections::BTreeSet<&'static str>,
+    ) {
         for field in &table.message(id).unwrap().fields {
             match (field.json, field.type_) {
                 (Some(name), _) => drop(into.insert(name)),
@@ -261,7 +281,8 @@ mod tests {
                 let mut fields = std::collections::BTreeSet::new();
                 collect_json_names(table, id, &mut fields);
                 // In protobuf, `apiVersion` and `kind` are in the envelope, not in the message.
-                let is_own = |name: &&str| !["apiVersion", "kind"].contains(name) || fields.contains(name);
+                let is_own =
+                    |name: &&str| !["apiVersion", "kind"].contains(name) || fields.contains(name);
                 let expected = properties.keys().map(String::as_str).filter(is_own).collect();
                 assert_eq!(fields, expected, "{name}");
                 compared += 1;

@@ -4,11 +4,14 @@ use super::core::{PersistentVolumeClaim, Volume};
 use super::metav1::WireQuantity;
 use super::{Meta, Pod, Quantity};
 
-/// The claim behind a volume of a Pod: the one it names, or the one that is created for a generic ephemeral volume.
+/// The claim behind a volume of a Pod: the one it names, or the one that is created for a generic
+/// ephemeral volume.
 #[must_use]
 pub fn name_for(pod: &Pod, volume: &Volume) -> Option<String> {
     let named = volume.persistent_volume_claim.as_ref().map(|source| source.claim_name.clone());
-    named.or_else(|| volume.ephemeral.as_ref().map(|_| format!("{}-{}", pod.metadata.name(), volume.name)))
+    named.or_else(|| {
+        volume.ephemeral.as_ref().map(|_| format!("{}-{}", pod.metadata.name(), volume.name))
+    })
 }
 
 /// The size that a bound claim asks for, if that is more than it has.

@@ -1,9 +1,11 @@
-//! Conversion between storage and served API versions: Events in `events.k8s.io/v1`, HorizontalPodAutoscalers in
-//! `autoscaling/v1`.
+//! Conversion between storage and served API versions: Events in `events.k8s.io/v1`,
+//! HorizontalPodAutoscalers in `autoscaling/v1`.
 //!
-//! Source: `pkg/apis/core/v1/conversion.go`, `pkg/apis/events/v1/conversion.go`, `pkg/apis/autoscaling/v1/conversion.go`.
+//! Source: `pkg/apis/core/v1/conversion.go`, `pkg/apis/events/v1/conversion.go`,
+//! `pkg/apis/autoscaling/v1/conversion.go`.
 //!
-//! **Simplified:** `autoscaling/v1` shows only the CPU utilization metric; upstream keeps the others in annotations.
+//! **Simplified:** `autoscaling/v1` shows only the CPU utilization metric; upstream keeps the
+//! others in annotations.
 
 use serde_json::{Map, Value, json};
 
@@ -60,13 +62,18 @@ fn rename<const COUNT: usize>(fields: &mut Map<String, Value>, names: [(&str, &s
 
 fn autoscaler_to_stored(fields: &mut Map<String, Value>) {
     if let Some(spec) = fields.get_mut("spec").and_then(Value::as_object_mut)
-        && let Some(percent) = spec.remove("targetCPUUtilizationPercentage").filter(|percent| !percent.is_null())
+        && let Some(percent) =
+            spec.remove("targetCPUUtilizationPercentage").filter(|percent| !percent.is_null())
     {
         let target = json!({"type": "Utilization", "averageUtilization": percent});
-        spec.insert("metrics".into(), json!([{"type": "Resource", "resource": {"name": "cpu", "target": target}}]));
+        spec.insert(
+            "metrics".into(),
+            json!([{"type": "Resource", "resource": {"name": "cpu", "target": target}}]),
+        );
     }
     if let Some(status) = fields.get_mut("status").and_then(Value::as_object_mut)
-        && let Some(percent) = status.remove("currentCPUUtilizationPercentage").filter(|percent| !percent.is_null())
+        && let Some(percent) =
+            status.remove("currentCPUUtilizationPercentage").filter(|percent| !percent.is_null())
     {
         let current = json!({"averageUtilization": percent});
         let metric = json!({"type": "Resource", "resource": {"name": "cpu", "current": current}});
@@ -77,7 +84,9 @@ fn autoscaler_to_stored(fields: &mut Map<String, Value>) {
 fn autoscaler_to_v1(fields: &mut Map<String, Value>) {
     let cpu = |metrics: Option<Value>, path: &str| {
         let metrics = metrics.and_then(|metrics| metrics.as_array().cloned()).unwrap_or_default();
-        let found = metrics.into_iter().find(|metric| metric.pointer("/resource/name") == Some(&json!("cpu")));
+        let found = metrics
+            .into_iter()
+            .find(|metric| metric.pointer("/resource/name") == Some(&json!("cpu")));
         found.and_then(|metric| metric.pointer(path).cloned())
     };
     if let Some(spec) = fields.get_mut("spec").and_then(Value::as_object_mut) {
@@ -89,7 +98,8 @@ fn autoscaler_to_v1(fields: &mut Map<String, Value>) {
         let percent = cpu(status.remove("currentMetrics"), "/resource/current/averageUtilization");
         status.remove("conditions");
         status.entry("currentReplicas").or_insert_with(|| json!(0));
-        status.extend(percent.map(|percent| ("currentCPUUtilizationPercentage".to_owned(), percent)));
+        status
+            .extend(percent.map(|percent| ("currentCPUUtilizationPercentage".to_owned(), percent)));
     }
 }
 
@@ -100,8 +110,7 @@ mod tests {
     #[test]
     fn an_autoscaler_round_trips_through_v1() {
         let kind = Kind::HorizontalPodAutoscaler;
-        let v1 =
-            json!({"apiVersion": "autoscaling/v1", "spec": {"maxReplicas": 3, "targetCPUUtilizationPercentage": 60}});
+        let v1 = json!({"apiVersion": "autoscaling/v1", "spec": {"maxReplicas": 3, "targetCPUUtilizationPercentage": 60}});
         let mut value = v1.clone();
         to_stored(kind, &mut value);
         assert_eq!(value["apiVersion"], "autoscaling/v2");
@@ -114,7 +123,10 @@ mod tests {
     fn an_event_has_other_names_in_its_own_group() {
         let mut value = json!({"apiVersion": "v1", "message": "hello", "count": 2});
         to_served(Kind::Event, "events.k8s.io/v1", &mut value);
-        assert_eq!(value, json!({"apiVersion": "events.k8s.io/v1", "note": "hello", "deprecatedCount": 2}));
+        assert_eq!(
+            value,
+            json!({"apiVersion": "events.k8s.io/v1", "note": "hello", "deprecatedCount": 2})
+        );
         to_stored(Kind::Event, &mut value);
         assert_eq!(value, json!({"apiVersion": "v1", "message": "hello", "count": 2}));
     }

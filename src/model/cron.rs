@@ -1,4 +1,5 @@
-//! Cron schedules for CronJobs: five fields, month and weekday names, steps, and descriptors such as `@daily`.
+//! Cron schedules for CronJobs: five fields, month and weekday names, steps, and descriptors such
+//! as `@daily`.
 //!
 //! Models `ParseStandard` of `robfig/cron/v3`, including its error messages.
 
@@ -13,7 +14,8 @@ pub struct CronError(String);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct BitSet {
     bits: u64,
-    /// Whether the field was `*`. If day-of-month or day-of-week is `*`, only the other one applies.
+    /// Whether the field was `*`. If day-of-month or day-of-week is `*`, only the other one
+    /// applies.
     is_star: bool,
 }
 
@@ -38,7 +40,8 @@ const MONTHS: Bounds = Bounds {
     high: 12,
     names: &["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"],
 };
-const WEEKDAYS: Bounds = Bounds { low: 0, high: 6, names: &["sun", "mon", "tue", "wed", "thu", "fri", "sat"] };
+const WEEKDAYS: Bounds =
+    Bounds { low: 0, high: 6, names: &["sun", "mon", "tue", "wed", "thu", "fri", "sat"] };
 
 /// Descriptors and their five-field equivalents. Source: `parseDescriptor`.
 const DESCRIPTORS: [(&str, &str); 7] = [
@@ -76,7 +79,10 @@ impl Schedule {
         let fields: Vec<&str> = text.split_whitespace().collect();
         let [minutes, hours, days, months, weekdays] = fields[..] else {
             let found = fields.len();
-            return Err(CronError(format!("expected exactly 5 fields, found {found}: [{}]", fields.join(" "))));
+            return Err(CronError(format!(
+                "expected exactly 5 fields, found {found}: [{}]",
+                fields.join(" ")
+            )));
         };
         Ok(Self {
             minutes: parse_field(minutes, &MINUTES)?,
@@ -91,15 +97,20 @@ impl Schedule {
     #[must_use]
     pub fn has_day(&self, day: u32, month: u32, weekday: u32) -> bool {
         let (by_day, by_weekday) = (self.days.contains(day), self.weekdays.contains(weekday));
-        let is_day =
-            if self.days.is_star || self.weekdays.is_star { by_day && by_weekday } else { by_day || by_weekday };
+        let is_day = if self.days.is_star || self.weekdays.is_star {
+            by_day && by_weekday
+        } else {
+            by_day || by_weekday
+        };
         self.months.contains(month) && is_day
     }
 
     /// Whether the schedule fires at this minute; `weekday` 0 is Sunday.
     #[must_use]
     pub fn is_due(&self, minute: u32, hour: u32, day: u32, month: u32, weekday: u32) -> bool {
-        self.minutes.contains(minute) && self.hours.contains(hour) && self.has_day(day, month, weekday)
+        self.minutes.contains(minute)
+            && self.hours.contains(hour)
+            && self.has_day(day, month, weekday)
     }
 }
 
@@ -163,11 +174,13 @@ fn parse_number_or_name(text: &str, bounds: &Bounds) -> Result<u32, CronError> {
 
 fn parse_number(text: &str) -> Result<u32, CronError> {
     match text.parse::<i64>() {
-        Ok(number) if number < 0 => Err(CronError(format!("negative number ({number}) not allowed: {text}"))),
-        Ok(number) => Ok(u32::try_from(number).unwrap_or(u32::MAX)),
-        Err(_) => {
-            Err(CronError(format!("failed to parse int from {text}: strconv.Atoi: parsing {text:?}: invalid syntax")))
+        Ok(number) if number < 0 => {
+            Err(CronError(format!("negative number ({number}) not allowed: {text}")))
         }
+        Ok(number) => Ok(u32::try_from(number).unwrap_or(u32::MAX)),
+        Err(_) => Err(CronError(format!(
+            "failed to parse int from {text}: strconv.Atoi: parsing {text:?}: invalid syntax"
+        ))),
     }
 }
 
@@ -183,7 +196,10 @@ mod tests {
     fn errors_match_the_go_parser() {
         assert_eq!(parse_error("61 3 * * *"), "end of range (61) above maximum (59): 61");
         assert_eq!(parse_error("* * *"), "expected exactly 5 fields, found 3: [* * *]");
-        assert_eq!(parse_error("x * * * *"), "failed to parse int from x: strconv.Atoi: parsing \"x\": invalid syntax");
+        assert_eq!(
+            parse_error("x * * * *"),
+            "failed to parse int from x: strconv.Atoi: parsing \"x\": invalid syntax"
+        );
         assert_eq!(parse_error("* * 0 * *"), "beginning of range (0) below minimum (1): 0");
         assert_eq!(parse_error("*/0 * * * *"), "step of range should be a positive number: */0");
         assert_eq!(parse_error("@often"), "unrecognized descriptor: @often");

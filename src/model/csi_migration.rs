@@ -1,11 +1,12 @@
-//! CSI migration: the API still accepts the in-tree disk types of GCE and AWS, and components translate them to CSI volumes.
+//! CSI migration: the API still accepts the in-tree disk types of GCE and AWS, and components
+//! translate them to CSI volumes.
 //!
 //! Models `staging/src/k8s.io/csi-translation-lib/plugins`.
 
 use super::Meta;
 use super::core::{
-    AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource, PersistentVolume,
-    Volume,
+    AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
+    PersistentVolume, Volume,
 };
 
 pub const GCE_PD_DRIVER: &str = "pd.csi.storage.gke.io";
@@ -34,7 +35,10 @@ pub fn inline_source(volume: &Volume) -> Option<CSIPersistentVolumeSource> {
 #[must_use]
 pub fn persistent_source(volume: &PersistentVolume) -> Option<CSIPersistentVolumeSource> {
     let spec = volume.spec.as_ref()?;
-    let gce = spec.gce_persistent_disk.as_ref().map(|disk| gce_pd(disk, volume.metadata.label(ZONE_LABEL)));
+    let gce = spec
+        .gce_persistent_disk
+        .as_ref()
+        .map(|disk| gce_pd(disk, volume.metadata.label(ZONE_LABEL)));
     gce.or_else(|| spec.aws_elastic_block_store.as_ref().map(aws_ebs)).or_else(|| spec.csi.clone())
 }
 
@@ -47,7 +51,11 @@ pub fn disk_name(handle: &str) -> &str {
 fn gce_pd(disk: &GCEPersistentDiskVolumeSource, zone: Option<&str>) -> CSIPersistentVolumeSource {
     CSIPersistentVolumeSource {
         driver: GCE_PD_DRIVER.to_owned(),
-        volume_handle: format!("projects/UNSPECIFIED/zones/{}/disks/{}", zone.unwrap_or("UNSPECIFIED"), disk.pd_name),
+        volume_handle: format!(
+            "projects/UNSPECIFIED/zones/{}/disks/{}",
+            zone.unwrap_or("UNSPECIFIED"),
+            disk.pd_name
+        ),
         fs_type: disk.fs_type.clone(),
         read_only: disk.read_only,
         ..CSIPersistentVolumeSource::default()

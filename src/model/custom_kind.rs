@@ -1,8 +1,8 @@
 //! Kinds declared by CustomResourceDefinitions (CRDs).
 //!
-//! A [`CustomKind`] points to the description of one version of one CRD. Descriptions are interned by content for the life of
-//! the process, so the same CRD has the same pointer in every fork of the world. The order of interning never matters, because
-//! kinds are compared by group and plural.
+//! A [`CustomKind`] points to the description of one version of one CRD. Descriptions are interned
+//! by content for the life of the process, so the same CRD has the same pointer in every fork of
+//! the world. The order of interning never matters, because kinds are compared by group and plural.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -13,7 +13,8 @@ use std::sync::{Mutex, PoisonError};
 use super::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionNames,
     CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceSubresourceScale,
-    CustomResourceSubresourceStatus, CustomResourceSubresources, JSONSchemaProps, WebhookConversion,
+    CustomResourceSubresourceStatus, CustomResourceSubresources, JSONSchemaProps,
+    WebhookConversion,
 };
 use super::jsonpath::Template;
 use super::kind::{Column, Kind, KindInfo, Scope};
@@ -93,7 +94,8 @@ impl CustomKind {
         format!("{}.{}", self.0.info.plural, self.0.info.group)
     }
 
-    /// The minimal CRD spec that identifies the kind, as stored in the journal. The rest is looked up where the kind is served.
+    /// The minimal CRD spec that identifies the kind, as stored in the journal. The rest is looked
+    /// up where the kind is served.
     pub(super) fn definition_spec(self) -> CustomResourceDefinitionSpec {
         let info = &self.0.info;
         let owned = |texts: &[&str]| Some(texts.iter().map(|text| (*text).to_owned()).collect());
@@ -107,7 +109,11 @@ impl CustomKind {
                 categories: owned(info.categories),
                 list_kind: None,
             },
-            scope: if info.scope == Scope::Cluster { "Cluster".into() } else { "Namespaced".into() },
+            scope: if info.scope == Scope::Cluster {
+                "Cluster".into()
+            } else {
+                "Namespaced".into()
+            },
             versions: vec![CustomResourceDefinitionVersion {
                 name: info.version.into(),
                 served: true,
@@ -159,7 +165,8 @@ impl fmt::Debug for CustomKind {
     }
 }
 
-/// The kinds that a definition declares, one for each version that is served, the preferred one first.
+/// The kinds that a definition declares, one for each version that is served, the preferred one
+/// first.
 #[must_use]
 pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
     kinds_of_spec(&definition.spec)
@@ -171,14 +178,19 @@ pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
     // Serializing plain data cannot fail.
     let content = serde_json::to_string(spec).unwrap_or_default();
     let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
-    let infos = *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));
+    let infos =
+        *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));
     infos.iter().map(|info| Kind::Custom(CustomKind(info))).collect()
 }
 
 /// Whether a definition has been accepted, so that its objects are served.
 #[must_use]
 pub fn is_established(definition: &CustomResourceDefinition) -> bool {
-    let conditions = definition.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
+    let conditions = definition
+        .status
+        .as_ref()
+        .and_then(|status| status.conditions.as_deref())
+        .unwrap_or_default();
     conditions.iter().any(|one| one.type_ == "Established" && one.status == "True")
 }
 
@@ -188,7 +200,11 @@ fn build_infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
     versions.sort_by_key(|version| version_sort_key(&version.name));
     let group = leak_str(&spec.group);
     let names: Vec<&'static str> = versions.iter().map(|version| leak_str(&version.name)).collect();
-    versions.iter().zip(&names).map(|(version, name)| build_info(spec, version, group, name, &names)).collect()
+    versions
+        .iter()
+        .zip(&names)
+        .map(|(version, name)| build_info(spec, version, group, name, &names))
+        .collect()
 }
 
 fn build_info(
@@ -207,11 +223,16 @@ fn build_info(
         (false, Some(_)) => &["scale"],
         (true, Some(_)) => &["scale", "status"],
     };
-    let also: Vec<_> = all.iter().filter(|other| **other != name).map(|other| (group, *other)).collect();
+    let also: Vec<_> =
+        all.iter().filter(|other| **other != name).map(|other| (group, *other)).collect();
     let singular = names.singular.clone().unwrap_or_else(|| names.kind.to_lowercase());
-    let selectable =
-        version.selectable_fields.iter().flatten().map(|field| leak_str(field.json_path.trim_start_matches('.')));
-    let (columns, cells) = printer_columns(version.additional_printer_columns.as_deref().unwrap_or_default());
+    let selectable = version
+        .selectable_fields
+        .iter()
+        .flatten()
+        .map(|field| leak_str(field.json_path.trim_start_matches('.')));
+    let (columns, cells) =
+        printer_columns(version.additional_printer_columns.as_deref().unwrap_or_default());
     CustomInfo {
         info: KindInfo {
             name: leak_str(&names.kind),
@@ -231,13 +252,19 @@ fn build_info(
         schema: version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.clone()),
         has_status,
         scale,
-        selectable_fields: ["metadata.name", "metadata.namespace"].into_iter().chain(selectable).collect(),
+        selectable_fields: ["metadata.name", "metadata.namespace"]
+            .into_iter()
+            .chain(selectable)
+            .collect(),
         conversion: spec.conversion.as_ref().and_then(|conversion| conversion.webhook.clone()),
     }
 }
 
-/// The Name column, then the additional printer columns, or Age if there are none. Source: `apiextensions/…/tableconvertor.go`.
-fn printer_columns(definitions: &[CustomResourceColumnDefinition]) -> (Vec<Column>, Vec<CellSource>) {
+/// The Name column, then the additional printer columns, or Age if there are none. Source:
+/// `apiextensions/…/tableconvertor.go`.
+fn printer_columns(
+    definitions: &[CustomResourceColumnDefinition],
+) -> (Vec<Column>, Vec<CellSource>) {
     let mut columns = vec![Column { name: "Name", wide: false }];
     let mut cells = Vec::new();
     for one in definitions {
@@ -261,7 +288,8 @@ fn leak_list(texts: Option<&[String]>) -> &'static [&'static str] {
     Vec::leak(texts.unwrap_or_default().iter().map(|text| leak_str(text)).collect())
 }
 
-/// Stable versions before betas before alphas, newest first; names of any other form last, by the alphabet.
+/// Stable versions before betas before alphas, newest first; names of any other form last, by the
+/// alphabet.
 /// Source: `apimachinery/pkg/version/helpers.go`.
 fn version_sort_key(version: &str) -> (u8, std::cmp::Reverse<(u32, u32)>, String) {
     let parsed = || -> Option<(u8, u32, u32)> {

@@ -28,11 +28,16 @@ impl CustomObject {
         Self { kind, metadata: ObjectMeta::default(), fields: Map::new() }
     }
 
-    /// Decodes an object. Fields that are not in the schema are pruned and their paths added to `unknown`.
+    /// Decodes an object. Fields that are not in the schema are pruned and their paths added to
+    /// `unknown`.
     ///
     /// # Errors
     /// If the value is not an object or its metadata is invalid.
-    pub fn from_value(kind: CustomKind, value: Value, unknown: &mut Vec<String>) -> Result<Self, DecodeError> {
+    pub fn from_value(
+        kind: CustomKind,
+        value: Value,
+        unknown: &mut Vec<String>,
+    ) -> Result<Self, DecodeError> {
         let Value::Object(mut fields) = value else {
             return Err(DecodeError { path: String::new(), message: "expected an object".into() });
         };
@@ -40,8 +45,9 @@ impl CustomObject {
         fields.remove("kind");
         let metadata = fields.remove("metadata").unwrap_or_else(|| Value::Object(Map::new()));
         let mut unknown_in_metadata = Vec::new();
-        let metadata = read::<ObjectMeta>(metadata, &mut unknown_in_metadata)
-            .map_err(|error| DecodeError { path: format!("metadata.{}", error.path), message: error.message })?;
+        let metadata = read::<ObjectMeta>(metadata, &mut unknown_in_metadata).map_err(|error| {
+            DecodeError { path: format!("metadata.{}", error.path), message: error.message }
+        })?;
         unknown.extend(unknown_in_metadata.into_iter().map(|path| format!("metadata.{path}")));
         if let Some(schema) = &kind.definition().schema {
             let mut whole = Value::Object(fields);

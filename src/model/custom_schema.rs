@@ -74,7 +74,8 @@ pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
         Value::Object(fields) => {
             for (name, schema) in schema.properties.iter().flatten() {
                 let Some(default) = &schema.default else { continue };
-                let is_null = fields.get(name).is_some_and(Value::is_null) && schema.nullable != Some(true);
+                let is_null =
+                    fields.get(name).is_some_and(Value::is_null) && schema.nullable != Some(true);
                 if is_null || !fields.contains_key(name) {
                     fields.insert(name.clone(), default.0.clone());
                 }
@@ -111,7 +112,10 @@ mod tests {
             "list": [{"a": "1", "b": "2"}]}});
         let mut unknown = Vec::new();
         prune(&mut value, &schema(), "", &mut unknown);
-        assert_eq!(value, json!({"spec": {"size": 1, "free": {"any": 1}, "map": {"k": "v"}, "list": [{"a": "1"}]}}));
+        assert_eq!(
+            value,
+            json!({"spec": {"size": 1, "free": {"any": 1}, "map": {"k": "v"}, "list": [{"a": "1"}]}})
+        );
         unknown.sort();
         assert_eq!(unknown, ["other", "spec.list[0].b", "spec.odd"]);
     }

@@ -20,7 +20,8 @@ pub struct DecodeError {
 /// # Errors
 /// When either is missing or no such kind is served, or when a field has the wrong type.
 pub fn decode(value: Value, unknown: &mut Vec<String>) -> Result<Object, DecodeError> {
-    let text = |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let text =
+        |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let (api_version, kind) = (text("apiVersion"), text("kind"));
     let error = |message: String| DecodeError { path: String::new(), message };
     if kind.is_empty() {

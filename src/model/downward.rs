@@ -57,8 +57,8 @@ pub fn container<'a>(pod: &'a Pod, name: &str) -> Option<&'a Container> {
     pod.spec.containers.iter().chain(inits).find(|container| container.name == name)
 }
 
-/// Resolves a `resourceFieldRef` (`limits.cpu`) in units of `divisor`, rounded up. An unset limit defaults to the node's
-/// allocatable amount.
+/// Resolves a `resourceFieldRef` (`limits.cpu`) in units of `divisor`, rounded up. An unset limit
+/// defaults to the node's allocatable amount.
 ///
 /// # Errors
 /// If the resource is unsupported or a quantity is invalid.
@@ -78,8 +78,12 @@ pub fn resource(
     };
     let set = map.and_then(|map| map.get(name)).map(|quantity| quantity.0.clone());
     let text = set.or_else(|| allocatable.get(name).filter(|_| list == "limits").cloned());
-    let amount = Quantity::parse(text.as_deref().unwrap_or("0")).map_err(|error| error.to_string())?;
-    let divisor = divisor.map(|divisor| divisor.0.as_str()).filter(|text| !matches!(*text, "" | "0")).unwrap_or("1");
+    let amount =
+        Quantity::parse(text.as_deref().unwrap_or("0")).map_err(|error| error.to_string())?;
+    let divisor = divisor
+        .map(|divisor| divisor.0.as_str())
+        .filter(|text| !matches!(*text, "" | "0"))
+        .unwrap_or("1");
     let divisor = Quantity::parse(divisor).map_err(|error| error.to_string())?;
     let units = if name == "cpu" {
         amount.milli_value().unsigned_abs().div_ceil(divisor.milli_value().unsigned_abs().max(1))
@@ -109,7 +113,9 @@ mod tests {
         assert!(resolve("spec.priority").is_err());
         let container = container(pod, "c").unwrap();
         let allocatable = BTreeMap::from([("memory".to_owned(), "4Gi".to_owned())]);
-        let amount = |path, divisor: &str| resource(container, path, Some(&WireQuantity(divisor.into())), &allocatable);
+        let amount = |path, divisor: &str| {
+            resource(container, path, Some(&WireQuantity(divisor.into())), &allocatable)
+        };
         assert_eq!(amount("limits.cpu", "1"), Ok("2".to_owned()));
         assert_eq!(amount("limits.cpu", "1m"), Ok("1500".to_owned()));
         assert_eq!(amount("requests.memory", "1Mi"), Ok("64".to_owned()));

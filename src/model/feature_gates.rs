@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "PascalCase", deny_unknown_fields, default)]
 pub struct FeatureGates {
-    /// Whether a StatefulSet may replace several Pods at a time. Beta and off; without it `maxUnavailable` is dropped.
+    /// Whether a StatefulSet may replace several Pods at a time. Beta and off; without it
+    /// `maxUnavailable` is dropped.
     pub max_unavailable_stateful_set: bool,
 }

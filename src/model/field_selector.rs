@@ -21,7 +21,9 @@ pub enum FieldSelectorError {
     #[error("field label not supported: {0}")]
     NotSupported(String),
     /// Unsupported field, for a kind that supports only name and namespace.
-    #[error("\"{0}\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"")]
+    #[error(
+        "\"{0}\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\""
+    )]
     NotKnown(String),
 }
 
@@ -47,8 +49,9 @@ impl FieldSelector {
         let mut parts = split_terms(selector);
         parts.sort_unstable();
         let terms = parts.into_iter().filter(|part| !part.is_empty()).map(|part| {
-            let (field, is_negated, value) = split_term(part)
-                .ok_or_else(|| FieldSelectorError::Term { selector: selector.to_owned(), term: part.to_owned() })?;
+            let (field, is_negated, value) = split_term(part).ok_or_else(|| {
+                FieldSelectorError::Term { selector: selector.to_owned(), term: part.to_owned() }
+            })?;
             Ok(FieldTerm { field: field.to_owned(), value: unescape(value)?, is_negated })
         });
         Ok(Self { terms: terms.collect::<Result<_, _>>()? })
@@ -56,7 +59,11 @@ impl FieldSelector {
 
     /// Adds the condition that `field` equals `value`.
     pub fn require(&mut self, field: &str, value: &str) {
-        self.terms.push(FieldTerm { field: field.to_owned(), value: value.to_owned(), is_negated: false });
+        self.terms.push(FieldTerm {
+            field: field.to_owned(),
+            value: value.to_owned(),
+            is_negated: false,
+        });
     }
 
     /// The parsed terms, sorted by their source text, then the added ones.
@@ -73,7 +80,8 @@ impl FieldSelector {
 
     /// Rejects fields that are not in `supported`, which must include the common metadata fields.
     pub fn check(&self, supported: &[&str]) -> Result<(), FieldSelectorError> {
-        let only_metadata = supported.iter().all(|field| matches!(*field, "metadata.name" | "metadata.namespace"));
+        let only_metadata =
+            supported.iter().all(|field| matches!(*field, "metadata.name" | "metadata.namespace"));
         match self.terms.iter().find(|term| !supported.contains(&term.field.as_str())) {
             None => Ok(()),
             Some(term) if only_metadata => Err(FieldSelectorError::NotKnown(term.field.clone())),
@@ -81,15 +89,21 @@ impl FieldSelector {
         }
     }
 
-    /// Whether the object whose fields `lookup` returns matches; an absent field counts as the empty string.
+    /// Whether the object whose fields `lookup` returns matches; an absent field counts as the
+    /// empty string.
     pub fn matches<'o>(&self, mut lookup: impl FnMut(&str) -> Option<Cow<'o, str>>) -> bool {
-        self.terms.iter().all(|term| (lookup(&term.field).unwrap_or_default() == term.value) != term.is_negated)
+        self.terms
+            .iter()
+            .all(|term| (lookup(&term.field).unwrap_or_default() == term.value) != term.is_negated)
     }
 
     /// The value that `field` must equal, if any. Enables the fast path for lists by node name.
     #[must_use]
     pub fn required_value(&self, field: &str) -> Option<&str> {
-        self.terms.iter().find(|term| term.field == field && !term.is_negated).map(|term| term.value.as_str())
+        self.terms
+            .iter()
+            .find(|term| term.field == field && !term.is_negated)
+            .map(|term| term.value.as_str())
     }
 }
 
@@ -117,7 +131,10 @@ fn split_terms(selector: &str) -> Vec<&str> {
 }
 
 fn split_term(term: &str) -> Option<(&str, bool, &str)> {
-    let at = term.char_indices().find(|&(at, _)| term[at..].starts_with("!=") || term[at..].starts_with('='))?.0;
+    let at = term
+        .char_indices()
+        .find(|&(at, _)| term[at..].starts_with("!=") || term[at..].starts_with('='))?
+        .0;
     let (field, rest) = term.split_at(at);
     match rest.strip_prefix("!=") {
         Some(value) => Some((field, true, value)),
@@ -167,13 +184,25 @@ mod tests {
     fn errors_and_printing_are_those_of_apimachinery() {
         let parse_error = |text| FieldSelector::parse(text).unwrap_err().to_string();
         assert_eq!(parse_error("a=b,c"), "invalid selector: 'a=b,c'; can't understand 'c'");
-        assert_eq!(parse_error("a=b=c"), "invalid field selector: unescaped character in value: 61");
+        assert_eq!(
+            parse_error("a=b=c"),
+            "invalid field selector: unescaped character in value: 61"
+        );
         assert_eq!(parse_error(r"a=b\c"), r"invalid field selector: invalid escape sequence: \c");
         let selector = FieldSelector::parse(r"spec.x!=a\,b,metadata.name=n").unwrap();
         assert_eq!(selector.to_string(), r"metadata.name=n,spec.x!=a\,b");
         assert_eq!(selector.required_value("metadata.name"), Some("n"));
         let supported = ["metadata.name", "metadata.namespace", "spec.nodeName"];
-        assert_eq!(selector.check(&supported).unwrap_err().to_string(), "field label not supported: spec.x");
-        assert!(selector.check(&supported[..2]).unwrap_err().to_string().starts_with("\"spec.x\" is not a known"));
+        assert_eq!(
+            selector.check(&supported).unwrap_err().to_string(),
+            "field label not supported: spec.x"
+        );
+        assert!(
+            selector
+                .check(&supported[..2])
+                .unwrap_err()
+                .to_string()
+                .starts_with("\"spec.x\" is not a known")
+        );
     }
 }

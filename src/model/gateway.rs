@@ -1,4 +1,5 @@
-//! Gateway API types (`gateway.networking.k8s.io/v1`), limited to the fields that the controller reads.
+//! Gateway API types (`gateway.networking.k8s.io/v1`), limited to the fields that the controller
+//! reads.
 //!
 //! They are custom resources; the `gateway-api` add-on installs their CRDs and schemas.
 
@@ -10,11 +11,16 @@ use super::object::Object;
 
 pub const GROUP: &str = "gateway.networking.k8s.io";
 
-/// Decodes the `spec` of a custom object. Returns the default on failure, which the schema rules out.
+/// Decodes the `spec` of a custom object. Returns the default on failure, which the schema rules
+/// out.
 #[must_use]
 pub fn spec<T: DeserializeOwned + Default>(object: &Object) -> T {
     let Object::Custom(object) = object else { return T::default() };
-    object.get_path("spec").cloned().and_then(|spec| crate::from_value(spec).ok()).unwrap_or_default()
+    object
+        .get_path("spec")
+        .cloned()
+        .and_then(|spec| crate::from_value(spec).ok())
+        .unwrap_or_default()
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -224,7 +230,11 @@ mod tests {
             }],
         }))
         .unwrap();
-        let shares: Vec<_> = route.rules[0].backend_refs.iter().map(|one| (one.to.name.as_str(), one.weight)).collect();
+        let shares: Vec<_> = route.rules[0]
+            .backend_refs
+            .iter()
+            .map(|one| (one.to.name.as_str(), one.weight))
+            .collect();
         assert_eq!(shares, [("cart", 9), ("new-cart", 1)]);
         assert_eq!(route.parent_refs[0].section_name.as_deref(), Some("web"));
     }

@@ -1,8 +1,10 @@
-//! Go's deep-print format for hashing objects. Hash-derived names match Kubernetes only if the output is byte-exact.
+//! Go's deep-print format for hashing objects. Hash-derived names match Kubernetes only if the
+//! output is byte-exact.
 //!
-//! Models `pkg/util/hash/hash.go` and `k8s.io/utils/dump`, `ForHash`: go-spew's `%#v` with sorted keys, without methods and
-//! addresses. Types and field order come from `assets/kubernetes/go-types.txt`. Absent fields print as Go's zero value and
-//! empty lists as nil, as after a protobuf round trip.
+//! Models `pkg/util/hash/hash.go` and `k8s.io/utils/dump`, `ForHash`: go-spew's `%#v` with sorted
+//! keys, without methods and addresses. Types and field order come from
+//! `assets/kubernetes/go-types.txt`. Absent fields print as Go's zero value and empty lists as nil,
+//! as after a protobuf round trip.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -83,7 +85,9 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
     };
     if let Some(element) = underlying.strip_prefix("[]") {
         write_list(out, element, value);
-    } else if let Some((_, element)) = underlying.strip_prefix("map[").and_then(|rest| rest.split_once(']')) {
+    } else if let Some((_, element)) =
+        underlying.strip_prefix("map[").and_then(|rest| rest.split_once(']'))
+    {
         write_map(out, element, value);
     } else {
         write_scalar(out, underlying, value);
@@ -95,13 +99,20 @@ fn write_struct(out: &mut String, fields: &[[&str; 3]], value: &Value) {
     for (index, [name, json, go_type]) in fields.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
         out.extend([*name, ":"]);
-        write(out, go_type, if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) }, true);
+        write(
+            out,
+            go_type,
+            if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) },
+            true,
+        );
     }
     out.push('}');
 }
 
 fn write_list(out: &mut String, element: &str, value: &Value) {
-    let Some(items) = value.as_array().filter(|items| !items.is_empty()) else { return out.push_str("<nil>") };
+    let Some(items) = value.as_array().filter(|items| !items.is_empty()) else {
+        return out.push_str("<nil>");
+    };
     out.push('[');
     for (index, item) in items.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
@@ -145,20 +156,34 @@ fn write_scalar(out: &mut String, go_type: &str, value: &Value) {
     }
 }
 
-/// Source: `resource.ParseQuantity`: the number, its scale, and the text when that is the canonical one.
+/// Source: `resource.ParseQuantity`: the number, its scale, and the text when that is the canonical
+/// one.
 fn write_quantity(out: &mut String, value: &Value) {
     let text = value.as_str().unwrap_or_default();
-    let text = Quantity::parse(text).map_or_else(|_| text.to_owned(), |quantity| quantity.to_string());
+    let text =
+        Quantity::parse(text).map_or_else(|_| text.to_owned(), |quantity| quantity.to_string());
     let end = text.find(|ch: char| !ch.is_ascii_digit() && ch != '-').unwrap_or(text.len());
     let (digits, suffix) = text.split_at(end);
     let number: i64 = digits.parse().unwrap_or(0);
     let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"].iter().position(|one| *one == suffix);
     let (number, scale, is_cached, format) = match binary {
-        Some(power) => (number.wrapping_shl(10 * (power as u32 + 1)), 0, number & 7 != 0, "BinarySI"),
+        Some(power) => {
+            (number.wrapping_shl(10 * (power as u32 + 1)), 0, number & 7 != 0, "BinarySI")
+        }
         None => {
-            let scales =
-                [("n", -9), ("u", -6), ("m", -3), ("k", 3), ("M", 6), ("G", 9), ("T", 12), ("P", 15), ("E", 18)];
-            let scale = scales.iter().find(|(one, _)| *one == suffix).map_or(0, |(_, scale)| *scale);
+            let scales = [
+                ("n", -9),
+                ("u", -6),
+                ("m", -3),
+                ("k", 3),
+                ("M", 6),
+                ("G", 9),
+                ("T", 12),
+                ("P", 15),
+                ("E", 18),
+            ];
+            let scale =
+                scales.iter().find(|(one, _)| *one == suffix).map_or(0, |(_, scale)| *scale);
             (number, scale, digits == "0" || !digits.ends_with("000"), "DecimalSI")
         }
     };
@@ -179,21 +204,28 @@ pub fn fnv32a(bytes: &[u8]) -> u32 {
 /// 32-bit FNV-1.
 #[must_use]
 pub fn fnv32(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(0x811c_9dc5_u32, |hash, byte| hash.wrapping_mul(0x0100_0193) ^ u32::from(*byte))
+    bytes
+        .iter()
+        .fold(0x811c_9dc5_u32, |hash, byte| hash.wrapping_mul(0x0100_0193) ^ u32::from(*byte))
 }
 
 /// 128-bit FNV-1a.
 #[must_use]
 pub fn fnv128a(bytes: &[u8]) -> u128 {
-    let fold =
-        |hash: u128, byte: &u8| (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b);
+    let fold = |hash: u128, byte: &u8| {
+        (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b)
+    };
     bytes.iter().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d, fold)
 }
 
 /// Go's `SafeEncodeString` of a decimal number: an alphabet without vowels, so that no words form.
 #[must_use]
 pub fn safe_encode(number: u32) -> String {
-    number.to_string().bytes().map(|byte| ALPHABET[usize::from(byte) % ALPHABET.len()] as char).collect()
+    number
+        .to_string()
+        .bytes()
+        .map(|byte| ALPHABET[usize::from(byte) % ALPHABET.len()] as char)
+        .collect()
 }
 
 #[cfg(test)]
@@ -223,7 +255,10 @@ mod tests {
         let mebi = "(resource.Quantity){i:(resource.int64Amount){value:(int64)67108864 scale:(resource.Scale)0} \
                     d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string) Format:(resource.Format)BinarySI}";
         assert_eq!(dumped("resource.Quantity", json!("64Mi")), mebi);
-        assert!(dumped("resource.Quantity", json!("0.1")).contains("value:(int64)100 scale:(resource.Scale)-3} "));
+        assert!(
+            dumped("resource.Quantity", json!("0.1"))
+                .contains("value:(int64)100 scale:(resource.Scale)-3} ")
+        );
         let named = "(intstr.IntOrString){Type:(intstr.Type)1 IntVal:(int32)0 StrVal:(string)http}";
         assert_eq!(dumped("intstr.IntOrString", json!("http")), named);
         assert_eq!(dumped("*int64", json!(30)), "(*int64)30");

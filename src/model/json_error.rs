@@ -5,7 +5,8 @@
 /// Translates a syntax error in `text` to its byte offset and Go's message.
 #[must_use]
 pub fn describe(text: &str, error: &serde_json::Error) -> (usize, String) {
-    let line_start: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
+    let line_start: usize =
+        text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
     let mut offset = (line_start + error.column().saturating_sub(1)).min(text.len());
     while !text.is_char_boundary(offset) {
         offset -= 1;
@@ -20,31 +21,33 @@ pub fn describe(text: &str, error: &serde_json::Error) -> (usize, String) {
         _ => format!("{ch:?}"),
     };
     let message = error.to_string();
-    let context = match message.rsplit_once(" at line").map_or(message.as_str(), |(reason, _)| reason) {
-        "key must be a string" => "looking for beginning of object key string",
-        "trailing comma" if ch == '}' => "looking for beginning of object key string",
-        "expected `,` or `}`" => "after object key:value pair",
-        "expected `,` or `]`" => "after array element",
-        "expected `:`" => "after object key",
-        "expected value" | "trailing comma" => "looking for beginning of value",
-        "trailing characters" => "after top-level value",
-        "invalid number" => "in numeric literal",
-        reason if reason.starts_with("control character") => "in string literal",
-        "invalid escape" => "in string escape code",
-        reason => return (offset, reason.to_owned()),
-    };
+    let context =
+        match message.rsplit_once(" at line").map_or(message.as_str(), |(reason, _)| reason) {
+            "key must be a string" => "looking for beginning of object key string",
+            "trailing comma" if ch == '}' => "looking for beginning of object key string",
+            "expected `,` or `}`" => "after object key:value pair",
+            "expected `,` or `]`" => "after array element",
+            "expected `:`" => "after object key",
+            "expected value" | "trailing comma" => "looking for beginning of value",
+            "trailing characters" => "after top-level value",
+            "invalid number" => "in numeric literal",
+            reason if reason.starts_with("control character") => "in string literal",
+            "invalid escape" => "in string escape code",
+            reason => return (offset, reason.to_owned()),
+        };
     (offset, format!("invalid character {quoted} {context}"))
 }
 
 /// Translates a message of the `base64` crate to Go's; `None` for any other message.
 #[must_use]
 pub fn describe_base64(message: &str) -> Option<String> {
-    let is_base64 = message.starts_with("Invalid symbol") || message.starts_with("Invalid last symbol");
+    let is_base64 =
+        message.starts_with("Invalid symbol") || message.starts_with("Invalid last symbol");
     let at = match message.rsplit_once("offset ") {
         Some((_, at)) if is_base64 => at.trim_end_matches('.').parse().ok()?,
-        _ => {
-            message.strip_prefix("Invalid input length: ").map(|length| length.parse::<usize>().unwrap_or(0) / 4 * 4)?
-        }
+        _ => message
+            .strip_prefix("Invalid input length: ")
+            .map(|length| length.parse::<usize>().unwrap_or(0) / 4 * 4)?,
     };
     Some(format!("illegal base64 data at input byte {at}"))
 }
@@ -55,11 +58,19 @@ mod tests {
 
     #[test]
     fn messages_match_go() {
-        let message_for = |text: &str| describe(text, &serde_json::from_str::<serde_json::Value>(text).unwrap_err()).1;
+        let message_for = |text: &str| {
+            describe(text, &serde_json::from_str::<serde_json::Value>(text).unwrap_err()).1
+        };
         assert_eq!(message_for("x"), "invalid character 'x' looking for beginning of value");
-        assert_eq!(message_for("{\"a\": 1 \"b\"}"), "invalid character '\"' after object key:value pair");
+        assert_eq!(
+            message_for("{\"a\": 1 \"b\"}"),
+            "invalid character '\"' after object key:value pair"
+        );
         assert_eq!(message_for("{"), "unexpected end of JSON input");
-        assert_eq!(describe_base64("Invalid symbol 32, offset 3.").unwrap(), "illegal base64 data at input byte 3");
+        assert_eq!(
+            describe_base64("Invalid symbol 32, offset 3.").unwrap(),
+            "illegal base64 data at input byte 3"
+        );
         assert_eq!(describe_base64("invalid type: integer"), None);
     }
 }

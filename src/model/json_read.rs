@@ -1,4 +1,5 @@
-//! JSON parsing as in `sigs.k8s.io/json`: the last of duplicate fields wins, and their paths are reported.
+//! JSON parsing as in `sigs.k8s.io/json`: the last of duplicate fields wins, and their paths are
+//! reported.
 
 use std::cell::RefCell;
 use std::fmt;

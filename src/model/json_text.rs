@@ -1,4 +1,5 @@
-//! JSON as Go's `encoding/json` writes it: keys sorted, `<`, `>` and `&` escaped, floats in Go's notation.
+//! JSON as Go's `encoding/json` writes it: keys sorted, `<`, `>` and `&` escaped, floats in Go's
+//! notation.
 //!
 //! Compact in annotations and on the wire, indented by four spaces for `-o json`.
 
@@ -12,9 +13,12 @@ const INDENT: usize = 4;
 #[must_use]
 pub fn compact(value: &Value) -> String {
     match value {
-        Value::Array(items) => format!("[{}]", items.iter().map(compact).collect::<Vec<_>>().join(",")),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(compact).collect::<Vec<_>>().join(","))
+        }
         Value::Object(pairs) => {
-            let pair = |(key, value): (&String, &Value)| format!("{}:{}", quote(key), compact(value));
+            let pair =
+                |(key, value): (&String, &Value)| format!("{}:{}", quote(key), compact(value));
             format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(","))
         }
         scalar => format_scalar(scalar),
@@ -115,8 +119,7 @@ mod tests {
     #[test]
     fn both_forms_are_those_of_go() {
         let value = json!({"b": [1, 1e20, 1e-7], "a": "x<y>&", "c": {}, "d": [], "e": {"f": null, "g": [{}]}});
-        let line =
-            r#"{"a":"x\u003cy\u003e\u0026","b":[1,100000000000000000000,1e-7],"c":{},"d":[],"e":{"f":null,"g":[{}]}}"#;
+        let line = r#"{"a":"x\u003cy\u003e\u0026","b":[1,100000000000000000000,1e-7],"c":{},"d":[],"e":{"f":null,"g":[{}]}}"#;
         assert_eq!(compact(&value), line);
         insta::assert_snapshot!(pretty(&value), @r#"
         {

@@ -1,7 +1,8 @@
 //! Signing and verification of JSON Web Tokens.
 //!
-//! Source: RFC 7515, RFC 7519. **Simplified:** unless the cluster is given a key pair, the signature is an HMAC with SHA-256
-//! (`HS256`) under a key that comes from the seed, so that the same run issues the same tokens.
+//! Source: RFC 7515, RFC 7519. **Simplified:** unless the cluster is given a key pair, the
+//! signature is an HMAC with SHA-256 (`HS256`) under a key that comes from the seed, so that the
+//! same run issues the same tokens.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -22,7 +23,8 @@ pub const LEGACY_CLAIMS: [&str; 4] = [
     "kubernetes.io/serviceaccount/service-account.uid",
 ];
 
-/// Automounted tokens are requested with this lifetime, which is extended to a year so that old clients keep working.
+/// Automounted tokens are requested with this lifetime, which is extended to a year so that old
+/// clients keep working.
 /// Source: `WarnOnlyBoundTokenExpirationSeconds`, `ExpirationExtensionSeconds`.
 pub const AUTOMOUNT_TTL_SECONDS: i64 = 3607;
 pub const EXTENDED_TTL_SECONDS: i64 = 365 * 24 * 3600;
@@ -54,7 +56,11 @@ impl Key {
     #[must_use]
     pub fn sign(&self, claims: &impl Serialize) -> String {
         let claims = serde_json::to_vec(claims).expect("claims are plain data");
-        let text = format!("{}.{}", URL_SAFE_NO_PAD.encode(self.0.header()), URL_SAFE_NO_PAD.encode(claims));
+        let text = format!(
+            "{}.{}",
+            URL_SAFE_NO_PAD.encode(self.0.header()),
+            URL_SAFE_NO_PAD.encode(claims)
+        );
         format!("{text}.{}", URL_SAFE_NO_PAD.encode(self.0.sign(text.as_bytes())))
     }
 
@@ -62,7 +68,9 @@ impl Key {
     #[must_use]
     pub fn verify(&self, token: &str) -> Option<Value> {
         let (text, signature) = token.rsplit_once('.')?;
-        self.0.verify(text.as_bytes(), &URL_SAFE_NO_PAD.decode(signature).ok()?).then(|| unverified_claims(token))?
+        self.0
+            .verify(text.as_bytes(), &URL_SAFE_NO_PAD.decode(signature).ok()?)
+            .then(|| unverified_claims(token))?
     }
 }
 
@@ -99,7 +107,11 @@ impl Signer for Hmac {
 
     /// RFC 2104.
     fn sign(&self, text: &[u8]) -> Vec<u8> {
-        let mut key = if self.0.len() > SHA256_BLOCK_BYTES { Sha256::digest(&self.0).to_vec() } else { self.0.clone() };
+        let mut key = if self.0.len() > SHA256_BLOCK_BYTES {
+            Sha256::digest(&self.0).to_vec()
+        } else {
+            self.0.clone()
+        };
         key.resize(SHA256_BLOCK_BYTES, 0);
         let padded = |byte: u8| key.iter().map(|one| one ^ byte).collect::<Vec<u8>>();
         let inner = Sha256::new().chain_update(padded(0x36)).chain_update(text).finalize();
@@ -121,8 +133,12 @@ mod tests {
     #[test]
     fn the_signature_is_that_of_the_rfc() {
         // RFC 4231, test case 2.
-        let hex: String =
-            Key::new(b"Jefe").0.sign(b"what do ya want for nothing?").iter().map(|b| format!("{b:02x}")).collect();
+        let hex: String = Key::new(b"Jefe")
+            .0
+            .sign(b"what do ya want for nothing?")
+            .iter()
+            .map(|b| format!("{b:02x}"))
+            .collect();
         assert_eq!(hex, "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 

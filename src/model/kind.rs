@@ -1,5 +1,5 @@
-//! Kinds and their static metadata. A new built-in kind needs a line in [`super::kinds`] and a row in [`super::kind_table`];
-//! custom kinds come from CRDs.
+//! Kinds and their static metadata. A new built-in kind needs a line in [`super::kinds`] and a row
+//! in [`super::kind_table`]; custom kinds come from CRDs.
 
 use std::fmt;
 
@@ -13,7 +13,8 @@ use super::kinds::with_kinds;
 /// Declares [`Kind`] from the list of kinds.
 macro_rules! declare {
     ({} $($kind:ident($type:ty)),+ $(,)?) => {
-        /// A kind that podlab serves: a built-in one, or one that a CustomResourceDefinition declares.
+        /// A kind that podlab serves: a built-in one, or one that a CustomResourceDefinition
+        /// declares.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[expect(missing_docs, reason = "each variant is the Kubernetes kind of that name")]
         pub enum Kind {
@@ -87,9 +88,11 @@ pub struct KindInfo {
     pub scope: Scope,
     /// Categories such as `all`.
     pub categories: &'static [&'static str],
-    /// Subresources that the API server serves: `status`, `scale`, `binding`, `eviction`, `log`, `exec`.
+    /// Subresources that the API server serves: `status`, `scale`, `binding`, `eviction`, `log`,
+    /// `exec`.
     pub subresources: &'static [&'static str],
-    /// The etcd key prefix, such as `/registry/pods/`; empty for virtual kinds, which are not stored.
+    /// The etcd key prefix, such as `/registry/pods/`; empty for virtual kinds, which are not
+    /// stored.
     pub storage: &'static str,
 }
 
@@ -106,14 +109,16 @@ impl KindInfo {
         self.name == kind && self.is_served_as(group, version)
     }
 
-    /// Whether a kubectl resource argument refers to this kind: plural, singular or short name, case-insensitive, with an
-    /// optional `.group` or `.version.group` suffix.
+    /// Whether a kubectl resource argument refers to this kind: plural, singular or short name,
+    /// case-insensitive, with an optional `.group` or `.version.group` suffix.
     #[must_use]
     pub fn matches_resource_arg(&self, arg: &str) -> bool {
         let arg = arg.to_ascii_lowercase();
         let (name, rest) = arg.split_once('.').unwrap_or((&arg, ""));
-        let is_named = self.plural == name || self.singular == name || self.short_names.contains(&name);
-        let is_group = |(group, version): (&str, &str)| rest == group || rest == with_group(version, group);
+        let is_named =
+            self.plural == name || self.singular == name || self.short_names.contains(&name);
+        let is_group =
+            |(group, version): (&str, &str)| rest == group || rest == with_group(version, group);
         is_named && (rest.is_empty() || self.served().any(is_group))
     }
 
@@ -156,7 +161,11 @@ impl Kind {
     #[must_use]
     pub fn api_version(self) -> String {
         let info = self.info();
-        if info.group.is_empty() { info.version.to_owned() } else { format!("{}/{}", info.group, info.version) }
+        if info.group.is_empty() {
+            info.version.to_owned()
+        } else {
+            format!("{}/{}", info.group, info.version)
+        }
     }
 
     /// `pods` or `deployments.apps`, as error messages name it.
@@ -182,7 +191,8 @@ impl Kind {
         BUILT_IN.iter().copied().find(|one| one.info().matches_gvk(api_version, kind))
     }
 
-    /// Resolves a kubectl resource argument to a built-in kind; see [`KindInfo::matches_resource_arg`].
+    /// Resolves a kubectl resource argument to a built-in kind; see
+    /// [`KindInfo::matches_resource_arg`].
     #[must_use]
     pub fn from_word(arg: &str) -> Option<Self> {
         BUILT_IN.iter().copied().find(|kind| kind.info().matches_resource_arg(arg))
@@ -238,7 +248,14 @@ mod tests {
 
     #[test]
     fn kinds_are_found_by_every_name_kubectl_takes() {
-        for arg in ["deploy", "deployment", "deployments", "Deployment", "deployments.apps", "deployment.v1.apps"] {
+        for arg in [
+            "deploy",
+            "deployment",
+            "deployments",
+            "Deployment",
+            "deployments.apps",
+            "deployment.v1.apps",
+        ] {
             assert_eq!(Kind::from_word(arg), Some(Kind::Deployment), "{arg}");
         }
         assert_eq!(Kind::from_word("deploy.batch"), None);

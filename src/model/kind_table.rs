@@ -1,5 +1,5 @@
-//! The table of built-in kinds: group, version, names and scope. It feeds storage, discovery, kubectl, printers and
-//! completion.
+//! The table of built-in kinds: group, version, names and scope. It feeds storage, discovery,
+//! kubectl, printers and completion.
 
 use super::kind::{BUILT_IN, KindInfo, Scope};
 
@@ -33,10 +33,14 @@ macro_rules! asked {
     };
 }
 
-/// Every kind, in the order of [`Kind`](super::kind::Kind). Source: `kubectl api-resources` of v1.36.
+/// Every kind, in the order of [`Kind`](super::kind::Kind). Source: `kubectl api-resources` of
+/// v1.36.
 pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
     row!(Namespace, "", "namespaces", "namespace", &["ns"], Cluster, &[], &["finalize", "status"]),
-    KindInfo { storage: "/registry/minions/", ..row!(Node, "", "nodes", "node", &["no"], Cluster, &[], STATUS) },
+    KindInfo {
+        storage: "/registry/minions/",
+        ..row!(Node, "", "nodes", "node", &["no"], Cluster, &[], STATUS)
+    },
     row!(
         Pod,
         "",
@@ -45,7 +49,17 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         &["po"],
         Namespaced,
         ALL,
-        &["attach", "binding", "ephemeralcontainers", "eviction", "exec", "log", "portforward", "resize", "status"]
+        &[
+            "attach",
+            "binding",
+            "ephemeralcontainers",
+            "eviction",
+            "exec",
+            "log",
+            "portforward",
+            "resize",
+            "status"
+        ]
     ),
     row!(ReplicaSet, "apps", "replicasets", "replicaset", &["rs"], Namespaced, ALL, SCALE),
     row!(Deployment, "apps", "deployments", "deployment", &["deploy"], Namespaced, ALL, SCALE),
@@ -53,14 +67,44 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         storage: "/registry/services/specs/",
         ..row!(Service, "", "services", "service", &["svc"], Namespaced, ALL, STATUS)
     },
-    row!(EndpointSlice, "discovery.k8s.io", "endpointslices", "endpointslice", &[], Namespaced, &[], &[]),
+    row!(
+        EndpointSlice,
+        "discovery.k8s.io",
+        "endpointslices",
+        "endpointslice",
+        &[],
+        Namespaced,
+        &[],
+        &[]
+    ),
     row!(ConfigMap, "", "configmaps", "configmap", &["cm"], Namespaced, &[], &[]),
     row!(Secret, "", "secrets", "secret", &[], Namespaced, &[], &[]),
-    row!(ServiceAccount, "", "serviceaccounts", "serviceaccount", &["sa"], Namespaced, &[], &["token"]),
-    KindInfo { also: &[("events.k8s.io", "v1")], ..row!(Event, "", "events", "event", &["ev"], Namespaced, &[], &[]) },
+    row!(
+        ServiceAccount,
+        "",
+        "serviceaccounts",
+        "serviceaccount",
+        &["sa"],
+        Namespaced,
+        &[],
+        &["token"]
+    ),
+    KindInfo {
+        also: &[("events.k8s.io", "v1")],
+        ..row!(Event, "", "events", "event", &["ev"], Namespaced, &[], &[])
+    },
     row!(Lease, "coordination.k8s.io", "leases", "lease", &[], Namespaced, &[], &[]),
     row!(ResourceQuota, "", "resourcequotas", "resourcequota", &["quota"], Namespaced, &[], STATUS),
-    row!(PersistentVolume, "", "persistentvolumes", "persistentvolume", &["pv"], Cluster, &[], STATUS),
+    row!(
+        PersistentVolume,
+        "",
+        "persistentvolumes",
+        "persistentvolume",
+        &["pv"],
+        Cluster,
+        &[],
+        STATUS
+    ),
     row!(
         PersistentVolumeClaim,
         "",
@@ -71,11 +115,47 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         &[],
         STATUS
     ),
-    row!(StorageClass, "storage.k8s.io", "storageclasses", "storageclass", &["sc"], Cluster, &[], &[]),
-    row!(PriorityClass, "scheduling.k8s.io", "priorityclasses", "priorityclass", &["pc"], Cluster, &[], &[]),
+    row!(
+        StorageClass,
+        "storage.k8s.io",
+        "storageclasses",
+        "storageclass",
+        &["sc"],
+        Cluster,
+        &[],
+        &[]
+    ),
+    row!(
+        PriorityClass,
+        "scheduling.k8s.io",
+        "priorityclasses",
+        "priorityclass",
+        &["pc"],
+        Cluster,
+        &[],
+        &[]
+    ),
     row!(Role, "rbac.authorization.k8s.io", "roles", "role", &[], Namespaced, &[], &[]),
-    row!(RoleBinding, "rbac.authorization.k8s.io", "rolebindings", "rolebinding", &[], Namespaced, &[], &[]),
-    row!(ClusterRole, "rbac.authorization.k8s.io", "clusterroles", "clusterrole", &[], Cluster, &[], &[]),
+    row!(
+        RoleBinding,
+        "rbac.authorization.k8s.io",
+        "rolebindings",
+        "rolebinding",
+        &[],
+        Namespaced,
+        &[],
+        &[]
+    ),
+    row!(
+        ClusterRole,
+        "rbac.authorization.k8s.io",
+        "clusterroles",
+        "clusterrole",
+        &[],
+        Cluster,
+        &[],
+        &[]
+    ),
     row!(
         ClusterRoleBinding,
         "rbac.authorization.k8s.io",
@@ -107,7 +187,16 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
     },
     row!(StatefulSet, "apps", "statefulsets", "statefulset", &["sts"], Namespaced, ALL, SCALE),
     row!(DaemonSet, "apps", "daemonsets", "daemonset", &["ds"], Namespaced, ALL, STATUS),
-    row!(ControllerRevision, "apps", "controllerrevisions", "controllerrevision", &[], Namespaced, &[], &[]),
+    row!(
+        ControllerRevision,
+        "apps",
+        "controllerrevisions",
+        "controllerrevision",
+        &[],
+        Namespaced,
+        &[],
+        &[]
+    ),
     row!(Job, "batch", "jobs", "job", &[], Namespaced, ALL, STATUS),
     row!(CronJob, "batch", "cronjobs", "cronjob", &["cj"], Namespaced, ALL, STATUS),
     KindInfo {
@@ -136,17 +225,71 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
     ),
     KindInfo {
         storage: "/registry/ingress/",
-        ..row!(Ingress, "networking.k8s.io", "ingresses", "ingress", &["ing"], Namespaced, &[], STATUS)
+        ..row!(
+            Ingress,
+            "networking.k8s.io",
+            "ingresses",
+            "ingress",
+            &["ing"],
+            Namespaced,
+            &[],
+            STATUS
+        )
     },
-    row!(IngressClass, "networking.k8s.io", "ingressclasses", "ingressclass", &[], Cluster, &[], &[]),
-    row!(NetworkPolicy, "networking.k8s.io", "networkpolicies", "networkpolicy", &["netpol"], Namespaced, &[], &[]),
+    row!(
+        IngressClass,
+        "networking.k8s.io",
+        "ingressclasses",
+        "ingressclass",
+        &[],
+        Cluster,
+        &[],
+        &[]
+    ),
+    row!(
+        NetworkPolicy,
+        "networking.k8s.io",
+        "networkpolicies",
+        "networkpolicy",
+        &["netpol"],
+        Namespaced,
+        &[],
+        &[]
+    ),
     row!(IPAddress, "networking.k8s.io", "ipaddresses", "ipaddress", &["ip"], Cluster, &[], &[]),
-    row!(ServiceCIDR, "networking.k8s.io", "servicecidrs", "servicecidr", &[], Cluster, &[], STATUS),
+    row!(
+        ServiceCIDR,
+        "networking.k8s.io",
+        "servicecidrs",
+        "servicecidr",
+        &[],
+        Cluster,
+        &[],
+        STATUS
+    ),
     row!(RuntimeClass, "node.k8s.io", "runtimeclasses", "runtimeclass", &[], Cluster, &[], &[]),
     row!(CSIDriver, "storage.k8s.io", "csidrivers", "csidriver", &[], Cluster, &[], &[]),
     row!(CSINode, "storage.k8s.io", "csinodes", "csinode", &[], Cluster, &[], &[]),
-    row!(CSIStorageCapacity, "storage.k8s.io", "csistoragecapacities", "csistoragecapacity", &[], Namespaced, &[], &[]),
-    row!(VolumeAttachment, "storage.k8s.io", "volumeattachments", "volumeattachment", &[], Cluster, &[], STATUS),
+    row!(
+        CSIStorageCapacity,
+        "storage.k8s.io",
+        "csistoragecapacities",
+        "csistoragecapacity",
+        &[],
+        Namespaced,
+        &[],
+        &[]
+    ),
+    row!(
+        VolumeAttachment,
+        "storage.k8s.io",
+        "volumeattachments",
+        "volumeattachment",
+        &[],
+        Cluster,
+        &[],
+        STATUS
+    ),
     row!(
         VolumeAttributesClass,
         "storage.k8s.io",
@@ -227,7 +370,16 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         API_EXTENSIONS,
         &[]
     ),
-    row!(FlowSchema, "flowcontrol.apiserver.k8s.io", "flowschemas", "flowschema", &[], Cluster, &[], STATUS),
+    row!(
+        FlowSchema,
+        "flowcontrol.apiserver.k8s.io",
+        "flowschemas",
+        "flowschema",
+        &[],
+        Cluster,
+        &[],
+        STATUS
+    ),
     row!(
         PriorityLevelConfiguration,
         "flowcontrol.apiserver.k8s.io",
@@ -239,7 +391,16 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         STATUS
     ),
     row!(DeviceClass, "resource.k8s.io", "deviceclasses", "deviceclass", &[], Cluster, &[], &[]),
-    row!(ResourceClaim, "resource.k8s.io", "resourceclaims", "resourceclaim", &[], Namespaced, &[], STATUS),
+    row!(
+        ResourceClaim,
+        "resource.k8s.io",
+        "resourceclaims",
+        "resourceclaim",
+        &[],
+        Namespaced,
+        &[],
+        STATUS
+    ),
     row!(
         ResourceClaimTemplate,
         "resource.k8s.io",
@@ -250,10 +411,28 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         &[],
         &[]
     ),
-    row!(ResourceSlice, "resource.k8s.io", "resourceslices", "resourceslice", &[], Cluster, &[], &[]),
+    row!(
+        ResourceSlice,
+        "resource.k8s.io",
+        "resourceslices",
+        "resourceslice",
+        &[],
+        Cluster,
+        &[],
+        &[]
+    ),
     KindInfo {
         storage: "/registry/apiregistration.k8s.io/apiservices/",
-        ..row!(APIService, "apiregistration.k8s.io", "apiservices", "apiservice", &[], Cluster, API_EXTENSIONS, STATUS)
+        ..row!(
+            APIService,
+            "apiregistration.k8s.io",
+            "apiservices",
+            "apiservice",
+            &[],
+            Cluster,
+            API_EXTENSIONS,
+            STATUS
+        )
     },
     KindInfo {
         storage: "/registry/apiextensions.k8s.io/customresourcedefinitions/",
@@ -268,7 +447,13 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
             STATUS
         )
     },
-    asked!(SelfSubjectReview, "authentication.k8s.io", "selfsubjectreviews", "selfsubjectreview", Cluster),
+    asked!(
+        SelfSubjectReview,
+        "authentication.k8s.io",
+        "selfsubjectreviews",
+        "selfsubjectreview",
+        Cluster
+    ),
     asked!(TokenReview, "authentication.k8s.io", "tokenreviews", "tokenreview", Cluster),
     asked!(
         LocalSubjectAccessReview,
@@ -291,5 +476,11 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
         "selfsubjectrulesreview",
         Cluster
     ),
-    asked!(SubjectAccessReview, "authorization.k8s.io", "subjectaccessreviews", "subjectaccessreview", Cluster),
+    asked!(
+        SubjectAccessReview,
+        "authorization.k8s.io",
+        "subjectaccessreviews",
+        "subjectaccessreview",
+        Cluster
+    ),
 ];

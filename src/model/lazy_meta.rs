@@ -1,5 +1,6 @@
-//! The metadata of a Pod. The Pods of one template, and all their revisions, share everything but four fields. The API's type is
-//! built when somebody first reads a field. What runs for every Pod uses the methods of [`Meta`] instead.
+//! The metadata of a Pod. The Pods of one template, and all their revisions, share everything but
+//! four fields. The API's type is built when somebody first reads a field. What runs for every Pod
+//! uses the methods of [`Meta`] instead.
 
 use std::borrow::Cow;
 use std::num::NonZeroU64;
@@ -62,13 +63,16 @@ fn time_of(created: NonZeroU64) -> Time {
 }
 
 impl LazyMeta {
-    /// Takes the compact form, unless a time or a resourceVersion is not one that the API server writes. `share` may answer with
-    /// an equal value that exists already.
+    /// Takes the compact form, unless a time or a resourceVersion is not one that the API server
+    /// writes. `share` may answer with an equal value that exists already.
     pub fn make_compact(&mut self, share: impl FnOnce(ObjectMeta) -> Arc<ObjectMeta>) {
         if self.compact.is_some() {
             return;
         }
-        let created = self.creation_timestamp.as_ref().and_then(|_| NonZeroU64::new(self.created_at().as_secs() + 1));
+        let created = self
+            .creation_timestamp
+            .as_ref()
+            .and_then(|_| NonZeroU64::new(self.created_at().as_secs() + 1));
         let revision = NonZeroU64::new(self.revision());
         if created.map(time_of) != self.creation_timestamp
             || revision.map(|revision| revision.to_string()) != self.resource_version
@@ -158,7 +162,9 @@ impl Deref for LazyMeta {
 
     #[inline]
     fn deref(&self) -> &ObjectMeta {
-        self.full.get_or_init(|| Box::new(self.compact.as_ref().expect("metadata has one of its forms").expand()))
+        self.full.get_or_init(|| {
+            Box::new(self.compact.as_ref().expect("metadata has one of its forms").expand())
+        })
     }
 }
 
@@ -180,8 +186,11 @@ impl Clone for LazyMeta {
 /// Equality of the API's types.
 impl PartialEq for LazyMeta {
     fn eq(&self, other: &Self) -> bool {
-        let (Some(one), Some(two)) = (&self.compact, &other.compact) else { return self.to_api() == other.to_api() };
-        (one.revision, one.created, &one.name, &one.uid) == (two.revision, two.created, &two.name, &two.uid)
+        let (Some(one), Some(two)) = (&self.compact, &other.compact) else {
+            return self.to_api() == other.to_api();
+        };
+        (one.revision, one.created, &one.name, &one.uid)
+            == (two.revision, two.created, &two.name, &two.uid)
             && (Arc::ptr_eq(&one.common, &two.common) || one.common == two.common)
     }
 }
@@ -226,7 +235,10 @@ mod tests {
     fn the_methods_answer_without_the_apis_type() {
         let meta = meta("2026-01-05T08:00:07Z", "12");
         let lazy = compacted(&meta);
-        assert_eq!((lazy.name(), lazy.namespace(), lazy.uid(), lazy.label("app")), ("web-1", "shop", "u", Some("web")));
+        assert_eq!(
+            (lazy.name(), lazy.namespace(), lazy.uid(), lazy.label("app")),
+            ("web-1", "shop", "u", Some("web"))
+        );
         assert_eq!((lazy.created_at(), lazy.revision()), (SimTime::from_secs(7), 12));
         assert_eq!(*lazy.to_api(), meta);
         assert!(!lazy.is_expanded());
@@ -237,7 +249,9 @@ mod tests {
     #[test]
     fn times_and_versions_from_elsewhere_are_kept() {
         let now = "2026-01-05T08:00:07Z";
-        for (created, version) in [("2020-01-01T00:00:00Z", "1"), (now, "007"), (now, "0"), (now, ""), (now, "x")] {
+        for (created, version) in
+            [("2020-01-01T00:00:00Z", "1"), (now, "007"), (now, "0"), (now, ""), (now, "x")]
+        {
             assert_eq!(*compacted(&meta(created, version)), meta(created, version));
         }
     }
@@ -250,6 +264,9 @@ mod tests {
         after.set_revision(13);
         assert_eq!((after.revision(), after.resource_version.as_deref()), (13, Some("13")));
         after.labels = None;
-        assert_eq!((after.label("app"), after.name(), before.label("app")), (None, "web-1", Some("web")));
+        assert_eq!(
+            (after.label("app"), after.name(), before.label("app")),
+            (None, "web-1", Some("web"))
+        );
     }
 }

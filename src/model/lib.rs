@@ -1,16 +1,18 @@
-//! The Kubernetes object model: kinds, objects, metadata, conditions, quantities, selectors, patches.
+//! The Kubernetes object model: kinds, objects, metadata, conditions, quantities, selectors,
+//! patches.
 //!
-//! Only this crate imports `k8s_openapi`; other crates use its re-exports, such as `model::core::Node`. Everything mirrors
-//! Kubernetes [`KUBERNETES_VERSION`].
+//! Only this crate imports `k8s_openapi`; other crates use its re-exports, such as
+//! `model::core::Node`. Everything mirrors Kubernetes [`KUBERNETES_VERSION`].
 //!
-//! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its metadata, spec and status, because
-//! a cluster can hold hundreds of thousands of Pods.
+//! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its
+//! metadata, spec and status, because a cluster can hold hundreds of thousands of Pods.
 //!
-//! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
-//! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
-//! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
-//! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
-//! [`packed`], [`pod_event`].
+//! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`],
+//! [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`], [`custom_object`],
+//! [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats: [`quantity`],
+//! [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`], [`json_read`],
+//! [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`],
+//! [`mod@cel`], [`api_types`], [`schema`], [`fidelity`], [`packed`], [`pod_event`].
 
 pub mod age;
 pub mod api_types;

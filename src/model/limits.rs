@@ -1,17 +1,20 @@
-//! What podlab takes on, so that the memory of the host is never at stake. A real cluster has none of these limits.
-//! `docs/limits.md` lists them.
+//! What podlab takes on, so that the memory of the host is never at stake. A real cluster has none
+//! of these limits. `docs/limits.md` lists them.
 //!
-//! All are counts of simulated things, never measurements of the host, so every run meets them at the same instant.
+//! All are counts of simulated things, never measurements of the host, so every run meets them at
+//! the same instant.
 
 use std::fmt;
 
 /// Bytes of one YAML or JSON text, counted with its aliases written out.
 pub const DOCUMENT_BYTES: usize = 64 << 20;
 
-/// Values (scalars, keys, lists and mappings) of one YAML or JSON text, counted with its aliases written out.
+/// Values (scalars, keys, lists and mappings) of one YAML or JSON text, counted with its aliases
+/// written out.
 pub const DOCUMENT_VALUES: usize = 2_000_000;
 
-/// The stored bytes of one file. What follows takes up room on the simulated disk, and reads as zeros.
+/// The stored bytes of one file. What follows takes up room on the simulated disk, and reads as
+/// zeros.
 pub const FILE_BYTES: u64 = 16 << 20;
 
 /// Bytes that one `exec`, `attach` or `logs -f` collects.
@@ -118,8 +121,12 @@ impl Limit {
             Self::Pods => "more are refused: scale down or delete some",
             Self::Events => "more are dropped until old ones expire",
             Self::Objects => "more are refused: delete some",
-            Self::ObjectBytes => "more is refused: delete some, and etcd frees the room within ten minutes",
-            Self::FileBytes => "files cannot grow and logs keep only their end: delete files or their Pods",
+            Self::ObjectBytes => {
+                "more is refused: delete some, and etcd frees the room within ten minutes"
+            }
+            Self::FileBytes => {
+                "files cannot grow and logs keep only their end: delete files or their Pods"
+            }
             Self::MemoryBytes => "the container that holds most is killed as out of memory",
             Self::Processes => "Pods with many processes cannot fork: delete them",
             Self::Causes => "later ones are not recorded",
@@ -142,7 +149,9 @@ impl Limit {
         let value = self.format(self.for_nodes(nodes));
         let of = if self.is_in_bytes() { "of " } else { "" };
         let consequence = self.consequence();
-        format!("podlab holds at most {value} {of}{self} here (its own limit, not one of Kubernetes); {consequence}")
+        format!(
+            "podlab holds at most {value} {of}{self} here (its own limit, not one of Kubernetes); {consequence}"
+        )
     }
 }
 

@@ -1,4 +1,5 @@
-//! Accessors for `ObjectMeta` that hide its `Option`s, and that leave the metadata of a Pod [compact](crate::LazyMeta).
+//! Accessors for `ObjectMeta` that hide its `Option`s, and that leave the metadata of a Pod
+//! [compact](crate::LazyMeta).
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -14,7 +15,8 @@ static NO_LABELS: BTreeMap<String, String> = BTreeMap::new();
 
 /// Accessors of [`ObjectMeta`].
 pub trait Meta {
-    /// For all fields but `name`, `uid`, `creationTimestamp` and `resourceVersion`, which it may lack.
+    /// For all fields but `name`, `uid`, `creationTimestamp` and `resourceVersion`, which it may
+    /// lack.
     fn common(&self) -> &ObjectMeta;
 
     /// Empty if unset.
@@ -80,7 +82,8 @@ pub trait Meta {
         self.common().deletion_timestamp.is_some()
     }
 
-    /// True if all [common](Self::common) fields are known to be equal, as in most revisions of a Pod.
+    /// True if all [common](Self::common) fields are known to be equal, as in most revisions of a
+    /// Pod.
     #[inline]
     fn shares_common(&self, other: &impl Meta) -> bool {
         std::ptr::eq(self.common(), other.common())

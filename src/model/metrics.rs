@@ -1,4 +1,5 @@
-//! The resource metrics API (`metrics.k8s.io/v1beta1`): NodeMetrics and PodMetrics. It is an aggregated API; nothing is stored.
+//! The resource metrics API (`metrics.k8s.io/v1beta1`): NodeMetrics and PodMetrics. It is an
+//! aggregated API; nothing is stored.
 //!
 //! Source: `staging/src/k8s.io/metrics/pkg/apis/metrics/v1beta1/types.go`.
 
@@ -71,7 +72,9 @@ pub fn pod_metrics() -> Kind {
 pub fn kinds() -> &'static [Kind; 2] {
     static KINDS: OnceLock<[Kind; 2]> = OnceLock::new();
     KINDS.get_or_init(|| {
-        let only = |spec: &CustomResourceDefinitionSpec| kinds_of_spec(spec).into_iter().next().unwrap_or(Kind::Pod);
+        let only = |spec: &CustomResourceDefinitionSpec| {
+            kinds_of_spec(spec).into_iter().next().unwrap_or(Kind::Pod)
+        };
         [
             only(&definition("NodeMetrics", "nodes", "Cluster", &[".usage.cpu", ".usage.memory"])),
             only(&definition(
@@ -89,7 +92,12 @@ pub fn is_metrics(kind: Kind) -> bool {
     matches!(kind, Kind::Custom(custom) if custom.definition().info.group == GROUP)
 }
 
-fn definition(kind: &str, plural: &str, scope: &str, cells: &[&str; 2]) -> CustomResourceDefinitionSpec {
+fn definition(
+    kind: &str,
+    plural: &str,
+    scope: &str,
+    cells: &[&str; 2],
+) -> CustomResourceDefinitionSpec {
     let column = |(name, path): (&str, &str)| CustomResourceColumnDefinition {
         name: name.into(),
         type_: "string".into(),
@@ -164,7 +172,8 @@ impl PodMetrics {
     pub fn to_object(&self) -> Option<Object> {
         let mut fields = Map::new();
         self.sample_window.write_fields(&mut fields);
-        let container = |(name, usage): (&String, &Usage)| json!({"name": name, "usage": usage.to_value()});
+        let container =
+            |(name, usage): (&String, &Usage)| json!({"name": name, "usage": usage.to_value()});
         fields.insert("containers".into(), self.containers.iter().map(container).collect());
         build_object(pod_metrics(), &self.metadata, fields)
     }
@@ -182,17 +191,27 @@ impl PodMetrics {
             return None;
         }
         let containers = custom.fields.get("containers")?.as_array()?;
-        let container =
-            |one: &Value| Some((one.get("name")?.as_str()?.to_owned(), Usage::from_value(one.get("usage")?)?));
+        let container = |one: &Value| {
+            Some((one.get("name")?.as_str()?.to_owned(), Usage::from_value(one.get("usage")?)?))
+        };
         let containers = containers.iter().map(container).collect::<Option<_>>()?;
-        Some(Self { metadata: custom.metadata.clone(), sample_window: SampleWindow::from_custom(custom)?, containers })
+        Some(Self {
+            metadata: custom.metadata.clone(),
+            sample_window: SampleWindow::from_custom(custom)?,
+            containers,
+        })
     }
 
     /// The sum over all containers.
     #[must_use]
     pub fn total(&self) -> Usage {
-        let add = |all: Usage, one: &Usage| Usage { cpu: all.cpu + one.cpu, memory: all.memory + one.memory };
-        self.containers.values().fold(Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) }, add)
+        let add = |all: Usage, one: &Usage| Usage {
+            cpu: all.cpu + one.cpu,
+            memory: all.memory + one.memory,
+        };
+        self.containers
+            .values()
+            .fold(Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) }, add)
     }
 }
 
@@ -209,13 +228,21 @@ impl NodeMetrics {
     pub fn from_object(object: &Object) -> Option<Self> {
         let custom = CustomObject::of(object)?;
         let usage = Usage::from_value(custom.fields.get("usage")?)?;
-        Some(Self { metadata: custom.metadata.clone(), sample_window: SampleWindow::from_custom(custom)?, usage })
+        Some(Self {
+            metadata: custom.metadata.clone(),
+            sample_window: SampleWindow::from_custom(custom)?,
+            usage,
+        })
     }
 }
 
 /// The metadata under which the metrics of an object are served.
 #[must_use]
-pub fn metadata_for(object: &impl Meta, labels: Option<BTreeMap<String, String>>, now: SimTime) -> ObjectMeta {
+pub fn metadata_for(
+    object: &impl Meta,
+    labels: Option<BTreeMap<String, String>>,
+    now: SimTime,
+) -> ObjectMeta {
     let namespace = object.namespace();
     ObjectMeta {
         name: Some(object.name().into()),
@@ -238,11 +265,19 @@ mod tests {
     #[test]
     fn metrics_round_trip_through_api_objects() {
         let usage = Usage::from_cpu_time(3_750_000, SimDuration::from_secs(15), 24 << 20);
-        assert_eq!((usage.cpu.to_string(), usage.memory.to_string()), ("250m".into(), "24Mi".into()));
-        let metadata =
-            ObjectMeta { name: Some("web-1".into()), namespace: Some("shop".into()), ..ObjectMeta::default() };
-        let sample_window = SampleWindow { timestamp: SimTime::from_secs(60), window: SimDuration::from_secs(15) };
-        let pod = PodMetrics { metadata, sample_window, containers: [("web".to_owned(), usage)].into() };
+        assert_eq!(
+            (usage.cpu.to_string(), usage.memory.to_string()),
+            ("250m".into(), "24Mi".into())
+        );
+        let metadata = ObjectMeta {
+            name: Some("web-1".into()),
+            namespace: Some("shop".into()),
+            ..ObjectMeta::default()
+        };
+        let sample_window =
+            SampleWindow { timestamp: SimTime::from_secs(60), window: SimDuration::from_secs(15) };
+        let pod =
+            PodMetrics { metadata, sample_window, containers: [("web".to_owned(), usage)].into() };
         let object = pod.to_object().unwrap();
         assert_eq!(object.kind(), pod_metrics());
         assert_eq!(PodMetrics::from_object(&object), Some(pod));

@@ -1,8 +1,8 @@
 //! Syntax validation of names, keys and values, with the API server's error messages.
 //!
-//! Models `pkg/util/validation` and `pkg/api/validate/content` of apimachinery v1.36. Every check returns a list of error
-//! messages, empty if the value is valid. Upstream's messages measure names in "characters" and label keys and values in
-//! "bytes"; both count bytes.
+//! Models `pkg/util/validation` and `pkg/api/validate/content` of apimachinery v1.36. Every check
+//! returns a list of error messages, empty if the value is valid. Upstream's messages measure names
+//! in "characters" and label keys and values in "bytes"; both count bytes.
 
 const DNS1123_LABEL: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const DNS1123_SUBDOMAIN: &str = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
@@ -71,7 +71,8 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> Vec<String> {
     errors
 }
 
-/// Keys of labels and annotations, names of resources and taints ("qualified names"): an optional prefix and a name.
+/// Keys of labels and annotations, names of resources and taints ("qualified names"): an optional
+/// prefix and a name.
 #[must_use]
 pub fn label_key(value: &str) -> Vec<String> {
     let message = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
@@ -84,7 +85,9 @@ pub fn label_key(value: &str) -> Vec<String> {
             name
         }
         [prefix, name] => {
-            errors.extend(subdomain(prefix, "bytes").iter().map(|message| format!("prefix part {message}")));
+            errors.extend(
+                subdomain(prefix, "bytes").iter().map(|message| format!("prefix part {message}")),
+            );
             name
         }
         _ => {
@@ -97,7 +100,11 @@ pub fn label_key(value: &str) -> Vec<String> {
     if name.is_empty() {
         errors.push("name part must be non-empty".into());
     }
-    errors.extend(too_long(name, LABEL_LENGTH_MAX, "bytes").iter().map(|message| format!("name part {message}")));
+    errors.extend(
+        too_long(name, LABEL_LENGTH_MAX, "bytes")
+            .iter()
+            .map(|message| format!("name part {message}")),
+    );
     if !is_label_text(name) {
         errors.push(format!("name part {}", format_error()));
     }
@@ -167,10 +174,15 @@ pub fn path_segment_name(value: &str) -> Vec<String> {
 #[must_use]
 pub fn ip(value: &str) -> Vec<String> {
     let is_valid = value.parse::<std::net::IpAddr>().is_ok();
-    if is_valid { Vec::new() } else { vec!["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)".into()] }
+    if is_valid {
+        Vec::new()
+    } else {
+        vec!["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)".into()]
+    }
 }
 
-/// Rejects special addresses that other hosts cannot reach. Source: `validation.ValidateEndpointIP`, `ValidateNonSpecialIP`.
+/// Rejects special addresses that other hosts cannot reach. Source:
+/// `validation.ValidateEndpointIP`, `ValidateNonSpecialIP`.
 #[must_use]
 pub fn endpoint_ip(value: &str) -> Vec<String> {
     let Ok(address) = value.parse::<std::net::IpAddr>() else { return ip(value) };
@@ -182,16 +194,27 @@ pub fn endpoint_ip(value: &str) -> Vec<String> {
         (address.is_unspecified(), "may not be unspecified (0.0.0.0 or ::)"),
         (address.is_loopback(), "may not be in the loopback range (127.0.0.0/8, ::1/128)"),
         (is_link_local, "may not be in the link-local range (169.254.0.0/16, fe80::/10)"),
-        (address.is_multicast(), "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)"),
+        (
+            address.is_multicast(),
+            "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)",
+        ),
     ];
-    special.iter().filter(|(applies, _)| *applies).map(|(_, message)| (*message).to_owned()).collect()
+    special
+        .iter()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, message)| (*message).to_owned())
+        .collect()
 }
 
 /// Source: `validation.IsValidCIDR`.
 #[must_use]
 pub fn cidr(value: &str) -> Vec<String> {
     let is_valid = value.parse::<ipnet::IpNet>().is_ok();
-    if is_valid { Vec::new() } else { vec!["must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)".into()] }
+    if is_valid {
+        Vec::new()
+    } else {
+        vec!["must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)".into()]
+    }
 }
 
 /// Names of headers. Source: `validation.IsHTTPHeaderName`.
@@ -214,9 +237,15 @@ pub fn port_name(value: &str) -> Vec<String> {
         value.is_empty() || !value.bytes().all(allowed),
         "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)",
     );
-    report_if(!value.bytes().any(|byte| byte.is_ascii_lowercase()), "must contain at least one letter (a-z)");
+    report_if(
+        !value.bytes().any(|byte| byte.is_ascii_lowercase()),
+        "must contain at least one letter (a-z)",
+    );
     report_if(value.contains("--"), "must not contain consecutive hyphens");
-    report_if(value.starts_with('-') || value.ends_with('-'), "must not begin or end with a hyphen");
+    report_if(
+        value.starts_with('-') || value.ends_with('-'),
+        "must not begin or end with a hyphen",
+    );
     errors
 }
 
@@ -304,7 +333,8 @@ fn is_dns_label(value: &str) -> bool {
 }
 
 fn is_label_text(value: &str) -> bool {
-    first_and_last_match(value, |byte| byte.is_ascii_alphanumeric()) && value.bytes().all(is_label_byte)
+    first_and_last_match(value, |byte| byte.is_ascii_alphanumeric())
+        && value.bytes().all(is_label_byte)
 }
 
 fn is_label_byte(byte: u8) -> bool {
@@ -314,7 +344,8 @@ fn is_label_byte(byte: u8) -> bool {
 /// False for the empty string.
 fn first_and_last_match(value: &str, passes: impl Fn(u8) -> bool) -> bool {
     let bytes = value.as_bytes();
-    bytes.first().is_some_and(|&first| passes(first)) && bytes.last().is_some_and(|&last| passes(last))
+    bytes.first().is_some_and(|&first| passes(first))
+        && bytes.last().is_some_and(|&last| passes(last))
 }
 
 #[cfg(test)]

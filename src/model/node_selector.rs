@@ -31,13 +31,17 @@ impl NodeTerms {
         self.0.iter().any(|term| term.matches(name, labels))
     }
 
-    /// The only nodes that can match, if every term restricts `metadata.name` with `In`. Several lists in one term are
-    /// intersected.
+    /// The only nodes that can match, if every term restricts `metadata.name` with `In`. Several
+    /// lists in one term are intersected.
     #[must_use]
     pub fn explicit_node_names(&self) -> Option<Vec<String>> {
         let mut all = Vec::new();
         for term in &self.0 {
-            let mut lists = term.names.iter().filter(|(operator, _)| *operator == Operator::In).map(|(_, names)| names);
+            let mut lists = term
+                .names
+                .iter()
+                .filter(|(operator, _)| *operator == Operator::In)
+                .map(|(_, names)| names);
             let mut names = lists.next()?.clone();
             for other in lists {
                 names.retain(|name| other.contains(name));
@@ -59,7 +63,9 @@ impl Term {
         }
         for field in term.match_fields.iter().flatten() {
             match parse_operator(&field.operator) {
-                Some(operator @ (Operator::In | Operator::NotIn)) if field.key == "metadata.name" => {
+                Some(operator @ (Operator::In | Operator::NotIn))
+                    if field.key == "metadata.name" =>
+                {
                     parsed.names.push((operator, field.values.clone().unwrap_or_default()));
                 }
                 _ => parsed.is_valid = false,
@@ -73,7 +79,9 @@ impl Term {
         let name_matches = |(operator, names): &(Operator, Vec<String>)| {
             names.iter().any(|one| one == name) == (*operator == Operator::In)
         };
-        self.is_valid && self.labels.iter().all(|one| one.matches(labels)) && self.names.iter().all(name_matches)
+        self.is_valid
+            && self.labels.iter().all(|one| one.matches(labels))
+            && self.names.iter().all(name_matches)
     }
 }
 
@@ -106,12 +114,15 @@ mod tests {
 
     #[test]
     fn one_term_must_match_with_all_its_conditions() {
-        let labels: Labels = [("zone".to_owned(), "a".to_owned()), ("cores".to_owned(), "8".to_owned())].into();
+        let labels: Labels =
+            [("zone".to_owned(), "a".to_owned()), ("cores".to_owned(), "8".to_owned())].into();
         let zone = |zone: &str| json!({"key": "zone", "operator": "In", "values": [zone]});
         let cores = json!({"key": "cores", "operator": "Gt", "values": ["4"]});
         assert!(
-            terms(json!([{"matchExpressions": [zone("b")]}, {"matchExpressions": [zone("a"), cores]}]))
-                .matches("n", &labels)
+            terms(
+                json!([{"matchExpressions": [zone("b")]}, {"matchExpressions": [zone("a"), cores]}])
+            )
+            .matches("n", &labels)
         );
         assert!(!terms(json!([{"matchExpressions": [zone("b"), cores]}])).matches("n", &labels));
         assert!(!terms(json!([])).matches("n", &labels));
@@ -120,11 +131,16 @@ mod tests {
 
     #[test]
     fn nodes_can_be_named() {
-        let named = terms(json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-1"]}]}]));
-        assert!(named.matches("node-1", &Labels::new()) && !named.matches("node-2", &Labels::new()));
+        let named = terms(
+            json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-1"]}]}]),
+        );
+        assert!(
+            named.matches("node-1", &Labels::new()) && !named.matches("node-2", &Labels::new())
+        );
         assert_eq!(named.explicit_node_names(), Some(vec!["node-1".to_owned()]));
         assert_eq!(
-            terms(json!([{"matchExpressions": [{"key": "a", "operator": "Exists"}]}])).explicit_node_names(),
+            terms(json!([{"matchExpressions": [{"key": "a", "operator": "Exists"}]}]))
+                .explicit_node_names(),
             None
         );
     }

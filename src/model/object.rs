@@ -48,7 +48,8 @@ macro_rules! objects {
                 match self { $(Self::$kind(_) => Kind::$kind,)+ Self::Custom(object) => Kind::Custom(object.kind) }
             }
 
-            /// For a Pod this builds and keeps the API's type; the methods of [`Meta`] on the object do not.
+            /// For a Pod this builds and keeps the API's type; the methods of [`Meta`] on the
+            /// object do not.
             #[inline]
             #[must_use]
             pub fn meta(&self) -> &ObjectMeta {

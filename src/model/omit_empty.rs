@@ -1,5 +1,6 @@
-//! Go's `omitempty`: drops empty lists, empty strings, zeros and `false` from fields that are neither pointers nor always
-//! serialized. Manifests and charts contain such fields, but they do not survive decoding in the API server.
+//! Go's `omitempty`: drops empty lists, empty strings, zeros and `false` from fields that are
+//! neither pointers nor always serialized. Manifests and charts contain such fields, but they do
+//! not survive decoding in the API server.
 //!
 //! Source: `omitempty` in `encoding/json`, and the declarations of the API's types.
 
@@ -8,11 +9,12 @@ use serde_json::{Map, Value};
 use super::Kind;
 use super::api_types::{Cardinality, Field, Fields, MessageId, Type};
 
-/// The only list where empty differs from absent: HPA scaling rules with empty `policies` are rejected, while absent ones get
-/// the defaults. Source: `copyHPAScalingRules`.
+/// The only list where empty differs from absent: HPA scaling rules with empty `policies` are
+/// rejected, while absent ones get the defaults. Source: `copyHPAScalingRules`.
 const KEEP_WHEN_EMPTY: &str = "policies";
 
-/// Drops the zero values that the Go type of `kind` omits. Custom resources are untyped and keep everything.
+/// Drops the zero values that the Go type of `kind` omits. Custom resources are untyped and keep
+/// everything.
 pub fn strip(kind: Kind, object: &mut Value) {
     if matches!(kind, Kind::Custom(_)) {
         return;
@@ -38,7 +40,9 @@ fn strip_message(fields: &mut Map<String, Value>, message: MessageId) {
             match (field.cardinality, &mut *value) {
                 (Cardinality::Single, Value::Object(fields)) => strip_message(fields, inner),
                 (Cardinality::List, Value::Array(items)) => strip_each(items.iter_mut(), inner),
-                (Cardinality::Map, Value::Object(entries)) => strip_each(entries.values_mut(), inner),
+                (Cardinality::Map, Value::Object(entries)) => {
+                    strip_each(entries.values_mut(), inner)
+                }
                 _ => {}
             }
         }
@@ -68,7 +72,8 @@ fn is_zero(field: &Field, value: &Value) -> bool {
         }
         (Cardinality::Single, Value::Bool(flag)) => !flag,
         (Cardinality::Single, Value::Number(number)) => {
-            matches!(field.type_, Type::Int | Type::Long | Type::Double) && number.as_f64() == Some(0.0)
+            matches!(field.type_, Type::Int | Type::Long | Type::Double)
+                && number.as_f64() == Some(0.0)
         }
         _ => false,
     }

@@ -1,4 +1,5 @@
-//! JSON encoding as the API server does it: fields in Go declaration order, with a trailing newline.
+//! JSON encoding as the API server does it: fields in Go declaration order, with a trailing
+//! newline.
 //!
 //! Source: `apimachinery/pkg/runtime/serializer/json`, which leaves it to `encoding/json`.
 
@@ -11,8 +12,14 @@ use super::json_text;
 const TYPE_META: [&str; 2] = ["kind", "apiVersion"];
 
 /// Fields that occur only in top-level objects, lists and discovery documents.
-const TOP_LEVEL_MARKERS: [&str; 6] =
-    ["metadata", "items", "groupVersion", "groups", "preferredVersion", "serverAddressByClientCIDRs"];
+const TOP_LEVEL_MARKERS: [&str; 6] = [
+    "metadata",
+    "items",
+    "groupVersion",
+    "groups",
+    "preferredVersion",
+    "serverAddressByClientCIDRs",
+];
 
 /// Encodes an object or a list.
 #[must_use]
@@ -25,7 +32,8 @@ pub fn encode(object: &Value) -> String {
     text
 }
 
-/// Encodes an object after `patch` was applied: maps that the patch touched have sorted keys, the rest keeps declaration order.
+/// Encodes an object after `patch` was applied: maps that the patch touched have sorted keys, the
+/// rest keeps declaration order.
 /// Source: evanphx/json-patch, which decodes lazily.
 #[must_use]
 pub fn encode_patched(object: &Value, patch: &Value) -> String {
@@ -37,12 +45,15 @@ pub fn encode_patched(object: &Value, patch: &Value) -> String {
 }
 
 fn write_patched(text: &mut String, value: &Value, patch: &Value, message: Option<MessageId>) {
-    let (Value::Object(fields), Value::Object(changes)) = (value, patch) else { return write(text, value, message) };
+    let (Value::Object(fields), Value::Object(changes)) = (value, patch) else {
+        return write(text, value, message);
+    };
     let mut known = Vec::new();
     collect_declared_fields(message, &mut known);
     let pairs = fields.iter().map(|(name, value)| {
         let field = known.iter().find(|(one, ..)| one == name);
-        let (inner, shape) = field.map_or((None, Cardinality::Single), |(_, inner, shape)| (*inner, *shape));
+        let (inner, shape) =
+            field.map_or((None, Cardinality::Single), |(_, inner, shape)| (*inner, *shape));
         move |text: &mut String| {
             text.push_str(&json_text::compact(&Value::from(name.as_str())));
             text.push(':');
@@ -60,7 +71,8 @@ fn write(text: &mut String, value: &Value, message: Option<MessageId>) {
     match value {
         Value::Object(fields) => write_object(text, fields, message),
         Value::Array(items) => {
-            let items = items.iter().map(|item| move |text: &mut String| write(text, item, message));
+            let items =
+                items.iter().map(|item| move |text: &mut String| write(text, item, message));
             write_joined(text, ('[', ']'), items);
         }
         scalar => text.push_str(&json_text::compact(scalar)),
@@ -76,7 +88,8 @@ fn write_object(text: &mut String, fields: &Map<String, Value>, message: Option<
     names.extend(fields.keys().map(|name| plain(name.as_str())));
     let mut seen = std::collections::BTreeSet::new();
     let present = names.into_iter().filter(|(name, ..)| seen.insert(*name));
-    let present = present.filter_map(|(name, message, shape)| Some((name, fields.get(name)?, message, shape)));
+    let present = present
+        .filter_map(|(name, message, shape)| Some((name, fields.get(name)?, message, shape)));
     let pairs = present.map(|(name, value, message, shape)| {
         move |text: &mut String| {
             text.push_str(&json_text::compact(&Value::from(name)));
@@ -102,7 +115,11 @@ fn write_map(text: &mut String, entries: &Map<String, Value>, message: Option<Me
     write_joined(text, ('{', '}'), pairs);
 }
 
-fn write_joined(text: &mut String, (open, close): (char, char), parts: impl Iterator<Item = impl FnOnce(&mut String)>) {
+fn write_joined(
+    text: &mut String,
+    (open, close): (char, char),
+    parts: impl Iterator<Item = impl FnOnce(&mut String)>,
+) {
     text.push(open);
     for (index, part) in parts.enumerate() {
         if index > 0 {
@@ -114,8 +131,15 @@ fn write_joined(text: &mut String, (open, close): (char, char), parts: impl Iter
 }
 
 /// Appends the fields of a message in declaration order, flattening inlined messages.
-fn collect_declared_fields(message: Option<MessageId>, order: &mut Vec<(&str, Option<MessageId>, Cardinality)>) {
-    for field in message.and_then(|id| Fields::get().message(id)).into_iter().flat_map(|message| &message.fields) {
+fn collect_declared_fields(
+    message: Option<MessageId>,
+    order: &mut Vec<(&str, Option<MessageId>, Cardinality)>,
+) {
+    for field in message
+        .and_then(|id| Fields::get().message(id))
+        .into_iter()
+        .flat_map(|message| &message.fields)
+    {
         let inner = if let Type::Message(id) = field.type_ { Some(id) } else { None };
         match field.json {
             Some(name) => order.push((name, inner, field.cardinality)),

@@ -1,6 +1,8 @@
-//! The spec fields that differ between Pods of one template: the node name and the name of the service account token volume.
+//! The spec fields that differ between Pods of one template: the node name and the name of the
+//! service account token volume.
 //!
-//! They are stored outside the spec, so that all Pods of a template, even 30,000, share one `PodSpec`.
+//! They are stored outside the spec, so that all Pods of a template, even 30,000, share one
+//! `PodSpec`.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -81,7 +83,8 @@ fn token_volume(spec: &PodSpec) -> Option<&str> {
 /// Renames a volume and all its mounts.
 fn rename_volume(spec: &mut PodSpec, from: &str, to: &str) {
     let volumes = spec.volumes.iter_mut().flatten().map(|volume| &mut volume.name);
-    let ephemeral = spec.ephemeral_containers.iter_mut().flatten().map(|one| &mut one.volume_mounts);
+    let ephemeral =
+        spec.ephemeral_containers.iter_mut().flatten().map(|one| &mut one.volume_mounts);
     let mounts = spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten());
     let mounts = mounts.map(|container| &mut container.volume_mounts).chain(ephemeral);
     let mounts = mounts.flat_map(|all| all.iter_mut().flatten()).map(|mount| &mut mount.name);
@@ -99,7 +102,8 @@ mod tests {
     fn manifest(volumes: &[&str]) -> serde_json::Value {
         let mount = |(index, name)| json!({"name": name, "mountPath": format!("/{index}")});
         let mounts: Vec<_> = volumes.iter().enumerate().map(mount).collect();
-        let volumes: Vec<_> = volumes.iter().map(|name| json!({"name": name, "projected": {}})).collect();
+        let volumes: Vec<_> =
+            volumes.iter().map(|name| json!({"name": name, "projected": {}})).collect();
         let containers = json!([{"name": "web", "resources": {}, "volumeMounts": mounts}]);
         json!({
             "apiVersion": "v1",
@@ -115,8 +119,12 @@ mod tests {
     }
 
     #[test]
-    fn pods_that_differ_in_the_token_volume_only_have_the_same_spec_and_are_written_as_they_were_read() {
-        let (one, other) = (manifest(&["kube-api-access-x7x2p", "data"]), manifest(&["kube-api-access-abcde", "data"]));
+    fn pods_that_differ_in_the_token_volume_only_have_the_same_spec_and_are_written_as_they_were_read()
+     {
+        let (one, other) = (
+            manifest(&["kube-api-access-x7x2p", "data"]),
+            manifest(&["kube-api-access-abcde", "data"]),
+        );
         let (a, b) = (read(one.clone()), read(other.clone()));
         assert_eq!(a.spec, b.spec);
         assert_ne!(a, b);

@@ -14,8 +14,9 @@ use super::per_pod_spec::PerPodSpec;
 use super::pod_phase::PodPhase;
 use super::pod_status::LazyPodStatus;
 
-/// A `core/v1` Pod. The `k8s_openapi` type holds spec and status inline (about 2.5 KB). Here a status update does not copy the
-/// spec, and past revisions and checkpoints share whatever is unchanged.
+/// A `core/v1` Pod. The `k8s_openapi` type holds spec and status inline (about 2.5 KB). Here a
+/// status update does not copy the spec, and past revisions and checkpoints share whatever is
+/// unchanged.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(from = "Wire")]
 pub struct Pod {
@@ -115,7 +116,8 @@ impl Pod {
         &self.own
     }
 
-    /// Copy-on-write access to the spec. For the per-Pod fields, see [`Pod::set_node_name`] and [`Pod::extract_token_volume`].
+    /// Copy-on-write access to the spec. For the per-Pod fields, see [`Pod::set_node_name`] and
+    /// [`Pod::extract_token_volume`].
     pub fn spec_mut(&mut self) -> &mut PodSpec {
         Arc::make_mut(&mut self.spec)
     }
@@ -126,7 +128,8 @@ impl Pod {
         self.own.full_spec(&self.spec)
     }
 
-    /// Moves the token volume's name out of the spec. Call this after a change that may have added the volume.
+    /// Moves the token volume's name out of the spec. Call this after a change that may have added
+    /// the volume.
     pub fn extract_token_volume(&mut self) {
         if self.own.token_volume.is_none() {
             self.own.token_volume = PerPodSpec::extract(&mut self.spec).token_volume;
@@ -149,7 +152,8 @@ impl Pod {
         self.own.node = Some(node.into());
     }
 
-    /// The real name of the token volume of a spec from which it has been [extracted](Self::extract_token_volume).
+    /// The real name of the token volume of a spec from which it has been
+    /// [extracted](Self::extract_token_volume).
     pub fn set_token_volume(&mut self, name: impl Into<Arc<str>>) {
         self.own.token_volume = Some(name.into());
     }
@@ -179,7 +183,11 @@ impl Pod {
     /// Whether the phase is Succeeded or Failed.
     #[must_use]
     pub fn is_terminal(&self) -> bool {
-        let phase = self.status.compact().map(|compact| compact.phase).or_else(|| PodPhase::parse(self.phase()));
+        let phase = self
+            .status
+            .compact()
+            .map(|compact| compact.phase)
+            .or_else(|| PodPhase::parse(self.phase()));
         phase.is_some_and(PodPhase::is_final)
     }
 

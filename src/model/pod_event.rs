@@ -1,5 +1,6 @@
-//! Events as a recorder knows them. Starting a Pod makes four, and in a large cluster hardly any is read. So an Event about a Pod
-//! travels and is stored in this form, and the API's type is built for each reader.
+//! Events as a recorder knows them. Starting a Pod makes four, and in a large cluster hardly any is
+//! read. So an Event about a Pod travels and is stored in this form, and the API's type is built
+//! for each reader.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -63,7 +64,8 @@ impl Text {
     #[must_use]
     pub fn new(field_path: &str, reason: &str, message: &str) -> Self {
         let starts = [field_path.len(), field_path.len() + reason.len()];
-        let starts = starts.map(|start| u32::try_from(start).expect("a path and a reason are short"));
+        let starts =
+            starts.map(|start| u32::try_from(start).expect("a path and a reason are short"));
         Self { joined: [field_path, reason, message].concat().into(), starts }
     }
 
@@ -103,9 +105,13 @@ impl Report {
                 event.last_timestamp = Some(time::time(self.at));
                 event.count = Some(count);
                 // Only the kubelet sets its host name.
-                let host = Some(&*self.host).filter(|host| !host.is_empty() && &*self.source == "kubelet");
+                let host =
+                    Some(&*self.host).filter(|host| !host.is_empty() && &*self.source == "kubelet");
                 event.reporting_instance = host.and_then(owned);
-                event.source = Some(EventSource { component: owned(&self.source), host: host.and_then(owned) });
+                event.source = Some(EventSource {
+                    component: owned(&self.source),
+                    host: host.and_then(owned),
+                });
             }
             Api::Events { action } => {
                 event.event_time = Some(time::micro_time(self.at));

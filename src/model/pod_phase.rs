@@ -1,6 +1,7 @@
 //! The phase of a Pod, as in `status.phase`.
 
-/// The phases that Kubernetes knows. The API also accepts any other text, so a Pod may have none of them.
+/// The phases that Kubernetes knows. The API also accepts any other text, so a Pod may have none of
+/// them.
 /// Source: `staging/src/k8s.io/api/core/v1/types.go`, `PodPhase`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PodPhase {
@@ -13,7 +14,8 @@ pub enum PodPhase {
 }
 
 impl PodPhase {
-    const ALL: [Self; 5] = [Self::Pending, Self::Running, Self::Succeeded, Self::Failed, Self::Unknown];
+    const ALL: [Self; 5] =
+        [Self::Pending, Self::Running, Self::Succeeded, Self::Failed, Self::Unknown];
 
     /// The text in the API.
     #[must_use]
@@ -52,7 +54,9 @@ mod tests {
 
     #[test]
     fn every_phase_survives_a_round_trip() {
-        assert!(PodPhase::ALL.into_iter().all(|phase| PodPhase::parse(phase.as_str()) == Some(phase)));
+        assert!(
+            PodPhase::ALL.into_iter().all(|phase| PodPhase::parse(phase.as_str()) == Some(phase))
+        );
         assert_eq!([PodPhase::parse(""), PodPhase::parse("running")], [None, None]);
     }
 }

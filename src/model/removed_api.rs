@@ -1,4 +1,5 @@
-//! Beta API versions that older clusters still serve. Only those with the same fields as their successor are listed.
+//! Beta API versions that older clusters still serve. Only those with the same fields as their
+//! successor are listed.
 //!
 //! Source: the Deprecated API Migration Guide.
 
@@ -19,10 +20,14 @@ const REMOVED: [(&str, Kind, u32, u32); 8] = [
 
 /// If `server` still serves this beta version: the kind, and the warning once it is deprecated.
 #[must_use]
-pub fn still_served(api_version: &str, name: &str, server: Version) -> Option<(Kind, Option<String>)> {
-    let (_, kind, deprecated, removed) = REMOVED
-        .into_iter()
-        .find(|(beta, kind, _, removed)| *beta == api_version && kind.name() == name && server.minor < *removed)?;
+pub fn still_served(
+    api_version: &str,
+    name: &str,
+    server: Version,
+) -> Option<(Kind, Option<String>)> {
+    let (_, kind, deprecated, removed) = REMOVED.into_iter().find(|(beta, kind, _, removed)| {
+        *beta == api_version && kind.name() == name && server.minor < *removed
+    })?;
     let successor = kind.api_version();
     let warning = format!(
         "{api_version} {name} is deprecated in v1.{deprecated}+, unavailable in v1.{removed}+; use {successor} {name}"

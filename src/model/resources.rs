@@ -1,6 +1,7 @@
 //! Resource requests, limits and QoS classes. Amounts are integers: millicores, bytes or counts.
 //!
-//! Models `staging/src/k8s.io/component-helpers/resource/helpers.go` and `pkg/apis/core/v1/helper/qos`.
+//! Models
+//! `staging/src/k8s.io/component-helpers/resource/helpers.go` and `pkg/apis/core/v1/helper/qos`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -62,7 +63,11 @@ impl Resources {
             "memory" => self.memory,
             "ephemeral-storage" => self.ephemeral_storage,
             "pods" => self.pods,
-            _ => self.extended.iter().find(|(known, _)| &**known == name).map_or(0, |(_, amount)| *amount),
+            _ => self
+                .extended
+                .iter()
+                .find(|(known, _)| &**known == name)
+                .map_or(0, |(_, amount)| *amount),
         }
     }
 
@@ -93,9 +98,14 @@ impl Resources {
         self.combine(other, i64::max);
     }
 
-    /// Every resource that is not zero, as Kubernetes orders them: CPU, memory, disk, then the rest by name.
+    /// Every resource that is not zero, as Kubernetes orders them: CPU, memory, disk, then the rest
+    /// by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, i64)> {
-        let known = [("cpu", self.milli_cpu), ("memory", self.memory), ("ephemeral-storage", self.ephemeral_storage)];
+        let known = [
+            ("cpu", self.milli_cpu),
+            ("memory", self.memory),
+            ("ephemeral-storage", self.ephemeral_storage),
+        ];
         let extended = self.extended.iter().map(|(name, amount)| (&**name, *amount));
         known.into_iter().chain(extended).filter(|(_, amount)| *amount != 0)
     }
@@ -118,19 +128,23 @@ impl Resources {
     }
 }
 
-/// A Pod's effective requests: the sum over containers and sidecars or the peak during initialization, whichever is greater,
-/// plus the RuntimeClass overhead. Pod-level requests override those of the containers.
+/// A Pod's effective requests: the sum over containers and sidecars or the peak during
+/// initialization, whichever is greater, plus the RuntimeClass overhead. Pod-level requests
+/// override those of the containers.
 #[must_use]
 pub fn pod_requests(spec: &PodSpec) -> Resources {
-    let list =
-        |resources: Option<&ResourceRequirements>| Resources::of(resources.and_then(|all| all.requests.as_ref()));
+    let list = |resources: Option<&ResourceRequirements>| {
+        Resources::of(resources.and_then(|all| all.requests.as_ref()))
+    };
     pod_sum(spec, list)
 }
 
 /// A Pod's effective limits, computed like its requests. A container without a limit adds nothing.
 #[must_use]
 pub fn pod_limits(spec: &PodSpec) -> Resources {
-    let list = |resources: Option<&ResourceRequirements>| Resources::of(resources.and_then(|all| all.limits.as_ref()));
+    let list = |resources: Option<&ResourceRequirements>| {
+        Resources::of(resources.and_then(|all| all.limits.as_ref()))
+    };
     pod_sum(spec, list)
 }
 
@@ -181,10 +195,18 @@ fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resou
 }
 
 /// The amounts set in the Pod-level `spec.resources`.
-fn pod_level(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resources) -> Vec<(String, i64)> {
-    let (Some(resources), amounts) = (&spec.resources, list(spec.resources.as_ref())) else { return Vec::new() };
-    let named: Vec<&String> =
-        [&resources.requests, &resources.limits].into_iter().flatten().flat_map(ResourceList::keys).collect();
+fn pod_level(
+    spec: &PodSpec,
+    list: impl Fn(Option<&ResourceRequirements>) -> Resources,
+) -> Vec<(String, i64)> {
+    let (Some(resources), amounts) = (&spec.resources, list(spec.resources.as_ref())) else {
+        return Vec::new();
+    };
+    let named: Vec<&String> = [&resources.requests, &resources.limits]
+        .into_iter()
+        .flatten()
+        .flat_map(ResourceList::keys)
+        .collect();
     amounts
         .iter()
         .filter(|(name, _)| named.iter().any(|one| one == name))
@@ -222,7 +244,9 @@ impl QosClass {
 
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        [Self::BestEffort, Self::Burstable, Self::Guaranteed].into_iter().find(|class| class.as_str() == text)
+        [Self::BestEffort, Self::Burstable, Self::Guaranteed]
+            .into_iter()
+            .find(|class| class.as_str() == text)
     }
 }
 
@@ -230,7 +254,9 @@ impl QosClass {
 #[must_use]
 pub fn qos_class(spec: &PodSpec) -> QosClass {
     let containers = || spec.containers.iter().chain(spec.init_containers.iter().flatten());
-    let of_containers = containers().filter(|_| spec.resources.is_none()).map(|container| container.resources.as_ref());
+    let of_containers = containers()
+        .filter(|_| spec.resources.is_none())
+        .map(|container| container.resources.as_ref());
     let counted = spec.resources.iter().map(Some).chain(of_containers);
     let (mut requests, mut limits, mut all_limited) = ([0_i64; 2], [0_i64; 2], true);
     for resources in counted {
@@ -264,7 +290,8 @@ mod tests {
 
     #[test]
     fn containers_add_up_and_init_containers_do_not() {
-        let two = spec(json!({"containers": [container("250m", "64Mi"), container("250m", "64Mi")],
+        let two =
+            spec(json!({"containers": [container("250m", "64Mi"), container("250m", "64Mi")],
             "initContainers": [container("2", "1Mi")], "overhead": {"cpu": "10m"}}));
         let sum = pod_requests(&two);
         assert_eq!((sum.milli_cpu, sum.memory), (2010, 128 << 20));
@@ -274,8 +301,9 @@ mod tests {
     fn sidecars_count_beside_the_containers_and_beside_later_init_containers() {
         let mut sidecar = container("100m", "0");
         sidecar["restartPolicy"] = json!("Always");
-        let pod =
-            spec(json!({"containers": [container("200m", "0")], "initContainers": [sidecar, container("500m", "0")]}));
+        let pod = spec(
+            json!({"containers": [container("200m", "0")], "initContainers": [sidecar, container("500m", "0")]}),
+        );
         assert_eq!(pod_requests(&pod).milli_cpu, 600);
     }
 
@@ -288,24 +316,33 @@ mod tests {
 
     #[test]
     fn pod_level_requests_override_container_requests() {
-        let pod = spec(json!({"containers": [container("200m", "64Mi")], "resources": {"requests": {"cpu": "1"}}}));
+        let pod = spec(
+            json!({"containers": [container("200m", "64Mi")], "resources": {"requests": {"cpu": "1"}}}),
+        );
         let sum = pod_requests(&pod);
         assert_eq!((sum.milli_cpu, sum.memory), (1000, 64 << 20));
     }
 
     #[test]
     fn extended_resources_keep_their_names() {
-        let pod = spec(json!({"containers": [{"name": "c", "resources": {"requests": {"example.com/gpu": "2"}}}]}));
+        let pod = spec(
+            json!({"containers": [{"name": "c", "resources": {"requests": {"example.com/gpu": "2"}}}]}),
+        );
         assert_eq!(pod_requests(&pod).iter().collect::<Vec<_>>(), [("example.com/gpu", 2)]);
     }
 
     #[test]
     fn qos_classes() {
-        let of = |resources: Value| qos_class(&spec(json!({"containers": [{"name": "c", "resources": resources}]})));
+        let of = |resources: Value| {
+            qos_class(&spec(json!({"containers": [{"name": "c", "resources": resources}]})))
+        };
         assert_eq!(of(json!({})), QosClass::BestEffort);
         assert_eq!(of(json!({"requests": {"cpu": "1"}})), QosClass::Burstable);
         let both = json!({"cpu": "1", "memory": "1Gi"});
         assert_eq!(of(json!({"requests": both, "limits": both})), QosClass::Guaranteed);
-        assert_eq!(of(json!({"limits": {"cpu": "1"}, "requests": {"cpu": "1"}})), QosClass::Burstable);
+        assert_eq!(
+            of(json!({"limits": {"cpu": "1"}, "requests": {"cpu": "1"}})),
+            QosClass::Burstable
+        );
     }
 }

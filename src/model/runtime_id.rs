@@ -1,4 +1,5 @@
-//! The IDs of a container runtime: numbers that are shown as 64 hexadecimal digits, as containerd names things.
+//! The IDs of a container runtime: numbers that are shown as 64 hexadecimal digits, as containerd
+//! names things.
 
 use std::fmt::Write;
 
@@ -14,6 +15,7 @@ pub fn hexadecimal(number: u64) -> String {
     };
     let mut digits = String::with_capacity(64);
     // Writing to a String cannot fail.
-    write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word()).unwrap_or_default();
+    write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word())
+        .unwrap_or_default();
     digits
 }

@@ -15,10 +15,17 @@ use super::kinds::with_kinds;
 use super::{Pod, core};
 
 static ENUM_MEANINGS: LazyLock<Vec<BTreeMap<&str, &str>>> = LazyLock::new(|| {
-    let lines: Vec<_> =
-        include_str!("../../assets/api/enum-values.txt").lines().filter(|it| !it.starts_with('#')).collect();
-    let entry = |line: &&'static str| line.split_once(' ').map(|(value, meaning)| (value.trim_matches('"'), meaning));
-    lines.split(|line| line.is_empty()).map(|paragraph| paragraph.iter().filter_map(entry).collect()).collect()
+    let lines: Vec<_> = include_str!("../../assets/api/enum-values.txt")
+        .lines()
+        .filter(|it| !it.starts_with('#'))
+        .collect();
+    let entry = |line: &&'static str| {
+        line.split_once(' ').map(|(value, meaning)| (value.trim_matches('"'), meaning))
+    };
+    lines
+        .split(|line| line.is_empty())
+        .map(|paragraph| paragraph.iter().filter_map(entry).collect())
+        .collect()
 });
 
 /// Declares [`of`].
@@ -40,8 +47,8 @@ with_kinds!(schemas);
 /// Declares [`definitions`].
 macro_rules! all_types {
     ({ $($other:ty),+ $(,)? } $($kind:ident($type:ty)),+ $(,)?) => {
-        /// The schema of every API type by its upstream name (`io.k8s.api.core.v1.PodSpec`): kinds, nested types and request
-        /// bodies. References have the same form as in [`of`].
+        /// The schema of every API type by its upstream name (`io.k8s.api.core.v1.PodSpec`): kinds,
+        /// nested types and request bodies. References have the same form as in [`of`].
         #[must_use]
         pub fn definitions() -> Map<String, Value> {
             let mut generator = SchemaGenerator::default();
@@ -116,7 +123,9 @@ fn add_message_enums(fields: &Fields, id: MessageId, properties: &mut Map<String
 }
 
 fn add_field_enum(field: &Field, property: &mut Map<String, Value>) {
-    let meanings = ENUM_MEANINGS.iter().find(|all| field.enum_values.iter().all(|value| all.contains_key(value)));
+    let meanings = ENUM_MEANINGS
+        .iter()
+        .find(|all| field.enum_values.iter().all(|value| all.contains_key(value)));
     let line = |value: &&str| match meanings {
         Some(meanings) => format!(" - `{value:?}` {}", meanings[value]),
         None => format!(" - `{value:?}`"),
@@ -146,6 +155,9 @@ mod tests {
     fn references_lead_to_schemas() {
         let pod = of(Kind::Pod);
         let reference = pod["properties"]["spec"]["$ref"].as_str().unwrap();
-        assert_eq!(resolve(&pod, reference).unwrap()["properties"]["restartPolicy"]["type"], "string");
+        assert_eq!(
+            resolve(&pod, reference).unwrap()["properties"]["restartPolicy"]["type"],
+            "string"
+        );
     }
 }

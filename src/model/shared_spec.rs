@@ -1,5 +1,5 @@
-//! Deployment and ReplicaSet types with a reference-counted spec. Every Pod start changes their status, and the spec is ten
-//! times as large, so revisions share it.
+//! Deployment and ReplicaSet types with a reference-counted spec. Every Pod start changes their
+//! status, and the spec is ten times as large, so revisions share it.
 
 use std::borrow::Cow;
 use std::sync::Arc;

@@ -7,12 +7,15 @@
 pub fn closest<'c>(typed: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
     let typed = typed.to_lowercase();
     let edits_max = (typed.chars().count() / 3).max(1);
-    let ranked = candidates.into_iter().map(|candidate| (edit_distance(&typed, &candidate.to_lowercase()), candidate));
+    let ranked = candidates
+        .into_iter()
+        .map(|candidate| (edit_distance(&typed, &candidate.to_lowercase()), candidate));
     let best = ranked.min_by_key(|&(edits, _)| edits)?;
     (best.0 <= edits_max).then_some(best.1)
 }
 
-/// Optimal string alignment distance: substitutions, insertions, deletions and adjacent transpositions.
+/// Optimal string alignment distance: substitutions, insertions, deletions and adjacent
+/// transpositions.
 #[must_use]
 pub fn edit_distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
@@ -21,10 +24,15 @@ pub fn edit_distance(one: &str, other: &str) -> usize {
     for (row, left) in one.iter().enumerate() {
         let mut current = vec![row + 1];
         for (column, right) in other.iter().enumerate() {
-            let swapped = row > 0 && column > 0 && *left == other[column - 1] && one[row - 1] == *right;
+            let swapped =
+                row > 0 && column > 0 && *left == other[column - 1] && one[row - 1] == *right;
             let change = previous_row[column] + usize::from(left != right);
             let step = change.min(previous_row[column + 1] + 1).min(current[column] + 1);
-            current.push(if swapped { step.min(second_previous_row[column - 1] + 1) } else { step });
+            current.push(if swapped {
+                step.min(second_previous_row[column - 1] + 1)
+            } else {
+                step
+            });
         }
         second_previous_row = std::mem::replace(&mut previous_row, current);
     }

@@ -1,4 +1,5 @@
-//! The decoder of all text that comes from outside: UTF-8, or UTF-16 with a byte order mark, as Windows PowerShell writes it.
+//! The decoder of all text that comes from outside: UTF-8, or UTF-16 with a byte order mark, as
+//! Windows PowerShell writes it.
 
 use super::yaml::Place;
 
@@ -40,7 +41,9 @@ pub enum Problem {
 pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
     // Without these checks such files would be read as text with a NUL beside each letter.
     match bytes {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err(NotText::after(String::new(), Problem::Utf32)),
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
+            return Err(NotText::after(String::new(), Problem::Utf32));
+        }
         [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => {
             return Err(NotText::after(String::new(), Problem::UnmarkedUtf16));
         }
@@ -78,7 +81,8 @@ impl Encoding {
 fn utf8(bytes: &[u8]) -> Result<String, NotText> {
     str::from_utf8(bytes).map(str::to_owned).map_err(|error| {
         let (valid, rest) = bytes.split_at(error.valid_up_to());
-        let problem = if error.error_len().is_some() { Problem::NotUtf8(rest[0]) } else { Problem::CutShort };
+        let problem =
+            if error.error_len().is_some() { Problem::NotUtf8(rest[0]) } else { Problem::CutShort };
         NotText::after(String::from_utf8_lossy(valid).into_owned(), problem)
     })
 }
@@ -91,8 +95,12 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NotText> {
     while let Some(character) = characters.next() {
         match character {
             Ok(character) => text.push(character),
-            Err(_) if characters.next().is_none() => return Err(NotText::after(text, Problem::CutShort)),
-            Err(error) => return Err(NotText::after(text, Problem::HalfOfPair(error.unpaired_surrogate()))),
+            Err(_) if characters.next().is_none() => {
+                return Err(NotText::after(text, Problem::CutShort));
+            }
+            Err(error) => {
+                return Err(NotText::after(text, Problem::HalfOfPair(error.unpaired_surrogate())));
+            }
         }
     }
 

@@ -14,7 +14,8 @@ pub const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
 #[must_use]
 pub fn timestamp(at: SimTime) -> Timestamp {
     let (seconds, micros) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);
-    Timestamp::new(EPOCH_UNIX_SECONDS + seconds as i64, micros as i32 * 1_000).unwrap_or(Timestamp::MAX)
+    Timestamp::new(EPOCH_UNIX_SECONDS + seconds as i64, micros as i32 * 1_000)
+        .unwrap_or(Timestamp::MAX)
 }
 
 /// Looks up a time zone in the bundled database; the name is case-sensitive.

@@ -10,17 +10,20 @@ pub fn is_tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
     tolerations.iter().any(|toleration| tolerates(toleration, taint))
 }
 
-/// Whether `toleration` tolerates `taint`: an empty effect stands for all effects, an empty key for all keys.
+/// Whether `toleration` tolerates `taint`: an empty effect stands for all effects, an empty key for
+/// all keys.
 #[must_use]
 pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
-    let fits =
-        |wanted: &Option<String>, actual: &str| wanted.as_deref().is_none_or(|text| text.is_empty() || text == actual);
+    let fits = |wanted: &Option<String>, actual: &str| {
+        wanted.as_deref().is_none_or(|text| text.is_empty() || text == actual)
+    };
     if !fits(&toleration.effect, &taint.effect) || !fits(&toleration.key, &taint.key) {
         return false;
     }
     match toleration.operator.as_deref() {
         None | Some("" | "Equal") => {
-            toleration.value.as_deref().unwrap_or_default() == taint.value.as_deref().unwrap_or_default()
+            toleration.value.as_deref().unwrap_or_default()
+                == taint.value.as_deref().unwrap_or_default()
         }
         Some(operator) => operator == "Exists",
     }
@@ -52,8 +55,12 @@ mod tests {
 
     #[test]
     fn key_value_and_effect_must_all_fit() {
-        let taint =
-            Taint { key: "team".into(), value: Some("db".into()), effect: "NoSchedule".into(), time_added: None };
+        let taint = Taint {
+            key: "team".into(),
+            value: Some("db".into()),
+            effect: "NoSchedule".into(),
+            time_added: None,
+        };
         assert!(tolerates(&toleration("team", "", "db", ""), &taint));
         assert!(tolerates(&toleration("team", "Exists", "", "NoSchedule"), &taint));
         assert!(tolerates(&toleration("", "Exists", "", ""), &taint));

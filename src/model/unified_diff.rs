@@ -1,6 +1,7 @@
 //! Unified diffs (`diff -u`) without the file header lines.
 //!
-//! [`unified`] finds a minimal diff, as `diff` does; [`unified_difflib`] prefers long matching blocks.
+//! [`unified`] finds a minimal diff, as `diff` does; [`unified_difflib`] prefers long matching
+//! blocks.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -15,13 +16,15 @@ enum Edit {
     Added,
 }
 
-/// The hunks that turn `old` into `new`, each line with its line feed; empty when they are the same.
+/// The hunks that turn `old` into `new`, each line with its line feed; empty when they are the
+/// same.
 #[must_use]
 pub fn unified(old: &[String], new: &[String]) -> String {
     format_hunks(&lcs_edits(old, new))
 }
 
-/// Like [`unified`], with the API server's algorithm. Source: Python's `difflib`, of which it uses a port.
+/// Like [`unified`], with the API server's algorithm. Source: Python's `difflib`, of which it uses
+/// a port.
 #[must_use]
 pub fn unified_difflib(old: &[String], new: &[String]) -> String {
     let mut edits = Vec::new();
@@ -35,8 +38,8 @@ fn format_hunks(edits: &[(Edit, &str)]) -> String {
     while let Some(first) = (start..edits.len()).find(|at| edits[*at].0 != Edit::Unchanged) {
         let from = first.saturating_sub(CONTEXT).max(start);
         let mut last = first;
-        while let Some(next) =
-            (last + 1..edits.len().min(last + 2 * CONTEXT + 2)).rfind(|at| edits[*at].0 != Edit::Unchanged)
+        while let Some(next) = (last + 1..edits.len().min(last + 2 * CONTEXT + 2))
+            .rfind(|at| edits[*at].0 != Edit::Unchanged)
         {
             last = next;
         }
@@ -69,8 +72,15 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
 fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
     let rest = (&old[prefix..], &new[prefix..]);
-    let suffix = rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, other)| one == other).count();
-    let (old_middle, new_middle) = (&rest.0[..rest.0.len() - suffix], &rest.1[..rest.1.len() - suffix]);
+    let suffix = rest
+        .0
+        .iter()
+        .rev()
+        .zip(rest.1.iter().rev())
+        .take_while(|(one, other)| one == other)
+        .count();
+    let (old_middle, new_middle) =
+        (&rest.0[..rest.0.len() - suffix], &rest.1[..rest.1.len() - suffix]);
     let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
     diff_middle(old_middle, new_middle, &mut edits);
@@ -83,8 +93,11 @@ fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, 
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
         for j in (0..new.len()).rev() {
-            common[i][j] =
-                if old[i] == new[j] { common[i + 1][j + 1] + 1 } else { common[i + 1][j].max(common[i][j + 1]) };
+            common[i][j] = if old[i] == new[j] {
+                common[i + 1][j + 1] + 1
+            } else {
+                common[i + 1][j].max(common[i][j + 1])
+            };
         }
     }
     let (mut i, mut j) = (0, 0);
@@ -133,7 +146,9 @@ impl<'a> Matcher<'a> {
             return;
         }
         self.compare(old.start..at_old, new.start..at_new, edits);
-        edits.extend(self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())));
+        edits.extend(
+            self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())),
+        );
         self.compare(at_old + length..old.end, at_new + length..new.end, edits);
     }
 
@@ -155,7 +170,10 @@ impl<'a> Matcher<'a> {
             runs = next;
         }
         // Extend the match at both ends over lines too frequent to be indexed.
-        while at_old > old.start && at_new > new.start && self.old[at_old - 1] == self.new[at_new - 1] {
+        while at_old > old.start
+            && at_new > new.start
+            && self.old[at_old - 1] == self.new[at_new - 1]
+        {
             (at_old, at_new, length) = (at_old - 1, at_new - 1, length + 1);
         }
         while at_old + length < old.end

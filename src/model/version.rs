@@ -3,7 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
-/// How many minor versions a kubelet may be older than the API server. Source: the version skew policy, since v1.28.
+/// How many minor versions a kubelet may be older than the API server. Source: the version skew
+/// policy, since v1.28.
 pub const KUBELET_SKEW_MAX: u32 = 3;
 /// The last patch release that podlab offers of an older minor version.
 const PATCH_MAX: u32 = 9;

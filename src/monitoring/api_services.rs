@@ -1,7 +1,8 @@
 //! The APIService availability controller: maintains the `Available` condition of aggregated APIs.
 //!
-//! Models `kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go`. **Not modelled:** the discovery
-//! request with which upstream probes the backend, and the APIServices of groups that kube-apiserver serves itself.
+//! Models `kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go`. **Not
+//! modelled:** the discovery request with which upstream probes the backend, and the APIServices of
+//! groups that kube-apiserver serves itself.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -48,9 +49,13 @@ impl Default for ApiServices {
 impl ApiServices {
     /// Watches every referenced namespace and rechecks all APIServices.
     fn sync(&mut self, ctx: &mut Ctx<'_>) {
-        let all: Vec<Arc<APIService>> = self.services.store().iter().filter_map(APIService::of).cloned().collect();
+        let all: Vec<Arc<APIService>> =
+            self.services.store().iter().filter_map(APIService::of).cloned().collect();
         for service in &all {
-            let Some(namespace) = service_reference(service).and_then(|it| it.namespace.as_deref()) else { continue };
+            let Some(namespace) = service_reference(service).and_then(|it| it.namespace.as_deref())
+            else {
+                continue;
+            };
             if !self.namespace_informers.contains_key(namespace) {
                 self.watch(namespace, ctx);
             }
@@ -84,14 +89,17 @@ impl ApiServices {
 
     /// `None` until the namespace's informers have synced.
     fn check_availability(&self, service: &APIService) -> Option<Availability> {
-        let unavailable = |reason, message| Some(Availability { is_available: false, reason, message });
+        let unavailable =
+            |reason, message| Some(Availability { is_available: false, reason, message });
         let Some(target) = service_reference(service) else {
             let message = "Local APIServices are always available".to_owned();
             return Some(Availability { is_available: true, reason: "Local", message });
         };
         let (namespace, name) = (target.namespace.as_deref()?, target.name.as_deref()?);
-        let (services, slices) =
-            self.namespace_informers.get(namespace).filter(|(one, two)| one.has_synced() && two.has_synced())?;
+        let (services, slices) = self
+            .namespace_informers
+            .get(namespace)
+            .filter(|(one, two)| one.has_synced() && two.has_synced())?;
         let service_text = format!("service/{name} in \"{namespace}\"");
         let Some(found) = services.store().get(namespace, name).and_then(Service::of) else {
             return unavailable("ServiceNotFound", format!("{service_text} is not present"));
@@ -99,28 +107,49 @@ impl ApiServices {
         let wanted = target.port.unwrap_or(DEFAULT_PORT);
         let ports = found.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
         let Some(port) = ports.iter().find(|port| port.port == wanted) else {
-            return unavailable("ServicePortError", format!("{service_text} is not listening on port {wanted}"));
+            return unavailable(
+                "ServicePortError",
+                format!("{service_text} is not listening on port {wanted}"),
+            );
         };
         let of_service = |slice: &&Arc<EndpointSlice>| {
-            slice.metadata.label_map().get("kubernetes.io/service-name").is_some_and(|label| label == name)
+            slice
+                .metadata
+                .label_map()
+                .get("kubernetes.io/service-name")
+                .is_some_and(|label| label == name)
         };
-        let slices: Vec<_> = slices.store().iter().filter_map(EndpointSlice::of).filter(of_service).collect();
+        let slices: Vec<_> =
+            slices.store().iter().filter_map(EndpointSlice::of).filter(of_service).collect();
         if slices.is_empty() {
-            return unavailable("EndpointsNotFound", format!("cannot find endpointslices for {service_text}"));
+            return unavailable(
+                "EndpointsNotFound",
+                format!("cannot find endpointslices for {service_text}"),
+            );
         }
         let port_name = port.name.as_deref().unwrap_or_default();
         let serves = |slice: &&Arc<EndpointSlice>| {
-            let named = slice.ports.iter().flatten().any(|port| port.name.as_deref().unwrap_or_default() == port_name);
+            let named = slice
+                .ports
+                .iter()
+                .flatten()
+                .any(|port| port.name.as_deref().unwrap_or_default() == port_name);
             let ready = |one: &podlab_model::discovery::Endpoint| {
                 one.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
             };
             named && slice.endpoints.iter().flatten().any(ready)
         };
         if !slices.iter().any(serves) {
-            let message = format!("endpoints for {service_text} have no addresses with port name {port_name:?}");
+            let message = format!(
+                "endpoints for {service_text} have no addresses with port name {port_name:?}"
+            );
             return unavailable("MissingEndpoints", message);
         }
-        Some(Availability { is_available: true, reason: "Passed", message: "all checks passed".to_owned() })
+        Some(Availability {
+            is_available: true,
+            reason: "Passed",
+            message: "all checks passed".to_owned(),
+        })
     }
 }
 
@@ -142,7 +171,9 @@ fn update_condition(service: &Arc<APIService>, availability: &Availability, ctx:
     if before.as_ref().is_some_and(same) {
         return;
     }
-    let since = before.filter(|before| before.status == value).and_then(|before| before.last_transition_time);
+    let since = before
+        .filter(|before| before.status == value)
+        .and_then(|before| before.last_transition_time);
     conditions.retain(|one| one.type_ != "Available");
     conditions.push(APIServiceCondition {
         type_: "Available".into(),
@@ -151,7 +182,8 @@ fn update_condition(service: &Arc<APIService>, availability: &Availability, ctx:
         message: Some(availability.message.clone()),
         last_transition_time: since.or_else(|| Some(time::time(ctx.now))),
     });
-    let request = ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
+    let request =
+        ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
     ctx.send(request);
 }
 
@@ -165,7 +197,8 @@ impl Component for ApiServices {
             ctx.timer(RESYNC_PERIOD, Timer::new(RESYNC_TIMER, 0));
             return self.sync(ctx);
         }
-        // Anything else is the response to a status update; a rejected update is retried at the next sync.
+        // Anything else is the response to a status update; a rejected update is retried at the
+        // next sync.
         let expecting = self.informers_mut().position(|informer| informer.expects(&incoming));
         let Some(expecting) = expecting else { return };
         if let Some(informer) = self.informers_mut().nth(expecting) {

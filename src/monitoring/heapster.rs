@@ -1,9 +1,11 @@
-//! The memory model of Heapster, the retired metrics collector. It scrapes every kubelet, retains the samples and pushes them
-//! to a sink, so its memory grows with cluster size and retention until it is OOM-killed.
+//! The memory model of Heapster, the retired metrics collector. It scrapes every kubelet, retains
+//! the samples and pushes them to a sink, so its memory grows with cluster size and retention until
+//! it is OOM-killed.
 //!
-//! Models <https://github.com/kubernetes-retired/heapster>: `metrics/heapster.go`, `metrics/sinks/metric`. The sizes are podlab's own,
-//! chosen so that they agree with what its add-on asked of addon-resizer: 140Mi and 4Mi more per node of 30 Pods.
-//! **Not modelled.** eventer, other sinks than InfluxDB, the model API beyond `/healthz`.
+//! Models <https://github.com/kubernetes-retired/heapster>: `metrics/heapster.go`,
+//! `metrics/sinks/metric`. The sizes are podlab's own, chosen so that they agree with what its
+//! add-on asked of addon-resizer: 140Mi and 4Mi more per node of 30 Pods. **Not modelled.**
+//! eventer, other sinks than InfluxDB, the model API beyond `/healthz`.
 
 use std::collections::VecDeque;
 
@@ -33,15 +35,19 @@ impl Heapster {
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str> + Clone) -> Self {
         let value = |name: &str| {
             let mut all = arguments.clone();
-            all.find_map(|one| one.trim_start_matches('-').strip_prefix(name)?.strip_prefix('=').map(str::to_owned))
+            all.find_map(|one| {
+                one.trim_start_matches('-').strip_prefix(name)?.strip_prefix('=').map(str::to_owned)
+            })
         };
         let duration = |name: &str| {
-            value(name)
-                .as_deref()
-                .and_then(|text| if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) })
+            value(name).as_deref().and_then(|text| {
+                if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) }
+            })
         };
         Self {
-            resolution: duration("metric_resolution").unwrap_or(DEFAULT_RESOLUTION).max(RESOLUTION_MIN),
+            resolution: duration("metric_resolution")
+                .unwrap_or(DEFAULT_RESOLUTION)
+                .max(RESOLUTION_MIN),
             retention: duration("cache_duration").unwrap_or(DEFAULT_RETENTION),
             has_sink: value("sink").is_some(),
             scrapes: VecDeque::new(),
@@ -58,7 +64,9 @@ impl Heapster {
     pub fn record_scrape(&mut self, now: SimTime, count: u64) -> u64 {
         self.scrapes.push_back((now, count));
         // The newest scrape is always retained, because the API serves it.
-        while self.scrapes.len() > 1 && self.scrapes.front().is_some_and(|(at, _)| now.since(*at) >= self.retention) {
+        while self.scrapes.len() > 1
+            && self.scrapes.front().is_some_and(|(at, _)| now.since(*at) >= self.retention)
+        {
             self.scrapes.pop_front();
         }
         let points: u64 = self.scrapes.iter().map(|(_, count)| count).sum();
@@ -87,7 +95,9 @@ mod tests {
     fn memory_grows_with_cluster_size_and_retention() {
         assert_eq!(mebibytes(&["/heapster"], 1), 52);
         assert_eq!(mebibytes(&["/heapster"], 50), 248);
-        assert!(mebibytes(&["/heapster", "--sink=influxdb:http://monitoring-influxdb:8086"], 50) > 270);
+        assert!(
+            mebibytes(&["/heapster", "--sink=influxdb:http://monitoring-influxdb:8086"], 50) > 270
+        );
         assert!(mebibytes(&["/heapster", "--cache_duration=2m"], 50) < 80);
         assert!(mebibytes(&["/heapster", "--cache_duration=0"], 50) < 65);
         assert!(mebibytes(&["/heapster", "--metric_resolution=5s"], 50) > 2_000);

@@ -1,7 +1,8 @@
 //! Monitoring add-ons: metrics-server, Heapster and the APIService availability controller.
 //!
-//! Inputs: kubelet counters and requests proxied by the API server. Outputs: NodeMetrics, PodMetrics and the `Available`
-//! condition of APIServices. In a cluster without these add-ons, only the APIService watch runs.
+//! Inputs: kubelet counters and requests proxied by the API server. Outputs: NodeMetrics,
+//! PodMetrics and the `Available` condition of APIServices. In a cluster without these add-ons,
+//! only the APIService watch runs.
 //!
 //! Reading order: [`points`], [`metrics_server`], [`heapster`], [`api_services`].
 

@@ -1,12 +1,15 @@
-//! metrics-server: scrapes every kubelet periodically, stores the last two scrapes and serves `metrics.k8s.io`.
+//! metrics-server: scrapes every kubelet periodically, stores the last two scrapes and serves
+//! `metrics.k8s.io`.
 //!
-//! Models <https://github.com/kubernetes-sigs/metrics-server> 0.8: `pkg/server`, `pkg/scraper`, `pkg/api`. Its data is lost
-//! when its container exits. **Simplified:** all kubelets are scraped at one instant (upstream spreads them over up to 4
-//! seconds).
+//! Models <https://github.com/kubernetes-sigs/metrics-server> 0.8: `pkg/server`, `pkg/scraper`,
+//! `pkg/api`. Its data is lost when its container exits. **Simplified:** all kubelets are scraped
+//! at one instant (upstream spreads them over up to 4 seconds).
 
 use std::sync::Arc;
 
-use podlab_client::{Caches, Component, Ctx, Incoming, List, Payload, Reason, Request, Status, Timer, Verb};
+use podlab_client::{
+    Caches, Component, Ctx, Incoming, List, Payload, Reason, Request, Status, Timer, Verb,
+};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::Node;
 use podlab_model::metrics::{self, NodeMetrics, PodMetrics};
@@ -32,7 +35,8 @@ impl MetricsServer {
     #[must_use]
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str> + Clone) -> Self {
         let resolution = arguments.clone().find_map(|one| one.strip_prefix("--metric-resolution="));
-        let is_insecure_flag = |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
+        let is_insecure_flag =
+            |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
         Self {
             caches: Caches::of([Kind::Node, Kind::Pod]),
             resolution: resolution.and_then(SimDuration::parse).unwrap_or(DEFAULT_RESOLUTION),
@@ -73,11 +77,18 @@ impl MetricsServer {
         if request.verb == Verb::Get {
             let (namespace, name) = (&*request.namespace, &*request.name);
             let found = if is_node {
-                let node = self.caches.get::<Node>("", name).ok_or_else(|| Status::not_found(Kind::Node, name))?;
+                let node = self
+                    .caches
+                    .get::<Node>("", name)
+                    .ok_or_else(|| Status::not_found(Kind::Node, name))?;
                 self.node(node, now).ok_or_else(|| metrics_not_found("nodemetrics", name))
             } else {
-                let pod = self.caches.get::<Pod>(namespace, name).ok_or_else(|| Status::not_found(Kind::Pod, name))?;
-                self.pod(pod, now).ok_or_else(|| metrics_not_found("podmetrics", &format!("{namespace}/{name}")))
+                let pod = self
+                    .caches
+                    .get::<Pod>(namespace, name)
+                    .ok_or_else(|| Status::not_found(Kind::Pod, name))?;
+                self.pod(pod, now)
+                    .ok_or_else(|| metrics_not_found("podmetrics", &format!("{namespace}/{name}")))
             };
             return found.map(Payload::Object).map_err(Box::new);
         }
@@ -86,7 +97,10 @@ impl MetricsServer {
         } else if request.namespace.is_empty() {
             self.caches.all::<Pod>().filter_map(|pod| self.pod(pod, now)).collect()
         } else {
-            self.caches.list::<Pod>(&request.namespace).filter_map(|pod| self.pod(pod, now)).collect()
+            self.caches
+                .list::<Pod>(&request.namespace)
+                .filter_map(|pod| self.pod(pod, now))
+                .collect()
         };
         Ok(Payload::List(List { items: apply_selectors(items, request)?, ..List::default() }))
     }
@@ -103,14 +117,19 @@ impl MetricsServer {
         }
         let name = (pod.metadata.namespace().into(), pod.metadata.name().into());
         let (measured, containers) = self.points.pod(&name)?;
-        let metadata = metrics::metadata_for(&pod.metadata, pod.metadata.common().labels.clone(), now);
+        let metadata =
+            metrics::metadata_for(&pod.metadata, pod.metadata.common().labels.clone(), now);
         PodMetrics { metadata, sample_window: measured, containers }.to_object()
     }
 }
 
 /// The error for an object that exists but has no metrics yet.
 fn metrics_not_found(resource: &str, name: &str) -> Status {
-    Status::new(404, Reason::NotFound, format!("{resource}.{} \"{name}\" not found", metrics::GROUP))
+    Status::new(
+        404,
+        Reason::NotFound,
+        format!("{resource}.{} \"{name}\" not found", metrics::GROUP),
+    )
 }
 
 fn apply_selectors(mut items: Vec<Object>, request: &Request) -> Result<Vec<Object>, Box<Status>> {
@@ -120,7 +139,8 @@ fn apply_selectors(mut items: Vec<Object>, request: &Request) -> Result<Vec<Obje
         items.retain(|item| selector.matches(item.label_map()));
     }
     if let Some(text) = request.options.field_selector.as_deref().filter(|text| !text.is_empty()) {
-        let selector = FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;
+        let selector =
+            FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;
         items.retain(|item| {
             selector.matches(|field| match field {
                 "metadata.name" => Some(item.name().to_owned().into()),
@@ -135,7 +155,10 @@ fn apply_selectors(mut items: Vec<Object>, request: &Request) -> Result<Vec<Obje
 /// The 503 for an unreachable aggregated API, worded like client-go's.
 #[must_use]
 pub fn unavailable(verb: &str, kind: Kind) -> Box<Status> {
-    let message = format!("the server is currently unable to handle the request ({verb} {})", kind.group_resource());
+    let message = format!(
+        "the server is currently unable to handle the request ({verb} {})",
+        kind.group_resource()
+    );
     Box::new(Status::new(503, Reason::ServiceUnavailable, message))
 }
 
@@ -146,7 +169,9 @@ impl Component for MetricsServer {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let was_synced = self.caches.have_synced();
-        if let Some(informer) = self.caches.informers_mut().find(|informer| informer.expects(&incoming)) {
+        if let Some(informer) =
+            self.caches.informers_mut().find(|informer| informer.expects(&incoming))
+        {
             informer.handle(incoming, ctx);
         } else if matches!(incoming, Incoming::Timer(timer) if timer.purpose == SCRAPE_TIMER) {
             self.is_due = true;

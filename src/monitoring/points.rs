@@ -1,6 +1,7 @@
 //! The last two metric points of every node and container. CPU usage is the rate between them.
 //!
-//! Models `pkg/storage` of metrics-server 0.8 (<https://github.com/kubernetes-sigs/metrics-server>).
+//! Models `pkg/storage` of metrics-server 0.8
+//! (<https://github.com/kubernetes-sigs/metrics-server>).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,7 +9,8 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::metrics::{SampleWindow, Usage};
 
-/// A container that is younger than the resolution is measured from its start, if it is at least this old.
+/// A container that is younger than the resolution is measured from its start, if it is at least
+/// this old.
 /// Source: `freshContainerMinMetricsResolution`.
 const FRESH_CONTAINER_MIN_AGE: SimDuration = SimDuration::from_secs(10);
 
@@ -88,7 +90,9 @@ impl Points {
         for (name, point) in last {
             let (measured, usage) = usage(point, previous.get(name)?)?;
             containers.insert(name.to_string(), usage);
-            earliest = Some(earliest.filter(|first| first.timestamp <= measured.timestamp).unwrap_or(measured));
+            earliest = Some(
+                earliest.filter(|first| first.timestamp <= measured.timestamp).unwrap_or(measured),
+            );
         }
         Some((earliest?, containers))
     }
@@ -122,9 +126,17 @@ mod tests {
     const RESOLUTION: SimDuration = SimDuration::from_secs(15);
 
     fn scrape(started: u64, at: u64, cpu: u64) -> Batch {
-        let point = Point { started_at: SimTime::from_secs(started), at: SimTime::from_secs(at), cpu, memory: 1 << 20 };
+        let point = Point {
+            started_at: SimTime::from_secs(started),
+            at: SimTime::from_secs(at),
+            cpu,
+            memory: 1 << 20,
+        };
         let pods = [(("a".into(), "web".into()), [("web".into(), point)].into())].into();
-        Batch { nodes: [("node-1".into(), Point { started_at: SimTime::ZERO, ..point })].into(), pods }
+        Batch {
+            nodes: [("node-1".into(), Point { started_at: SimTime::ZERO, ..point })].into(),
+            pods,
+        }
     }
 
     fn cpu(points: &Points) -> Option<String> {

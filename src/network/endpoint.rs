@@ -9,7 +9,8 @@ use podlab_model::discovery::EndpointSlice;
 
 use super::service_table::ServiceName;
 
-/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`, `LabelServiceName`.
+/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
+/// `LabelServiceName`.
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
 /// One address behind a Service.
@@ -21,7 +22,8 @@ pub struct Endpoint {
     /// Passes its readiness probe, although it may be terminating.
     pub is_serving: bool,
     pub is_terminating: bool,
-    /// Ports by the name that the Service gives them; empty for an unnamed port. All endpoints of a slice share them.
+    /// Ports by the name that the Service gives them; empty for an unnamed port. All endpoints of a
+    /// slice share them.
     pub ports: Arc<BTreeMap<Arc<str>, u16>>,
     pub node: Arc<str>,
     /// Gives the endpoint its own DNS name.
@@ -92,9 +94,11 @@ pub struct SliceChange {
 impl SliceIndex {
     /// Stores or removes a slice. Ignores slices that belong to no Service.
     pub fn update(&mut self, slice: &EndpointSlice, is_deleted: bool) -> Option<SliceChange> {
-        let service: ServiceName = (slice.metadata.namespace().into(), slice.metadata.label(SERVICE_NAME)?.into());
+        let service: ServiceName =
+            (slice.metadata.namespace().into(), slice.metadata.label(SERVICE_NAME)?.into());
         let slices = self.0.entry(service.clone()).or_default();
-        let after: Arc<[Endpoint]> = if is_deleted { Arc::default() } else { Endpoint::from_slice(slice).collect() };
+        let after: Arc<[Endpoint]> =
+            if is_deleted { Arc::default() } else { Endpoint::from_slice(slice).collect() };
         let before = if is_deleted {
             slices.remove(slice.metadata.name())
         } else {
@@ -128,7 +132,12 @@ impl Endpoint {
                 ports: Arc::clone(&ports),
                 node: endpoint.node_name.as_deref().unwrap_or_default().into(),
                 hostname: endpoint.hostname.as_deref().map(Arc::from),
-                pod: endpoint.target_ref.as_ref().and_then(|target| target.name.as_deref()).unwrap_or_default().into(),
+                pod: endpoint
+                    .target_ref
+                    .as_ref()
+                    .and_then(|target| target.name.as_deref())
+                    .unwrap_or_default()
+                    .into(),
                 hints: hints_of(endpoint),
             })
         })

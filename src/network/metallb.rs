@@ -1,8 +1,9 @@
 //! MetalLB's controller: assigns addresses from pools to Services of type LoadBalancer.
 //!
-//! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`: uses the first pool with
-//! `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and `spec.loadBalancerIP` request a specific one.
-//! Announcing the address is the speakers' job (`announcing from node`).
+//! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`:
+//! uses the first pool with `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and
+//! `spec.loadBalancerIP` request a specific one. Announcing the address is the speakers' job
+//! (`announcing from node`).
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -15,7 +16,8 @@ use podlab_model::{Kind, Meta, Object, Resource, custom_kind};
 
 const POOL_CRD: &str = "ipaddresspools.metallb.io";
 /// The current and the legacy annotation.
-const REQUESTED_IP_ANNOTATIONS: [&str; 2] = ["metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs"];
+const REQUESTED_IP_ANNOTATIONS: [&str; 2] =
+    ["metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs"];
 
 #[derive(Clone, Debug)]
 pub struct MetalLb {
@@ -48,8 +50,9 @@ impl MetalLb {
             return;
         }
         let definitions = self.definitions.store().iter().filter_map(CustomResourceDefinition::of);
-        let kinds =
-            definitions.filter(|one| one.metadata.name() == POOL_CRD).flat_map(|one| custom_kind::kinds_of(one));
+        let kinds = definitions
+            .filter(|one| one.metadata.name() == POOL_CRD)
+            .flat_map(|one| custom_kind::kinds_of(one));
         if let Some(kind) = kinds.last() {
             let mut informer = Informer::new(2, kind);
             informer.start(ctx);
@@ -76,11 +79,14 @@ impl MetalLb {
         if !self.services.has_synced() || !self.pools.as_ref().is_some_and(Informer::has_synced) {
             return;
         }
-        let services: Vec<Arc<Service>> = self.services.store().iter().filter_map(Service::of).cloned().collect();
+        let services: Vec<Arc<Service>> =
+            self.services.store().iter().filter_map(Service::of).cloned().collect();
         let present = |key: &(Arc<str>, Arc<str>)| {
-            services
-                .iter()
-                .any(|one| *one.metadata.namespace() == *key.0 && *one.metadata.name() == *key.1 && needs_address(one))
+            services.iter().any(|one| {
+                *one.metadata.namespace() == *key.0
+                    && *one.metadata.name() == *key.1
+                    && needs_address(one)
+            })
         };
         self.assigned.retain(|key, _| present(key));
         for service in &services {
@@ -94,7 +100,12 @@ impl MetalLb {
         }
     }
 
-    fn reconcile_service(&mut self, service: &Arc<Service>, addresses: &[Ipv4Addr], ctx: &mut Ctx<'_>) {
+    fn reconcile_service(
+        &mut self,
+        service: &Arc<Service>,
+        addresses: &[Ipv4Addr],
+        ctx: &mut Ctx<'_>,
+    ) {
         let key = key_of(service);
         let current_ip = address_of(service);
         if !needs_address(service) {
@@ -118,16 +129,29 @@ impl MetalLb {
                 self.assigned.insert(key.clone(), *ip);
                 self.last_failures.remove(&key);
                 self.update_status(service, Some(*ip), ctx);
-                self.recorder.event(ctx, &object, EventType::Normal, "IPAllocated", format!("Assigned IP [\"{ip}\"]"));
+                self.recorder.event(
+                    ctx,
+                    &object,
+                    EventType::Normal,
+                    "IPAllocated",
+                    format!("Assigned IP [\"{ip}\"]"),
+                );
             }
             None => {
                 let reason = match requested {
                     Some(requested) => format!("[\"{requested}\"] is not allowed in config"),
                     None => "no available IPs".to_owned(),
                 };
-                let message = format!("Failed to allocate IP for \"{}/{}\": {reason}", key.0, key.1);
+                let message =
+                    format!("Failed to allocate IP for \"{}/{}\": {reason}", key.0, key.1);
                 if self.last_failures.insert(key, message.clone()).as_ref() != Some(&message) {
-                    self.recorder.event(ctx, &object, EventType::Warning, "AllocationFailed", message);
+                    self.recorder.event(
+                        ctx,
+                        &object,
+                        EventType::Warning,
+                        "AllocationFailed",
+                        message,
+                    );
                 }
             }
         }
@@ -143,7 +167,9 @@ impl MetalLb {
                 ..LoadBalancerIngress::default()
             }]
         });
-        let request = ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
+        let request = ctx
+            .request_with(Verb::Update, Object::from(Arc::new(changed)))
+            .part(Subresource::Status);
         ctx.send(request);
     }
 }
@@ -156,7 +182,9 @@ fn key_of(service: &Service) -> (Arc<str>, Arc<str>) {
 fn needs_address(service: &Service) -> bool {
     let spec = service.spec.as_ref();
     !service.metadata.is_terminating()
-        && spec.is_some_and(|spec| spec.type_.as_deref() == Some("LoadBalancer") && spec.load_balancer_class.is_none())
+        && spec.is_some_and(|spec| {
+            spec.type_.as_deref() == Some("LoadBalancer") && spec.load_balancer_class.is_none()
+        })
 }
 
 fn address_of(service: &Service) -> Option<Ipv4Addr> {
@@ -165,8 +193,10 @@ fn address_of(service: &Service) -> Option<Ipv4Addr> {
 }
 
 fn requested_ip(service: &Service) -> Option<String> {
-    let annotated =
-        REQUESTED_IP_ANNOTATIONS.iter().find_map(|name| service.metadata.annotation(name)).map(str::to_owned);
+    let annotated = REQUESTED_IP_ANNOTATIONS
+        .iter()
+        .find_map(|name| service.metadata.annotation(name))
+        .map(str::to_owned);
     annotated.or_else(|| service.spec.as_ref().and_then(|spec| spec.load_balancer_ip.clone()))
 }
 
@@ -193,8 +223,12 @@ impl Component for MetalLb {
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        let informers = [&mut self.services, &mut self.definitions].into_iter().chain(&mut self.pools);
-        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
+        let informers =
+            [&mut self.services, &mut self.definitions].into_iter().chain(&mut self.pools);
+        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
+        else {
+            return;
+        };
         informer.handle(incoming, ctx);
         self.watch_pools_if_defined(ctx);
         self.reconcile(ctx);

@@ -20,7 +20,8 @@ use super::service_table::{ServiceName, ServiceTable, Version};
 
 /// The domain of the cluster. Source: kubeadm's default `networking.dnsDomain`.
 pub const CLUSTER_DOMAIN: &str = "cluster.local";
-/// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network 10.96.0.0/12.
+/// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network
+/// 10.96.0.0/12.
 pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10));
 const ZONE: &str = "topology.kubernetes.io/zone";
 /// The endpoints of a typical Service, as in the default of `podlab proxies`.
@@ -82,7 +83,12 @@ impl Network {
     }
 
     /// Updates the node's affinity and round-robin state after an endpoint was chosen.
-    pub fn record_choice(&mut self, choice: &Choice, client: (Option<IpAddr>, Option<u16>), now: SimTime) {
+    pub fn record_choice(
+        &mut self,
+        choice: &Choice,
+        client: (Option<IpAddr>, Option<u16>),
+        now: SimTime,
+    ) {
         self.affinity.record(choice, client, now);
     }
 
@@ -96,7 +102,8 @@ impl Network {
         self.stopped.remove(node);
     }
 
-    /// All nodes share one Service table, so the mode changes when the last of them has started with it.
+    /// All nodes share one Service table, so the mode changes when the last of them has started
+    /// with it.
     pub fn start_proxy_in_mode(&mut self, node: &Arc<str>, mode: Mode) {
         self.start_proxy(node);
         self.started_modes.insert(Arc::clone(node), mode);
@@ -147,11 +154,13 @@ impl Network {
         self.removed_endpoints.iter()
     }
 
-    /// When `node` stops routing to a removed endpoint; `None` if its kube-proxy stopped before that.
+    /// When `node` stops routing to a removed endpoint; `None` if its kube-proxy stopped before
+    /// that.
     #[must_use]
     pub fn removal_programmed_at(&self, node: &str, removed: &RemovedEndpoint) -> Option<SimTime> {
         let (service, endpoints) = (None, Endpoints::default());
-        let at = Version { at: removed.at, service, endpoints, sync: removed.sync }.programmed_at(node, self.lag);
+        let at = Version { at: removed.at, service, endpoints, sync: removed.sync }
+            .programmed_at(node, self.lag);
         self.stopped.get(node).is_none_or(|stopped| at <= *stopped).then_some(at)
     }
 
@@ -168,7 +177,8 @@ impl Network {
     /// The Pod CIDR of a node.
     #[must_use]
     pub fn pod_range(&self, node: &str) -> Option<String> {
-        let ([one, two, three], _) = self.node_by_range.iter().find(|(_, name)| ***name == *node)?;
+        let ([one, two, three], _) =
+            self.node_by_range.iter().find(|(_, name)| ***name == *node)?;
         Some(format!("{one}.{two}.{three}.0/24"))
     }
 
@@ -217,9 +227,16 @@ impl Network {
         }
     }
 
-    /// Adds a version of a Service; `service` is `None` when only its endpoints changed. Returns the rule sync time.
-    fn push_version(&mut self, name: ServiceName, service: Option<Option<Arc<Service>>>, now: SimTime) -> SimDuration {
-        let service = service.unwrap_or_else(|| self.table.newest(&name).and_then(|newest| newest.service.clone()));
+    /// Adds a version of a Service; `service` is `None` when only its endpoints changed. Returns
+    /// the rule sync time.
+    fn push_version(
+        &mut self,
+        name: ServiceName,
+        service: Option<Option<Arc<Service>>>,
+        now: SimTime,
+    ) -> SimDuration {
+        let service = service
+            .unwrap_or_else(|| self.table.newest(&name).and_then(|newest| newest.service.clone()));
         let endpoints = self.slice_index.endpoints(&name);
         let size = RuleSetSize::for_service(service.as_deref(), &endpoints);
         let sync = self.proxy.mode.sync_time(self.rule_set_size(), size);
@@ -231,7 +248,9 @@ impl Network {
 
 fn internal_ips(node: &Node) -> impl Iterator<Item = IpAddr> + '_ {
     let addresses = node.status.iter().filter_map(|status| status.addresses.as_ref()).flatten();
-    addresses.filter(|address| address.type_ == "InternalIP").filter_map(|address| address.address.parse().ok())
+    addresses
+        .filter(|address| address.type_ == "InternalIP")
+        .filter_map(|address| address.address.parse().ok())
 }
 
 /// The ranges of a node's `podCIDRs`; the node IPAM controller gives out /24s.
@@ -256,7 +275,10 @@ impl Component for Network {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let informers = [&mut self.services, &mut self.slices, &mut self.nodes];
-        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
+        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
+        else {
+            return;
+        };
         for delta in informer.handle(incoming, ctx) {
             self.apply_delta(&delta, ctx.now);
         }

@@ -1,7 +1,9 @@
-//! Network (CNI) plugins: their interfaces, encapsulation, MTU, topology requirements and NetworkPolicy support.
+//! Network (CNI) plugins: their interfaces, encapsulation, MTU, topology requirements and
+//! NetworkPolicy support.
 //!
-//! Sources: flannel's `Documentation/backends.md`; <https://docs.tigera.io/calico>, "Overlay networking" and "MTU"; Weave Net's
-//! "Fast datapath"; Open vSwitch with VXLAN as OpenShift SDN sets it up.
+//! Sources: flannel's `Documentation/backends.md`; <https://docs.tigera.io/calico>, "Overlay
+//! networking" and "MTU"; Weave Net's "Fast datapath"; Open vSwitch with VXLAN as OpenShift SDN
+//! sets it up.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,7 +13,9 @@ pub const ETHERNET_MTU: u32 = 1_500;
 pub const TCP_IP_HEADER_BYTES: u32 = 40;
 
 /// A network plugin and its backend.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Plugin {
     /// Flannel over VXLAN; does not enforce NetworkPolicies.
@@ -20,7 +24,8 @@ pub enum Plugin {
     FlannelHostGw,
     /// Calico over IP-in-IP.
     Calico,
-    /// Calico with routes distributed by BGP, node to node: all nodes must share one network segment.
+    /// Calico with routes distributed by BGP, node to node: all nodes must share one network
+    /// segment.
     CalicoBgp,
     /// Weave Net's fast datapath.
     Weave,
@@ -82,8 +87,14 @@ const CALICO: Model = Model {
 };
 
 impl Plugin {
-    pub const ALL: [Self; 6] =
-        [Self::Flannel, Self::FlannelHostGw, Self::Calico, Self::CalicoBgp, Self::Weave, Self::OpenVSwitch];
+    pub const ALL: [Self; 6] = [
+        Self::Flannel,
+        Self::FlannelHostGw,
+        Self::Calico,
+        Self::CalicoBgp,
+        Self::Weave,
+        Self::OpenVSwitch,
+    ];
 
     #[must_use]
     pub const fn model(self) -> Model {
@@ -130,7 +141,8 @@ impl Plugin {
                 encapsulation: "VXLAN, UDP 4789",
                 overhead: 50,
                 mtu: 1_450,
-                // OpenShift SDN does in its NetworkPolicy mode; plain Open vSwitch, as meant here, does not.
+                // OpenShift SDN does in its NetworkPolicy mode; plain Open vSwitch, as meant here,
+                // does not.
                 enforces_policies: false,
                 needs_one_segment: false,
                 setup_error: "plugin type=\"openshift-sdn\" failed (add): failed to send CNI request: Post \"http://dummy/\": dial unix /var/run/openshift-sdn/cniserver/socket: connect: no such file or directory",
@@ -153,7 +165,8 @@ impl Plugin {
 }
 
 impl Model {
-    /// The interfaces that a packet from a Pod crosses on its node: `eth0 > veth > cni0 > flannel.1`.
+    /// The interfaces that a packet from a Pod crosses on its node:
+    /// `eth0 > veth > cni0 > flannel.1`.
     #[must_use]
     pub fn interfaces(&self, leaves_node: bool) -> String {
         let uplink = if leaves_node { &[self.tunnel, "eth0"][..] } else { &[] };
@@ -161,10 +174,12 @@ impl Model {
         all.filter(|name| !name.is_empty()).collect::<Vec<_>>().join(" > ")
     }
 
-    /// The size on the wire of the largest packet that carries `payload` bytes, in a network whose Pods send packets of up to `mtu`.
+    /// The size on the wire of the largest packet that carries `payload` bytes, in a network whose
+    /// Pods send packets of up to `mtu`.
     #[must_use]
     pub fn wire_size(&self, payload: u64, mtu: u32) -> u32 {
-        let packet_size = u32::try_from(payload).unwrap_or(u32::MAX).saturating_add(TCP_IP_HEADER_BYTES);
+        let packet_size =
+            u32::try_from(payload).unwrap_or(u32::MAX).saturating_add(TCP_IP_HEADER_BYTES);
         packet_size.min(mtu).saturating_add(self.overhead)
     }
 }

@@ -1,7 +1,7 @@
 //! The NetworkPolicy agent's cache of policies, Pods and Namespaces.
 //!
-//! One cache serves all nodes, like [`Network`](super::Network). The agent exists only if the plugin enforces policies;
-//! otherwise they are stored but ignored.
+//! One cache serves all nodes, like [`Network`](super::Network). The agent exists only if the
+//! plugin enforces policies; otherwise they are stored but ignored.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
@@ -26,7 +26,8 @@ pub struct Peer {
 
 impl Peer {
     fn from_pod(pod: &Pod) -> Self {
-        let containers = pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
+        let containers =
+            pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
         let ports = containers.flat_map(|container| container.ports.iter().flatten());
         let ports = ports.filter_map(|port| {
             let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
@@ -95,7 +96,10 @@ impl Policies {
     }
 
     /// The policies of a namespace, by name.
-    pub(super) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &Arc<NetworkPolicy>> {
+    pub(super) fn in_namespace(
+        &self,
+        namespace: &str,
+    ) -> impl Iterator<Item = &Arc<NetworkPolicy>> {
         self.by_namespace.get(namespace).into_iter().flat_map(BTreeMap::values)
     }
 
@@ -120,7 +124,9 @@ impl Policies {
                 self.labels.insert(name, namespace.metadata.label_map().clone());
             }
         } else if let Some(pod) = Pod::of(object) {
-            if let Some(ip) = delta.old.as_ref().and_then(Pod::of).and_then(|old| pod_network_ip(old)) {
+            if let Some(ip) =
+                delta.old.as_ref().and_then(Pod::of).and_then(|old| pod_network_ip(old))
+            {
                 self.remove_peer(ip, pod.metadata.uid());
             }
             match pod_network_ip(pod) {
@@ -158,7 +164,10 @@ impl Component for Policies {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let informers = [&mut self.policies, &mut self.namespaces, &mut self.pods];
-        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
+        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
+        else {
+            return;
+        };
         for delta in informer.handle(incoming, ctx) {
             self.on_delta(&delta);
         }

@@ -1,4 +1,5 @@
-//! A history of endpoints removed from Services, used to show which nodes still sent requests to a terminating Pod.
+//! A history of endpoints removed from Services, used to show which nodes still sent requests to a
+//! terminating Pod.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::net::IpAddr;
@@ -25,12 +26,22 @@ pub struct RemovedEndpoint {
 pub(super) struct RemovedEndpoints(Arc<VecDeque<RemovedEndpoint>>);
 
 impl RemovedEndpoints {
-    /// Records the endpoints that were ready in the changed slice and are no longer ready in any slice of the Service.
-    pub(super) fn record(&mut self, change: &SliceChange, all: &Endpoints, (at, sync): (SimTime, SimDuration)) {
+    /// Records the endpoints that were ready in the changed slice and are no longer ready in any
+    /// slice of the Service.
+    pub(super) fn record(
+        &mut self,
+        change: &SliceChange,
+        all: &Endpoints,
+        (at, sync): (SimTime, SimDuration),
+    ) {
         let ready = change.after.iter().filter(|endpoint| endpoint.is_ready);
         let ready: BTreeSet<IpAddr> = ready.map(|one| one.ip).collect();
-        let removed = change.before.iter().filter(|endpoint| endpoint.is_ready && !ready.contains(&endpoint.ip));
-        // An unlisted endpoint may have moved to another slice; search the others only in that case.
+        let removed = change
+            .before
+            .iter()
+            .filter(|endpoint| endpoint.is_ready && !ready.contains(&endpoint.ip));
+        // An unlisted endpoint may have moved to another slice; search the others only in that
+        // case.
         let has_moved = |ip: IpAddr| {
             let is_listed = change.after.iter().any(|one| one.ip == ip);
             !is_listed && all.iter().any(|one| one.is_ready && one.ip == ip)

@@ -34,7 +34,8 @@ pub struct Version {
 }
 
 impl Version {
-    /// When `node` has programmed this version. A change that arrives during a sync waits for the next one.
+    /// When `node` has programmed this version. A change that arrives during a sync waits for the
+    /// next one.
     #[must_use]
     pub fn programmed_at(&self, node: &str, lag: SimDuration) -> SimTime {
         self.at + node_lag(node, self.at, lag.max(self.sync)) + self.sync
@@ -46,13 +47,22 @@ impl Version {
 }
 
 impl ServiceTable {
-    /// Adds a version and drops those that no node can still be using. `oldest` is the earliest stop time of any stopped
-    /// kube-proxy, whose version must be retained.
-    pub fn push(&mut self, name: ServiceName, version: Version, lag: SimDuration, oldest: Option<SimTime>) {
+    /// Adds a version and drops those that no node can still be using. `oldest` is the earliest
+    /// stop time of any stopped kube-proxy, whose version must be retained.
+    pub fn push(
+        &mut self,
+        name: ServiceName,
+        version: Version,
+        lag: SimDuration,
+        oldest: Option<SimTime>,
+    ) {
         let versions = self.entries.entry(name.clone()).or_default();
         let before = versions.back().cloned();
         let needed_from = oldest.map_or(version.at, |oldest| oldest.min(version.at));
-        while versions.get(1).is_some_and(|second| second.programmed_everywhere_at(lag) <= needed_from) {
+        while versions
+            .get(1)
+            .is_some_and(|second| second.programmed_everywhere_at(lag) <= needed_from)
+        {
             versions.pop_front();
         }
         let after = version.service.clone();
@@ -67,7 +77,10 @@ impl ServiceTable {
             self.entries.remove(&name);
         }
         let before = before.and_then(|before| before.service);
-        let is_same = before.as_ref().zip(after.as_ref()).is_some_and(|(before, after)| Arc::ptr_eq(before, after));
+        let is_same = before
+            .as_ref()
+            .zip(after.as_ref())
+            .is_some_and(|(before, after)| Arc::ptr_eq(before, after));
         if !is_same {
             self.reindex(&name, before.as_deref(), after.as_deref());
         }
@@ -86,7 +99,13 @@ impl ServiceTable {
 
     /// The version of a Service that `node` has programmed by `now`.
     #[must_use]
-    pub fn programmed(&self, name: &ServiceName, node: &str, now: SimTime, lag: SimDuration) -> Option<&Version> {
+    pub fn programmed(
+        &self,
+        name: &ServiceName,
+        node: &str,
+        now: SimTime,
+        lag: SimDuration,
+    ) -> Option<&Version> {
         let versions = self.entries.get(name)?;
         versions.iter().rev().find(|version| version.programmed_at(node, lag) <= now)
     }
@@ -120,7 +139,8 @@ impl ServiceTable {
             }
         }
         self.by_ip.extend(after.into_iter().flat_map(addresses).map(|ip| (ip, name.clone())));
-        self.by_node_port.extend(after.into_iter().flat_map(node_ports).map(|port| (port, name.clone())));
+        self.by_node_port
+            .extend(after.into_iter().flat_map(node_ports).map(|port| (port, name.clone())));
     }
 }
 
@@ -143,7 +163,11 @@ fn addresses(service: &Service) -> Vec<IpAddr> {
     let Some(spec) = &service.spec else { return Vec::new() };
     let external = spec.external_ips.iter().flatten();
     let cluster = spec.cluster_ip.iter();
-    let ingress = service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
+    let ingress = service
+        .status
+        .iter()
+        .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
+        .flatten();
     let balancers = ingress.filter_map(|ingress| ingress.ip.as_ref());
     cluster.chain(external).chain(balancers).filter_map(|ip| ip.parse().ok()).collect()
 }

@@ -1,9 +1,9 @@
 //! NetworkPolicy evaluation for one connection. Source:
 //! <https://kubernetes.io/docs/concepts/services-networking/network-policies/>.
 //!
-//! A Pod is isolated in a direction once a policy that selects it lists that direction in `policyTypes`; then only traffic that
-//! matches a rule of such a policy passes. A connection must pass both the source's egress and the destination's ingress.
-//! Replies are always allowed.
+//! A Pod is isolated in a direction once a policy that selects it lists that direction in
+//! `policyTypes`; then only traffic that matches a rule of such a policy passes. A connection must
+//! pass both the source's egress and the destination's ingress. Replies are always allowed.
 
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
@@ -45,7 +45,8 @@ pub struct Flow {
     pub to: SocketAddr,
     /// `TCP`, `UDP`, `SCTP`.
     pub protocol: &'static str,
-    /// Whether the source is the destination's own node. Always allowed, so that a kubelet can reach its Pods.
+    /// Whether the source is the destination's own node. Always allowed, so that a kubelet can
+    /// reach its Pods.
     pub is_from_own_node: bool,
 }
 
@@ -65,7 +66,11 @@ impl fmt::Display for Denial {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { direction, pod, policies, missing } = self;
         let direction = direction.as_str().to_lowercase();
-        write!(out, "pod/{pod} is isolated for {direction} by {}; no rule allows {missing}", policies.join(", "))
+        write!(
+            out,
+            "pod/{pod} is isolated for {direction} by {}; no rule allows {missing}",
+            policies.join(", ")
+        )
     }
 }
 
@@ -84,21 +89,36 @@ impl Policies {
             self.check_direction(Direction::Egress, sender, flow, flow.to.ip(), receiver)?;
         }
         match receiver {
-            Some(receiver) if !flow.is_from_own_node => {
-                self.check_direction(Direction::Ingress, receiver, flow, flow.snat_source, self.peer(flow.snat_source))
-            }
+            Some(receiver) if !flow.is_from_own_node => self.check_direction(
+                Direction::Ingress,
+                receiver,
+                flow,
+                flow.snat_source,
+                self.peer(flow.snat_source),
+            ),
             _ => Ok(()),
         }
     }
 
-    /// Whether a Pod may ask the cluster's DNS, whose Pods carry `k8s-app: kube-dns` in `kube-system`.
+    /// Whether a Pod may ask the cluster's DNS, whose Pods carry `k8s-app: kube-dns` in
+    /// `kube-system`.
     ///
     /// # Errors
     /// The policies that forbid it.
-    pub fn verdict_on_dns(&self, from: IpAddr, service: IpAddr, protocol: &'static str) -> Result<(), Box<Denial>> {
+    pub fn verdict_on_dns(
+        &self,
+        from: IpAddr,
+        service: IpAddr,
+        protocol: &'static str,
+    ) -> Result<(), Box<Denial>> {
         let Some(sender) = self.peer(from) else { return Ok(()) };
-        let flow =
-            Flow { from, snat_source: from, to: SocketAddr::new(service, 53), protocol, is_from_own_node: false };
+        let flow = Flow {
+            from,
+            snat_source: from,
+            to: SocketAddr::new(service, 53),
+            protocol,
+            is_from_own_node: false,
+        };
         self.check_direction(Direction::Egress, sender, &flow, service, Some(&Peer::dns()))
     }
 
@@ -120,14 +140,18 @@ impl Policies {
             rules(policy, direction).any(|(ports, peers)| {
                 ports_match(ports, flow, receiver)
                     && (peers.is_empty()
-                        || peers.iter().any(|peer| self.peer_matches(peer, &subject.namespace, other_ip, other)))
+                        || peers.iter().any(|peer| {
+                            self.peer_matches(peer, &subject.namespace, other_ip, other)
+                        }))
             })
         });
         if isolating.is_empty() || allowed {
             return Ok(());
         }
-        let peer_text = other
-            .map_or_else(|| other_ip.to_string(), |peer| format!("pod/{}/{} ({other_ip})", peer.namespace, peer.name));
+        let peer_text = other.map_or_else(
+            || other_ip.to_string(),
+            |peer| format!("pod/{}/{} ({other_ip})", peer.namespace, peer.name),
+        );
         let preposition = if direction == Direction::Ingress { "from" } else { "to" };
         Err(Box::new(Denial {
             direction,
@@ -140,7 +164,13 @@ impl Policies {
         }))
     }
 
-    fn peer_matches(&self, peer: &NetworkPolicyPeer, own_namespace: &str, ip: IpAddr, pod: Option<&Peer>) -> bool {
+    fn peer_matches(
+        &self,
+        peer: &NetworkPolicyPeer,
+        own_namespace: &str,
+        ip: IpAddr,
+        pod: Option<&Peer>,
+    ) -> bool {
         if let Some(block) = &peer.ip_block {
             return block_contains(block, ip);
         }
@@ -152,7 +182,8 @@ impl Policies {
             Some(selector) => selects(selector, &self.namespace_labels(&pod.namespace)),
             None => *pod.namespace == *own_namespace,
         };
-        in_namespace && peer.pod_selector.as_ref().is_none_or(|selector| selects(selector, &pod.labels))
+        in_namespace
+            && peer.pod_selector.as_ref().is_none_or(|selector| selects(selector, &pod.labels))
     }
 }
 
@@ -168,14 +199,18 @@ type Rule<'p> = (&'p [NetworkPolicyPort], &'p [NetworkPolicyPeer]);
 
 fn rules(policy: &NetworkPolicy, direction: Direction) -> impl Iterator<Item = Rule<'_>> {
     let spec = policy.spec.as_ref();
-    let incoming = spec.and_then(|spec| spec.ingress.as_deref()).filter(|_| direction == Direction::Ingress);
-    let outgoing = spec.and_then(|spec| spec.egress.as_deref()).filter(|_| direction == Direction::Egress);
-    let incoming = incoming.unwrap_or_default().iter();
     let incoming =
-        incoming.map(|rule| (rule.ports.as_deref().unwrap_or_default(), rule.from.as_deref().unwrap_or_default()));
+        spec.and_then(|spec| spec.ingress.as_deref()).filter(|_| direction == Direction::Ingress);
+    let outgoing =
+        spec.and_then(|spec| spec.egress.as_deref()).filter(|_| direction == Direction::Egress);
+    let incoming = incoming.unwrap_or_default().iter();
+    let incoming = incoming.map(|rule| {
+        (rule.ports.as_deref().unwrap_or_default(), rule.from.as_deref().unwrap_or_default())
+    });
     let outgoing = outgoing.unwrap_or_default().iter();
-    incoming
-        .chain(outgoing.map(|rule| (rule.ports.as_deref().unwrap_or_default(), rule.to.as_deref().unwrap_or_default())))
+    incoming.chain(outgoing.map(|rule| {
+        (rule.ports.as_deref().unwrap_or_default(), rule.to.as_deref().unwrap_or_default())
+    }))
 }
 
 fn ports_match(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>) -> bool {
@@ -186,7 +221,9 @@ fn ports_match(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>
         }
         match &port.port {
             None => true,
-            Some(IntOrString::Int(first)) => (*first..=port.end_port.unwrap_or(*first)).contains(&number),
+            Some(IntOrString::Int(first)) => {
+                (*first..=port.end_port.unwrap_or(*first)).contains(&number)
+            }
             Some(IntOrString::String(name)) => {
                 receiver.is_some_and(|pod| pod.has_port(name, flow.protocol, flow.to.port()))
             }

@@ -1,9 +1,12 @@
-//! Formats objects as table rows, `describe` output and manifests, for the app, kubectl and the HTTP API.
+//! Formats objects as table rows, `describe` output and manifests, for the app, kubectl and the
+//! HTTP API.
 //!
-//! A [`table`] row and a [`mod@describe`] text are what `kubectl get` and `kubectl describe` print of an object; a
-//! [`manifest`] is its `-o yaml` and `-o json`. All of them are functions of objects and the present instant.
+//! A [`table`] row and a [`mod@describe`] text are what `kubectl get` and `kubectl describe` print
+//! of an object; a [`manifest`] is its `-o yaml` and `-o json`. All of them are functions of
+//! objects and the present instant.
 //!
-//! Reading order: [`tabwriter`], [`table`], [`pod_status`], [`mod@describe`], [`manifest`], [`date`].
+//! Reading order: [`tabwriter`], [`table`], [`pod_status`], [`mod@describe`], [`manifest`],
+//! [`date`].
 
 pub mod date;
 pub mod describe;

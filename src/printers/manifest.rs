@@ -1,7 +1,7 @@
 //! Objects as `-o yaml` and `-o json` print them, with Go's handling of empty fields.
 //!
-//! The wire types drop what is absent; Go's structs write an empty one (`resources: {}`), a null time, an empty text.
-//! Which ones they are is read from the `json:` tags of `k8s.io/api` v0.36.
+//! The wire types drop what is absent; Go's structs write an empty one (`resources: {}`), a null
+//! time, an empty text. Which ones they are is read from the `json:` tags of `k8s.io/api` v0.36.
 
 use serde_json::{Map, Value, json};
 
@@ -44,14 +44,23 @@ pub fn complete(kind: Kind, value: &mut Value) {
             ensure_field(value, "status", json!({}));
             ensure_field(&mut value["spec"], "strategy", json!({}));
             complete_template(value);
-            let counts = ["replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas"];
+            let counts = [
+                "replicas",
+                "updatedReplicas",
+                "readyReplicas",
+                "availableReplicas",
+                "unavailableReplicas",
+            ];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::ReplicaSet => {
             ensure_field(value, "status", json!({}));
             ensure_field(&mut value["status"], "replicas", json!(0));
             complete_template(value);
-            omit_zeros(&mut value["status"], &["fullyLabeledReplicas", "readyReplicas", "availableReplicas"]);
+            omit_zeros(
+                &mut value["status"],
+                &["fullyLabeledReplicas", "readyReplicas", "availableReplicas"],
+            );
         }
         Kind::Service => {
             ensure_field(value, "spec", json!({}));
@@ -78,7 +87,9 @@ pub fn complete(kind: Kind, value: &mut Value) {
         Kind::EndpointSlice => {
             ensure_field(value, "endpoints", Value::Null);
             ensure_field(value, "ports", Value::Null);
-            for_each_item(&mut value["endpoints"], |endpoint| ensure_field(endpoint, "conditions", json!({})));
+            for_each_item(&mut value["endpoints"], |endpoint| {
+                ensure_field(endpoint, "conditions", json!({}))
+            });
         }
         Kind::Lease => ensure_field(value, "spec", json!({})),
         other => complete_other_kinds(other, value),
@@ -91,7 +102,8 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
             ensure_field(&mut value["spec"], "updateStrategy", json!({}));
             complete_template(value);
             ensure_status_counts(value, &["availableReplicas", "replicas"]);
-            let counts = ["currentReplicas", "readyReplicas", "updatedReplicas", "observedGeneration"];
+            let counts =
+                ["currentReplicas", "readyReplicas", "updatedReplicas", "observedGeneration"];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::DaemonSet => {
@@ -99,15 +111,30 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
             complete_template(value);
             ensure_status_counts(
                 value,
-                &["currentNumberScheduled", "desiredNumberScheduled", "numberMisscheduled", "numberReady"],
+                &[
+                    "currentNumberScheduled",
+                    "desiredNumberScheduled",
+                    "numberMisscheduled",
+                    "numberReady",
+                ],
             );
-            let counts = ["numberAvailable", "numberUnavailable", "updatedNumberScheduled", "observedGeneration"];
+            let counts = [
+                "numberAvailable",
+                "numberUnavailable",
+                "updatedNumberScheduled",
+                "observedGeneration",
+            ];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::ReplicationController => {
             complete_template(value);
             ensure_status_counts(value, &["replicas"]);
-            let counts = ["fullyLabeledReplicas", "readyReplicas", "availableReplicas", "observedGeneration"];
+            let counts = [
+                "fullyLabeledReplicas",
+                "readyReplicas",
+                "availableReplicas",
+                "observedGeneration",
+            ];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::Job => {
@@ -132,7 +159,10 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
         }
         Kind::PodDisruptionBudget => {
             ensure_field(value, "spec", json!({}));
-            ensure_status_counts(value, &["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"]);
+            ensure_status_counts(
+                value,
+                &["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"],
+            );
             omit_zeros(&mut value["status"], &["observedGeneration"]);
         }
         Kind::Ingress => {
@@ -178,7 +208,9 @@ fn complete_pod_spec(spec: &mut Value) {
     ensure_field(spec, "containers", Value::Null);
     for list in ["containers", "initContainers", "ephemeralContainers"] {
         if spec.get(list).is_some() {
-            for_each_item(&mut spec[list], |container| ensure_field(container, "resources", json!({})));
+            for_each_item(&mut spec[list], |container| {
+                ensure_field(container, "resources", json!({}))
+            });
         }
     }
 }
@@ -225,7 +257,8 @@ mod tests {
 
     #[test]
     fn what_go_always_writes_is_there() {
-        let mut service = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}});
+        let mut service =
+            json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}});
         complete(Kind::Service, &mut service);
         assert_eq!(service["status"], json!({"loadBalancer": {}}));
         let mut deployment = json!({"spec": {"template": {"spec": {"containers": [{"name": "c"}]}}},

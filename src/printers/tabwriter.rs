@@ -1,7 +1,8 @@
 //! Columns as kubectl aligns them: Go's `text/tabwriter`, and the table writer of `cli-runtime`.
 //!
-//! A cell ends with a tab. Cells below each other in consecutive lines form a column block, as wide as its widest cell;
-//! what follows the last tab of a line belongs to no column. Widths count characters, as Go does, not terminal cells.
+//! A cell ends with a tab. Cells below each other in consecutive lines form a column block, as wide
+//! as its widest cell; what follows the last tab of a line belongs to no column. Widths count
+//! characters, as Go does, not terminal cells.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spacing {
@@ -24,7 +25,8 @@ pub fn align(text: &str, spacing: Spacing) -> String {
     let lines: Vec<Vec<&str>> = text.split('\n').map(|line| line.split('\t').collect()).collect();
     let mut widths = vec![Vec::new(); lines.len()];
     measure(&lines, &mut widths, 0, spacing);
-    let aligned: Vec<String> = lines.iter().zip(&widths).map(|(cells, widths)| pad(cells, widths)).collect();
+    let aligned: Vec<String> =
+        lines.iter().zip(&widths).map(|(cells, widths)| pad(cells, widths)).collect();
     aligned.join("\n")
 }
 
@@ -36,7 +38,8 @@ fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacin
         let height = lines[start..].iter().take_while(|line| has_cell(line)).count();
         if height > 0 {
             let block = start..start + height;
-            let widest = lines[block.clone()].iter().map(|line| length(line[column])).max().unwrap_or(0);
+            let widest =
+                lines[block.clone()].iter().map(|line| length(line[column])).max().unwrap_or(0);
             let width = (widest + spacing.padding).max(spacing.width_min);
             widths[block.clone()].iter_mut().for_each(|widths| widths.push(width));
             measure(&lines[block.clone()], &mut widths[block], column + 1, spacing);
@@ -61,7 +64,8 @@ fn length(cell: &str) -> usize {
     cell.chars().count()
 }
 
-/// A table that grows row by row: columns never shrink, so the rows of a watch stay below the header.
+/// A table that grows row by row: columns never shrink, so the rows of a watch stay below the
+/// header.
 #[derive(Clone, Debug, Default)]
 pub struct TableWriter {
     widths: Vec<usize>,
@@ -75,8 +79,10 @@ impl TableWriter {
 
     /// Formats `rows` as newline-terminated lines, aligned with each other and with earlier rows.
     pub fn rows<R: AsRef<[String]>>(&mut self, rows: &[R]) -> String {
-        let rows: Vec<Vec<String>> =
-            rows.iter().map(|row| row.as_ref().iter().map(|cell| first_line(cell)).collect()).collect();
+        let rows: Vec<Vec<String>> = rows
+            .iter()
+            .map(|row| row.as_ref().iter().map(|cell| first_line(cell)).collect())
+            .collect();
         for row in &rows {
             // The last cell of a row is in no column.
             for (column, cell) in row.iter().take(row.len().saturating_sub(1)).enumerate() {
@@ -87,7 +93,9 @@ impl TableWriter {
                 }
             }
         }
-        let padded = |row: &Vec<String>| pad(row, &self.widths[..row.len().saturating_sub(1).min(self.widths.len())]);
+        let padded = |row: &Vec<String>| {
+            pad(row, &self.widths[..row.len().saturating_sub(1).min(self.widths.len())])
+        };
         rows.iter().map(|row| padded(row) + "\n").collect()
     }
 }
@@ -100,7 +108,8 @@ fn first_line(cell: &str) -> String {
     }
 }
 
-/// Shows the two characters with which a text could rewrite the terminal. Source: `printers.EscapeTerminal` in `cli-runtime`.
+/// Shows the two characters with which a text could rewrite the terminal. Source:
+/// `printers.EscapeTerminal` in `cli-runtime`.
 pub(crate) fn escape_terminal(text: &str) -> String {
     text.replace('\u{1b}', "^[").replace('\r', "\\r")
 }
@@ -189,7 +198,8 @@ mod tests {
     fn rows_of_a_watch_stay_below_the_header() {
         let row = |cells: [&str; 3]| cells.map(String::from).to_vec();
         let mut table = TableWriter::new();
-        let first = table.rows(&[row(["NAME", "READY", "AGE"]), row(["web-7d4b9c6f8-abcde", "1/1", "60m"])]);
+        let first = table
+            .rows(&[row(["NAME", "READY", "AGE"]), row(["web-7d4b9c6f8-abcde", "1/1", "60m"])]);
         assert_eq!(first, "NAME                  READY   AGE\nweb-7d4b9c6f8-abcde   1/1     60m\n");
         assert_eq!(table.rows(&[row(["a", "0/1\nx", ""])]), "a                     0/1...   \n");
         assert_eq!(table.rows(&[row(["b", "0/1", "1s"])]), "b                     0/1      1s\n");

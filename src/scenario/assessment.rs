@@ -1,4 +1,5 @@
-//! Exams and on-call nights: scenarios whose goals are open at the same time and are scored at the end.
+//! Exams and on-call nights: scenarios whose goals are open at the same time and are scored at the
+//! end.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -80,9 +81,9 @@ impl Lesson {
     /// When an assessment was solved, handed in, or out of time.
     #[must_use]
     pub fn ended_at(&self) -> Option<SimTime> {
-        let mut missed = self
-            .goals()
-            .filter_map(|(_, _, state)| if let GoalState::Missed { at, .. } = state { Some(*at) } else { None });
+        let mut missed = self.goals().filter_map(|(_, _, state)| {
+            if let GoalState::Missed { at, .. } = state { Some(*at) } else { None }
+        });
         missed.next().or(self.solved_at())
     }
 
@@ -91,7 +92,10 @@ impl Lesson {
         self.goals().fold(Score::default(), |score, (index, _, state)| {
             let worth = self.scenario.spec().steps[index].points();
             let earned = if matches!(state, GoalState::Reached { .. }) { worth } else { 0 };
-            Score { points: score.points.saturating_add(earned), points_max: score.points_max.saturating_add(worth) }
+            Score {
+                points: score.points.saturating_add(earned),
+                points_max: score.points_max.saturating_add(worth),
+            }
         })
     }
 
@@ -115,7 +119,9 @@ impl Lesson {
             state.goal = match state.goal {
                 _ if !holds => GoalState::Open,
                 GoalState::Open => GoalState::Holding { since: now },
-                GoalState::Holding { since } if now.since(since) >= hold => GoalState::Reached { at: now },
+                GoalState::Holding { since } if now.since(since) >= hold => {
+                    GoalState::Reached { at: now }
+                }
                 _ => continue,
             };
             state.began_at.get_or_insert(now);
@@ -131,7 +137,9 @@ impl Lesson {
         if self.assessment().is_none() || self.is_finished() {
             return false;
         }
-        for state in self.steps.iter_mut().filter(|state| !matches!(state.goal, GoalState::Reached { .. })) {
+        for state in
+            self.steps.iter_mut().filter(|state| !matches!(state.goal, GoalState::Reached { .. }))
+        {
             state.goal = GoalState::Missed { at: now, why: Miss::TooLate };
         }
         true

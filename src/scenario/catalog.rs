@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::load::{LoadError, read};
 use super::scenario::Scenario;
 
-/// Every scenario file, embedded so that the binary needs nothing beside it. A test checks that none is forgotten.
+/// Every scenario file, embedded so that the binary needs nothing beside it. A test checks that
+/// none is forgotten.
 pub const FILES: &[(&str, &str)] = &[
     ("scenarios/hello-pod.yaml", include_str!("../../scenarios/hello-pod.yaml")),
     ("scenarios/one-roof.yaml", include_str!("../../scenarios/one-roof.yaml")),
@@ -29,7 +30,10 @@ pub const FILES: &[(&str, &str)] = &[
     ("scenarios/hot-pod.yaml", include_str!("../../scenarios/hot-pod.yaml")),
     ("scenarios/dns-outage.yaml", include_str!("../../scenarios/dns-outage.yaml")),
     ("scenarios/five-seconds.yaml", include_str!("../../scenarios/five-seconds.yaml")),
-    ("scenarios/ten-thousand-services.yaml", include_str!("../../scenarios/ten-thousand-services.yaml")),
+    (
+        "scenarios/ten-thousand-services.yaml",
+        include_str!("../../scenarios/ten-thousand-services.yaml"),
+    ),
     ("scenarios/pending-cpu.yaml", include_str!("../../scenarios/pending-cpu.yaml")),
     ("scenarios/oom.yaml", include_str!("../../scenarios/oom.yaml")),
     ("scenarios/taints.yaml", include_str!("../../scenarios/taints.yaml")),
@@ -143,7 +147,9 @@ mod tests {
 
     #[test]
     fn every_scenario_is_called_like_its_file_and_has_an_order() {
-        for ((file, _), scenario) in FILES.iter().zip(FILES.iter().map(|(file, text)| read(file, text).unwrap())) {
+        for ((file, _), scenario) in
+            FILES.iter().zip(FILES.iter().map(|(file, text)| read(file, text).unwrap()))
+        {
             assert_eq!(*file, format!("scenarios/{}.yaml", scenario.name()));
             assert!(scenario.label("order").is_some(), "{file}");
         }

@@ -1,7 +1,7 @@
 //! Commands of a script, as in solutions, wrong answers and `podlab run --do FILE`.
 //!
-//! `kubectl …`, `wait 30s`, `wait-goal 1m`, `answer 1` (options count from 1, as on the screen), `hint`, `next`, `fault NodeDown
-//! node-2`, and `write NAME` followed by the text of a file.
+//! `kubectl …`, `wait 30s`, `wait-goal 1m`, `answer 1` (options count from 1, as on the screen),
+//! `hint`, `next`, `fault NodeDown node-2`, and `write NAME` followed by the text of a file.
 
 use std::fmt;
 
@@ -13,7 +13,10 @@ use super::fault_syntax;
 
 /// An example of each command, and what it does.
 pub(super) const COMMANDS: &[(&str, &str)] = &[
-    ("kubectl get pods", "runs to its end, two minutes at most; `$(pod app=web)` in it stands for the name of a Pod"),
+    (
+        "kubectl get pods",
+        "runs to its end, two minutes at most; `$(pod app=web)` in it stands for the name of a Pod",
+    ),
     ("ssh node-1 crictl ps", "runs a command on a machine, also while the API is down"),
     ("scp master-1:backup.db master-2:", "copies a file between machines"),
     ("dcim power off rack-117", "manages the hardware of a hall"),
@@ -69,7 +72,9 @@ impl Command {
         let (word, rest) = first.split_once(char::is_whitespace).unwrap_or((first, ""));
         let rest = rest.trim();
         if !body.is_empty() && !matches!(word, "write" | "kubectl" | "ssh") {
-            return Err(format!("`{word}` takes one line; put each command into an entry of its own"));
+            return Err(format!(
+                "`{word}` takes one line; put each command into an entry of its own"
+            ));
         }
         match word {
             "kubectl" => Ok(Self::Kubectl(text["kubectl".len()..].trim().to_owned())),
@@ -85,16 +90,22 @@ impl Command {
             "next" => Ok(Self::Next),
             "fault" => fault_syntax::parse(rest).map(Self::Fault),
             "write" if rest.is_empty() => Err("write: name the file".into()),
-            "write" => Ok(Self::Write { name: rest.to_owned(), text: format!("{}\n", body.trim_end()) }),
+            "write" => {
+                Ok(Self::Write { name: rest.to_owned(), text: format!("{}\n", body.trim_end()) })
+            }
             "sleep" => Err("there is no command `sleep`; write it like `wait 30s`".into()),
             verb if podlab_kubectl::commands::names().any(|name| name == verb) => {
                 Err(format!("write `kubectl {first}`"))
             }
             other => {
-                let close = suggest::closest(other, COMMANDS.iter().filter_map(|(usage, _)| usage.split(' ').next()));
-                let hint = close.map_or("`podlab explain commands` lists them".to_owned(), |close| {
-                    format!("did you mean {close}?")
-                });
+                let close = suggest::closest(
+                    other,
+                    COMMANDS.iter().filter_map(|(usage, _)| usage.split(' ').next()),
+                );
+                let hint = close
+                    .map_or("`podlab explain commands` lists them".to_owned(), |close| {
+                        format!("did you mean {close}?")
+                    });
                 Err(format!("there is no command `{other}`; {hint}"))
             }
         }
@@ -110,8 +121,8 @@ impl Command {
         }
     }
 
-    /// Reads a script: a command a line, `#` begins a comment, a backslash at the end goes on in the next line, and
-    /// `write NAME <<EOF` takes every line up to `EOF`.
+    /// Reads a script: a command a line, `#` begins a comment, a backslash at the end goes on in
+    /// the next line, and `write NAME <<EOF` takes every line up to `EOF`.
     ///
     /// # Errors
     /// The first line that is no command.
@@ -125,12 +136,15 @@ impl Command {
                 continue;
             }
             let failed = |message| CommandError { line: number + 1, message };
-            if let Some((head, end)) = whole.clone().split_once("<<").filter(|_| whole.starts_with("write")) {
+            if let Some((head, end)) =
+                whole.clone().split_once("<<").filter(|_| whole.starts_with("write"))
+            {
                 let end = end.trim().trim_matches('\'').to_owned();
                 whole = head.trim().to_owned();
                 loop {
-                    let (_, next) =
-                        lines.next().ok_or_else(|| failed(format!("the line {end} that ends the file is missing")))?;
+                    let (_, next) = lines.next().ok_or_else(|| {
+                        failed(format!("the line {end} that ends the file is missing"))
+                    })?;
                     if next.trim() == end {
                         break;
                     }
@@ -165,18 +179,23 @@ impl fmt::Display for Command {
 }
 
 fn duration(text: &str) -> Result<SimDuration, String> {
-    SimDuration::parse(text).ok_or_else(|| format!("\"{text}\" is no duration; write it like 500ms, 30s or 1m30s"))
+    SimDuration::parse(text)
+        .ok_or_else(|| format!("\"{text}\" is no duration; write it like 500ms, 30s or 1m30s"))
 }
 
 /// Replaces each `$(pod REFERENCE)` of a kubectl line with the name that `find` gives.
 ///
 /// # Errors
 /// That of `find`, or a `$(pod` that is not closed.
-pub fn expand_pods(line: &str, find: impl Fn(&str) -> Result<String, String>) -> Result<String, String> {
+pub fn expand_pods(
+    line: &str,
+    find: impl Fn(&str) -> Result<String, String>,
+) -> Result<String, String> {
     let mut pieces = line.split("$(pod ");
     let first = pieces.next().unwrap_or_default().to_owned();
     pieces.try_fold(first, |expanded, piece| {
-        let (reference, rest) = piece.split_once(')').ok_or("`$(pod` is not closed; write it like $(pod app=web)")?;
+        let (reference, rest) =
+            piece.split_once(')').ok_or("`$(pod` is not closed; write it like $(pod app=web)")?;
         Ok(expanded + &find(reference.trim())? + rest)
     })
 }
@@ -192,15 +211,26 @@ mod tests {
         let shown: Vec<String> = commands.iter().map(ToString::to_string).collect();
         assert_eq!(
             shown,
-            ["kubectl get pods -A", "wait 1m30s", "write a.yaml", "answer 2", "fault StopComponent etcd on master-1"]
+            [
+                "kubectl get pods -A",
+                "wait 1m30s",
+                "write a.yaml",
+                "answer 2",
+                "fault StopComponent etcd on master-1"
+            ]
         );
-        assert!(matches!(&commands[2], Command::Write { text, .. } if text == "kind: Pod\n  x: 1\n"));
+        assert!(
+            matches!(&commands[2], Command::Write { text, .. } if text == "kind: Pod\n  x: 1\n")
+        );
     }
 
     #[test]
     fn what_is_no_command_is_told_with_its_line() {
         let error = Command::parse_script("hint\nwiat 3s").unwrap_err();
-        assert_eq!((error.line, error.message.as_str()), (2, "there is no command `wiat`; did you mean wait?"));
+        assert_eq!(
+            (error.line, error.message.as_str()),
+            (2, "there is no command `wiat`; did you mean wait?")
+        );
         assert_eq!(
             Command::parse("fault NodeDwon a").unwrap_err(),
             "there is no fault `NodeDwon`; did you mean NodeDown?"

@@ -8,21 +8,27 @@ use podlab_model::yaml::{ReadError, Spans};
 pub(super) const COLON_HINT: &str =
     "YAML takes `: ` for the end of a field name; put the whole text in quotes, or below `|`";
 const COMMA_HINT: &str = "between { } a comma ends the text; put the whole text in quotes";
-const BEGINNING_HINT: &str =
-    "a scenario begins with apiVersion: podlab.dev/v1 and kind: Scenario; `podlab new NAME` writes one";
+const BEGINNING_HINT: &str = "a scenario begins with apiVersion: podlab.dev/v1 and kind: Scenario; `podlab new NAME` writes one";
 
 /// A message, and what to do.
 pub(super) type Diagnosis = (String, Option<String>);
 
 pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     // kubectl's own line number is left out: it is often one too small.
-    let message = error.message.trim_start_matches("error converting YAML to JSON: ").trim_start_matches("yaml: ");
-    let message =
-        message.strip_prefix("line ").and_then(|rest| rest.split_once(": ")).map_or(message, |(_, rest)| rest);
+    let message = error
+        .message
+        .trim_start_matches("error converting YAML to JSON: ")
+        .trim_start_matches("yaml: ");
+    let message = message
+        .strip_prefix("line ")
+        .and_then(|rest| rest.split_once(": "))
+        .map_or(message, |(_, rest)| rest);
     let line = text.lines().nth(error.place.line.saturating_sub(1)).unwrap_or_default();
     let entry = line.trim_start_matches([' ', '-']);
-    let value =
-        entry.split_once(": ").filter(|(key, _)| !key.contains(' ')).map_or(entry, |(_, value)| value.trim_start());
+    let value = entry
+        .split_once(": ")
+        .filter(|(key, _)| !key.contains(' '))
+        .map_or(entry, |(_, value)| value.trim_start());
     let hint = if entry.starts_with('\t') {
         "indent with spaces, not with tabs".to_owned()
     } else if entry.starts_with("```") {
@@ -30,7 +36,8 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     } else if let Some(first) = value.chars().next().filter(|first| "`*@%&!".contains(*first)) {
         format!("a text that begins with {first} has to be in quotes")
     } else if value.starts_with(['"', '\'']) {
-        "quotes have to enclose the whole text; a text with quotes in it is easiest below `|`".to_owned()
+        "quotes have to enclose the whole text; a text with quotes in it is easiest below `|`"
+            .to_owned()
     } else if value.starts_with(['{', '[']) || entry.starts_with(['{', '[']) {
         "close every bracket, and put texts with `: `, commas or brackets in quotes".to_owned()
     } else if value.contains(": ") || value.ends_with(':') && value.contains(' ') {
@@ -45,18 +52,27 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
 pub(super) fn odd_space_hint(text: &str, number: usize) -> Option<String> {
     let line = text.lines().nth(number.checked_sub(1)?)?;
     let after_key = line.split_once(':').map_or("", |(_, rest)| rest);
-    let mut starts =
-        [line.trim_start_matches([' ', '-']), after_key].into_iter().filter_map(|part| part.chars().next());
+    let mut starts = [line.trim_start_matches([' ', '-']), after_key]
+        .into_iter()
+        .filter_map(|part| part.chars().next());
     let odd = starts.find(|letter| letter.is_whitespace() && !letter.is_ascii())?;
-    Some(format!("line {number} has a special space (U+{:04X}); replace it with an ordinary one", u32::from(odd)))
+    Some(format!(
+        "line {number} has a special space (U+{:04X}); replace it with an ordinary one",
+        u32::from(odd)
+    ))
 }
 
-/// The JSON pointer of a decoder's path, in which the dots of a key like `web.yaml` look like steps.
+/// The JSON pointer of a decoder's path, in which the dots of a key like `web.yaml` look like
+/// steps.
 pub(super) fn pointer_in(root: &Value, path: &str) -> String {
     let plain = podlab_model::yaml::span::pointer_of_field(path);
     let joined = plain.split('/').skip(1).fold(String::new(), |pointer, step| {
         let separator =
-            if root.pointer(&pointer).is_some_and(|value| value.is_object() || value.is_array()) { '/' } else { '.' };
+            if root.pointer(&pointer).is_some_and(|value| value.is_object() || value.is_array()) {
+                '/'
+            } else {
+                '.'
+            };
         format!("{pointer}{separator}{step}")
     });
     if root.pointer(&joined).is_some() { joined } else { plain }
@@ -79,7 +95,11 @@ impl BadValue<'_> {
         }
         if let Some(word) = quoted(message, "unknown variant `") {
             let is_header = matches!(self.pointer, "/apiVersion" | "/kind");
-            let hint = if is_header { Some(BEGINNING_HINT.to_owned()) } else { alternatives(word, message) };
+            let hint = if is_header {
+                Some(BEGINNING_HINT.to_owned())
+            } else {
+                alternatives(word, message)
+            };
             return (format!("{subject} cannot be `{word}`"), hint);
         }
         if let Some(field) = quoted(message, "missing field `") {
@@ -94,7 +114,8 @@ impl BadValue<'_> {
             };
             return (format!("{subject} must be {expected}"), self.cause_in_text());
         }
-        let Some((found, expected)) = message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
+        let Some((found, expected)) =
+            message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
         else {
             return (message.to_owned(), None);
         };
@@ -103,17 +124,30 @@ impl BadValue<'_> {
             Value::Null => Some("give it a value, or remove the line".to_owned()),
             Value::Object(_) if expected == "a string" => Some(COLON_HINT.to_owned()),
             _ if expected == "a string" => self.quoting_hint(),
-            _ if expected == "a sequence" => Some("begin each entry with `- ` on a line of its own".to_owned()),
-            Value::String(text) if text.parse::<u32>().is_ok() => Some(format!("write it without quotes: {text}")),
+            _ if expected == "a sequence" => {
+                Some("begin each entry with `- ` on a line of its own".to_owned())
+            }
+            Value::String(text) if text.parse::<u32>().is_ok() => {
+                Some(format!("write it without quotes: {text}"))
+            }
             _ => None,
         };
-        (format!("{subject} must be {}, not {}", expected_in_words(expected), self.found_in_words(found)), hint)
+        (
+            format!(
+                "{subject} must be {}, not {}",
+                expected_in_words(expected),
+                self.found_in_words(found)
+            ),
+            hint,
+        )
     }
 
     fn subject(&self) -> String {
         let mut steps = self.pointer.rsplit('/').map(|step| step.replace("~1", "/"));
         match (steps.next(), steps.next()) {
-            (Some(last), Some(list)) if last.parse::<usize>().is_ok() => format!("this entry of `{list}`"),
+            (Some(last), Some(list)) if last.parse::<usize>().is_ok() => {
+                format!("this entry of `{list}`")
+            }
             (Some(last), Some(_)) => format!("`{last}`"),
             _ => "the file".to_owned(),
         }
@@ -125,16 +159,21 @@ impl BadValue<'_> {
             _ if self.pointer.starts_with("/spec/files/") => {
                 "write `|` behind the name of the file, and its text below"
             }
-            "fault" => "write it like {kind: NodeDown, node: node-1}; `podlab explain faults` lists the fields",
+            "fault" => {
+                "write it like {kind: NodeDown, node: node-1}; `podlab explain faults` lists the fields"
+            }
             "goal" => "a goal has a `title` for the learner and an `expr` that is checked",
-            "nodes" if self.pointer.ends_with("/cluster/nodes") => "write it like [{name: node, count: 3}]",
+            "nodes" if self.pointer.ends_with("/cluster/nodes") => {
+                "write it like [{name: node, count: 3}]"
+            }
             "answer" => "it is the number of the right option, counted from 0",
             _ => return None,
         })
     }
 
     fn written(&self) -> String {
-        let written = self.spans.find(self.pointer).and_then(|span| self.text.get(span.value.bytes()));
+        let written =
+            self.spans.find(self.pointer).and_then(|span| self.text.get(span.value.bytes()));
         written.map_or_else(|| self.value.to_string(), |written| written.trim().to_owned())
     }
 
@@ -155,9 +194,9 @@ impl BadValue<'_> {
     fn quoting_hint(&self) -> Option<String> {
         let written = self.written();
         match self.value {
-            Value::Bool(flag) => {
-                Some(format!("YAML reads an unquoted {written} as {flag}; write it in quotes: \"{written}\""))
-            }
+            Value::Bool(flag) => Some(format!(
+                "YAML reads an unquoted {written} as {flag}; write it in quotes: \"{written}\""
+            )),
             Value::Number(_) => Some(format!("write it in quotes: \"{written}\"")),
             _ => None,
         }
@@ -168,7 +207,8 @@ impl BadValue<'_> {
         fields.iter().find_map(|(key, value)| match value {
             Value::Null if self.written().starts_with('{') => Some(COMMA_HINT.to_owned()),
             _ if key.contains(' ') => Some(COLON_HINT.to_owned()),
-            _ => BadValue { pointer: &format!("{}/{key}", self.pointer), value, ..*self }.cause_in_text(),
+            _ => BadValue { pointer: &format!("{}/{key}", self.pointer), value, ..*self }
+                .cause_in_text(),
         })
     }
 }

@@ -1,5 +1,5 @@
-//! Draws exams and on-call nights from the pools in `assets/pools`. A draw is an ordinary scenario, and its name holds its seed:
-//! `exam-cka-7`, `night-7`.
+//! Draws exams and on-call nights from the pools in `assets/pools`. A draw is an ordinary scenario,
+//! and its name holds its seed: `exam-cka-7`, `night-7`.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -70,17 +70,22 @@ pub fn find(name: &str) -> Option<Arc<Scenario>> {
         return Some(night(seed));
     }
     let certificate = kind.strip_prefix("exam-")?;
-    let path = learning_path::all().iter().find(|path| path.name == certificate && path.pass_mark.is_some())?;
+    let path = learning_path::all()
+        .iter()
+        .find(|path| path.name == certificate && path.pass_mark.is_some())?;
     Some(exam(path, seed))
 }
 
 /// Each domain gets its share of the tasks, and these share its weight as points.
 fn exam(path: &LearningPath, seed: u64) -> Arc<Scenario> {
     let mut stream = Seed(seed).stream(&path.name);
-    let text = EXAM.replace("${number}", &seed.to_string()).replace("${exam}", path.title.get(Language::English));
+    let text = EXAM
+        .replace("${number}", &seed.to_string())
+        .replace("${exam}", path.title.get(Language::English));
     let Pool { base: mut spec, tasks: mut pool } = decode_asset(&text);
     shuffle(&mut pool, &mut stream);
-    let weights: Vec<u32> = path.sections.iter().map(|domain| domain.weight.expect("a domain has one")).collect();
+    let weights: Vec<u32> =
+        path.sections.iter().map(|domain| domain.weight.expect("a domain has one")).collect();
     let mut drawn = Vec::new();
     for ((domain, weight), count) in path.sections.iter().zip(&weights).zip(apportion(&weights)) {
         let tasks = pool.iter().filter(|task| domain.is_mapped_by(&task.maps));
@@ -104,9 +109,11 @@ pub fn all_exam_tasks() -> Arc<Scenario> {
 
 /// Nights with consecutive seeds go through the whole pool before an incident returns.
 fn night(seed: u64) -> Arc<Scenario> {
-    let Pool { base: mut spec, tasks } = decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
+    let Pool { base: mut spec, tasks } =
+        decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
     let nights_per_round = (tasks.len() / TEAMS.len()) as u64;
-    let (round, place) = (seed.wrapping_sub(1) / nights_per_round, seed.wrapping_sub(1) % nights_per_round);
+    let (round, place) =
+        (seed.wrapping_sub(1) / nights_per_round, seed.wrapping_sub(1) % nights_per_round);
     let mut order: Vec<usize> = (0..tasks.len()).collect();
     shuffle(&mut order, &mut Seed(round).stream("incidents"));
     let (mut stream, mut teams, mut previous_start) = (Seed(seed).stream("night"), TEAMS, 0);
@@ -130,16 +137,20 @@ fn add_task(spec: &mut Value, task: &PoolTask, points: u32, start: SimDuration) 
     extend(&mut spec["manifests"], task.manifests.clone());
     extend(&mut spec["load"], task.load.clone());
     for mut entry in task.timeline.clone() {
-        let after = Duration::deserialize(&entry["at"]).unwrap_or_else(|error| panic!("{}: {error}", task.name));
+        let after = Duration::deserialize(&entry["at"])
+            .unwrap_or_else(|error| panic!("{}: {error}", task.name));
         entry["at"] = json!(Duration(start + after.0));
         extend(&mut spec["timeline"], [entry]);
     }
     extend(&mut spec["solutions"][0]["run"], task.solution.iter().map(|line| json!(line)));
     let commands = format!("```\n{}\n```", task.solution.join("\n"));
-    let explained = |language: Language| (language.tag(), format!("{}\n\n{commands}", task.cause.get(language)));
+    let explained = |language: Language| {
+        (language.tag(), format!("{}\n\n{commands}", task.cause.get(language)))
+    };
     let explanation: Value = Language::ALL.into_iter().map(explained).collect();
     let load = task.load.first().map(|load| &load["name"]);
-    let scoring = json!({"points": points, "review": task.review, "load": load, "explanation": explanation});
+    let scoring =
+        json!({"points": points, "review": task.review, "load": load, "explanation": explanation});
     extend(&mut spec["steps"], [json!({"say": task.say, "goal": task.goal, "task": scoring})]);
 }
 
@@ -149,14 +160,18 @@ fn extend(list: &mut Value, items: impl IntoIterator<Item = Value>) {
 
 fn finish(name: &str, spec: &Value) -> Arc<Scenario> {
     let file = json!({"apiVersion": "podlab.dev/v1", "kind": "Scenario", "metadata": {"name": name}, "spec": spec});
-    Arc::new(read(&format!("{name}.yaml"), &yaml::write(&file)).expect("a test loads every task of the pools"))
+    Arc::new(
+        read(&format!("{name}.yaml"), &yaml::write(&file))
+            .expect("a test loads every task of the pools"),
+    )
 }
 
 /// Divides the tasks of an exam among weights in percent, by largest remainder.
 fn apportion(weights: &[u32]) -> Vec<u32> {
     let mut counts: Vec<u32> = weights.iter().map(|weight| weight * EXAM_TASKS / 100).collect();
     let mut by_remainder: Vec<usize> = (0..weights.len()).collect();
-    by_remainder.sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
+    by_remainder
+        .sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
     let left = EXAM_TASKS - counts.iter().sum::<u32>();
     by_remainder.into_iter().take(left as usize).for_each(|index| counts[index] += 1);
     counts

@@ -5,7 +5,11 @@ use serde_json::Value;
 /// What the other cluster has filled in: the kind (empty for all), the parent, and its fields.
 const ASSIGNED: &[(&str, &str, &[&str])] = &[
     ("", "", &["status"]),
-    ("", "/metadata", &["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"]),
+    (
+        "",
+        "/metadata",
+        &["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"],
+    ),
     // The garbage collector would delete an object whose owner has another UID here.
     ("", "/metadata", &["ownerReferences"]),
     ("Deployment", "/metadata/annotations", &["deployment.kubernetes.io/revision"]),
@@ -23,7 +27,11 @@ const ASSIGNED: &[(&str, &str, &[&str])] = &[
         ],
     ),
     ("Job", "/spec", &["selector", "manualSelector"]),
-    ("Job", "/spec/template/metadata/labels", &["controller-uid", "batch.kubernetes.io/controller-uid"]),
+    (
+        "Job",
+        "/spec/template/metadata/labels",
+        &["controller-uid", "batch.kubernetes.io/controller-uid"],
+    ),
 ];
 
 /// Only an object with a `resourceVersion` is changed: nobody writes one by hand.

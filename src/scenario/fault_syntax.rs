@@ -1,4 +1,5 @@
-//! Faults as words, `SlowNetwork node-1 node-2 200`. The syntax follows from the schema of [`Fault`], so every fault has one.
+//! Faults as words, `SlowNetwork node-1 node-2 200`. The syntax follows from the schema of
+//! [`Fault`], so every fault has one.
 
 use std::sync::LazyLock;
 
@@ -44,7 +45,10 @@ impl FaultSyntax {
             }
         };
         Self {
-            name: properties["kind"]["const"].as_str().expect("faults are tagged by kind").to_owned(),
+            name: properties["kind"]["const"]
+                .as_str()
+                .expect("faults are tagged by kind")
+                .to_owned(),
             about: schema["description"].as_str().unwrap_or_default().replace('\n', " "),
             fields: names.filter(|name| *name != "kind").map(field).collect(),
         }
@@ -53,10 +57,17 @@ impl FaultSyntax {
     /// `StopComponent component [node]`
     #[must_use]
     pub fn usage(&self) -> String {
-        self.fields.iter().fold(self.name.clone(), |usage, Field { name, is_required, is_list, .. }| {
-            let dots = if *is_list { "..." } else { "" };
-            if *is_required { format!("{usage} {name}{dots}") } else { format!("{usage} [{name}{dots}]") }
-        })
+        self.fields.iter().fold(
+            self.name.clone(),
+            |usage, Field { name, is_required, is_list, .. }| {
+                let dots = if *is_list { "..." } else { "" };
+                if *is_required {
+                    format!("{usage} {name}{dots}")
+                } else {
+                    format!("{usage} [{name}{dots}]")
+                }
+            },
+        )
     }
 
     /// A number goes to the next numeric field, any other word to the next other one.
@@ -66,7 +77,11 @@ impl FaultSyntax {
         for word in words {
             let number = word.parse::<i64>().ok();
             let is_free = |field: &&Field| field.is_list || fault.get(&field.name).is_none();
-            let Some(field) = self.fields.iter().filter(is_free).find(|field| field.is_number == number.is_some())
+            let Some(field) = self
+                .fields
+                .iter()
+                .filter(is_free)
+                .find(|field| field.is_number == number.is_some())
             else {
                 continue;
             };
@@ -91,15 +106,23 @@ pub(super) fn parse(text: &str) -> Result<Fault, String> {
         return serde_json::from_str(text).map_err(|error| format!("fault: {error}"));
     }
     let mut words = text.split_whitespace();
-    let kind = words.next().ok_or("fault: name what breaks: NodeDown, DeletePod, StopComponent, …")?;
-    let Some(syntax) = FAULTS.iter().find(|known| known.name.eq_ignore_ascii_case(&kind.replace('-', ""))) else {
+    let kind =
+        words.next().ok_or("fault: name what breaks: NodeDown, DeletePod, StopComponent, …")?;
+    let Some(syntax) =
+        FAULTS.iter().find(|known| known.name.eq_ignore_ascii_case(&kind.replace('-', "")))
+    else {
         let close = suggest::closest(kind, FAULTS.iter().map(|known| known.name.as_str()));
-        let hint =
-            close.map_or("`podlab explain faults` lists them".to_owned(), |close| format!("did you mean {close}?"));
+        let hint = close.map_or("`podlab explain faults` lists them".to_owned(), |close| {
+            format!("did you mean {close}?")
+        });
         return Err(format!("there is no fault `{kind}`; {hint}"));
     };
     from_value(syntax.fill(words)).map_err(|error| {
-        format!("fault: {}; write `fault {}`", error.message.replace("variant", "name"), syntax.usage())
+        format!(
+            "fault: {}; write `fault {}`",
+            error.message.replace("variant", "name"),
+            syntax.usage()
+        )
     })
 }
 
@@ -107,14 +130,25 @@ pub(super) fn parse(text: &str) -> Result<Fault, String> {
 #[must_use]
 pub fn to_text(fault: &Fault) -> String {
     let fields = json!(fault);
-    let syntax = FAULTS.iter().find(|known| fields["kind"] == known.name).expect("the schema has every fault");
+    let syntax = FAULTS
+        .iter()
+        .find(|known| fields["kind"] == known.name)
+        .expect("the schema has every fault");
     let mut words = vec![syntax.name.clone()];
-    for field in syntax.fields.iter().filter(|field| field.name != "namespace" || fields["namespace"] != "default") {
+    for field in syntax
+        .fields
+        .iter()
+        .filter(|field| field.name != "namespace" || fields["namespace"] != "default")
+    {
         let value = &fields[&field.name];
         let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
-        words.extend(values.iter().filter(|value| !value.is_null()).map(podlab_model::patch::go_print));
+        words.extend(
+            values.iter().filter(|value| !value.is_null()).map(podlab_model::patch::go_print),
+        );
     }
-    Some(words.join(" ")).filter(|text| parse(text).as_ref() == Ok(fault)).unwrap_or_else(|| fields.to_string())
+    Some(words.join(" "))
+        .filter(|text| parse(text).as_ref() == Ok(fault))
+        .unwrap_or_else(|| fields.to_string())
 }
 
 #[cfg(test)]
@@ -123,9 +157,13 @@ mod tests {
 
     #[test]
     fn faults_are_written_as_they_are_read() {
-        for text in
-            ["Heal", "NodeDown pod/db-0", "SlowNetwork a b 200", "RegistrySlow 5 docker.io", "DeletePod app=web"]
-        {
+        for text in [
+            "Heal",
+            "NodeDown pod/db-0",
+            "SlowNetwork a b 200",
+            "RegistrySlow 5 docker.io",
+            "DeletePod app=web",
+        ] {
             assert_eq!(to_text(&parse(text).unwrap()), text);
         }
         let fault = parse("kill-container shop/web-1").unwrap();

@@ -4,7 +4,8 @@ use serde_json::Value;
 
 use podlab_model::{Kind, schema, suggest};
 
-/// The field of the schema whose name is closest to the last step of `path` (`*` stands for a list element).
+/// The field of the schema whose name is closest to the last step of `path` (`*` stands for a list
+/// element).
 pub(super) fn suggest(kind: Kind, path: &[String]) -> Option<String> {
     let (last, parents) = path.split_last()?;
     let root = schema::of(kind);
@@ -23,7 +24,9 @@ pub(super) fn suggest(kind: Kind, path: &[String]) -> Option<String> {
 /// `spec.containers[0].image` as `spec`, `containers`, `*`, `image`.
 pub(super) fn path_steps(path: &str) -> Vec<String> {
     let parts = path.split('.').flat_map(|part| {
-        let (name, indexes) = part.split_once('[').map_or((part, 0), |(name, rest)| (name, rest.matches(']').count()));
+        let (name, indexes) = part
+            .split_once('[')
+            .map_or((part, 0), |(name, rest)| (name, rest.matches(']').count()));
         std::iter::once(name.to_owned()).chain((0..indexes).map(|_| "*".to_owned()))
     });
     parts.collect()
@@ -36,9 +39,9 @@ fn resolve<'s>(root: &'s Value, schema: &'s Value) -> Option<&'s Value> {
     }
     for wrapping in ["allOf", "anyOf"] {
         if let Some(inner) = schema.get(wrapping).and_then(Value::as_array) {
-            return inner
-                .iter()
-                .find_map(|inner| resolve(root, inner).filter(|inner| inner.get("type") != Some(&"null".into())));
+            return inner.iter().find_map(|inner| {
+                resolve(root, inner).filter(|inner| inner.get("type") != Some(&"null".into()))
+            });
         }
     }
     Some(schema)
@@ -53,7 +56,10 @@ mod tests {
         let suggest = |kind, path| suggest(kind, &path_steps(path));
         assert_eq!(suggest(Kind::Deployment, "spec.replicsa").as_deref(), Some("replicas"));
         assert_eq!(suggest(Kind::Pod, "spec.containers[0].imagee").as_deref(), Some("image"));
-        assert_eq!(suggest(Kind::Pod, "spec.containers[0].resources.request").as_deref(), Some("requests"));
+        assert_eq!(
+            suggest(Kind::Pod, "spec.containers[0].resources.request").as_deref(),
+            Some("requests")
+        );
         assert_eq!(suggest(Kind::Pod, "spec.colour"), None);
     }
 }

@@ -45,19 +45,23 @@ impl Goals {
             if let Some(goal) = &step.goal {
                 compiled.expr = goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr);
                 let always = goal.always.as_ref();
-                compiled.always =
-                    always.and_then(|always| goals.compile_expression(&format!("{at}/goal/always"), always));
+                compiled.always = always.and_then(|always| {
+                    goals.compile_expression(&format!("{at}/goal/always"), always)
+                });
             }
             for (number, hint) in step.hints.iter().enumerate() {
                 compiled.hints.push(match hint {
                     Hint::Plain(_) => None,
-                    Hint::When { when, .. } => goals.compile_expression(&format!("{at}/hints/{number}/when"), when),
+                    Hint::When { when, .. } => {
+                        goals.compile_expression(&format!("{at}/hints/{number}/when"), when)
+                    }
                 });
             }
             goals.steps.push(compiled);
         }
         for (index, wrong) in spec.wrong.iter().enumerate() {
-            let compiled = goals.compile_expression(&format!("/spec/wrong/{index}/detect"), &wrong.detect);
+            let compiled =
+                goals.compile_expression(&format!("/spec/wrong/{index}/detect"), &wrong.detect);
             goals.wrong.push(compiled);
         }
         goals
@@ -71,7 +75,11 @@ impl Goals {
                 Some(expression)
             }
             Err(error) => {
-                self.errors.push(GoalError { pointer: pointer.to_owned(), source: source.to_owned(), error });
+                self.errors.push(GoalError {
+                    pointer: pointer.to_owned(),
+                    source: source.to_owned(),
+                    error,
+                });
                 None
             }
         }

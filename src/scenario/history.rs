@@ -11,7 +11,14 @@ pub fn history(cluster: &Cluster) -> History {
         let parent = cause.parent.number();
         history.push(
             cause.at,
-            format!("#{} <- #{parent} {} {} {} {}", id.number(), cause.actor, cause.verb, cause.object, cause.text),
+            format!(
+                "#{} <- #{parent} {} {} {} {}",
+                id.number(),
+                cause.actor,
+                cause.verb,
+                cause.object,
+                cause.text
+            ),
         );
     }
     history

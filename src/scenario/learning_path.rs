@@ -35,7 +35,8 @@ pub struct Section {
 
 #[must_use]
 pub fn all() -> &'static [LearningPath] {
-    static PATHS: LazyLock<Vec<LearningPath>> = LazyLock::new(|| decode_asset(include_str!("../../assets/paths.yaml")));
+    static PATHS: LazyLock<Vec<LearningPath>> =
+        LazyLock::new(|| decode_asset(include_str!("../../assets/paths.yaml")));
     &PATHS
 }
 
@@ -47,6 +48,7 @@ impl Section {
 
     #[must_use]
     pub fn contains(&self, scenario: &Scenario) -> bool {
-        self.is_mapped_by(&scenario.spec().maps) || self.lessons.iter().any(|name| name == scenario.name())
+        self.is_mapped_by(&scenario.spec().maps)
+            || self.lessons.iter().any(|name| name == scenario.name())
     }
 }

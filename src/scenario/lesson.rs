@@ -1,5 +1,5 @@
-//! The progress of a learner in a scenario. A lesson observes the cluster and never changes it; the inputs of its timeline are
-//! returned to the caller.
+//! The progress of a learner in a scenario. A lesson observes the cluster and never changes it; the
+//! inputs of its timeline are returned to the caller.
 
 use std::sync::Arc;
 
@@ -22,7 +22,8 @@ pub struct Lesson {
     arrived_at: SimTime,
     pub(super) current: usize,
     pub(super) shown: usize,
-    /// Whether nothing was done to the cluster since the last answer: the learner may still be reading the explanation.
+    /// Whether nothing was done to the cluster since the last answer: the learner may still be
+    /// reading the explanation.
     has_just_answered: bool,
     pub(super) steps: Vec<StepProgress>,
     wrong: Vec<(Option<CachedExpression>, Option<Mistake>)>,
@@ -34,7 +35,11 @@ impl Lesson {
     pub fn begin(scenario: Arc<Scenario>, cluster: &Cluster) -> Self {
         let goals = Arc::clone(scenario.goals());
         let steps = goals.steps.iter().map(StepProgress::ahead).collect();
-        let wrong = goals.wrong.iter().map(|detect| (detect.clone().map(CachedExpression::new), None)).collect();
+        let wrong = goals
+            .wrong
+            .iter()
+            .map(|detect| (detect.clone().map(CachedExpression::new), None))
+            .collect();
         let mut lesson = Self {
             observed: ObservedObjects::of(goals.kinds()),
             arrived_at: cluster.now(),
@@ -81,7 +86,9 @@ impl Lesson {
     /// Steps with a goal: their index, the goal, its state.
     pub fn goals(&self) -> impl Iterator<Item = (usize, &Goal, &GoalState)> {
         let steps = self.scenario.spec().steps.iter().zip(&self.steps).enumerate();
-        steps.filter_map(|(index, (step, state))| step.goal.as_ref().map(|goal| (index, goal, &state.goal)))
+        steps.filter_map(|(index, (step, state))| {
+            step.goal.as_ref().map(|goal| (index, goal, &state.goal))
+        })
     }
 
     /// The unanswered question of the present step.
@@ -91,11 +98,18 @@ impl Lesson {
     }
 
     fn unanswered(&self, step: usize) -> Option<&Predict> {
-        self.scenario.spec().steps.get(step)?.predict.as_ref().filter(|_| self.steps[step].answer.is_none())
+        self.scenario
+            .spec()
+            .steps
+            .get(step)?
+            .predict
+            .as_ref()
+            .filter(|_| self.steps[step].answer.is_none())
     }
 
-    /// The step on the learner's screen. It stays behind [`Lesson::current`] until its question is answered and the explanation
-    /// read. Goals do not wait for it, so a script that answers nothing is graded like a person.
+    /// The step on the learner's screen. It stays behind [`Lesson::current`] until its question is
+    /// answered and the explanation read. Goals do not wait for it, so a script that answers
+    /// nothing is graded like a person.
     #[must_use]
     pub fn shown(&self) -> usize {
         self.shown
@@ -122,7 +136,11 @@ impl Lesson {
     /// The action that answers [`Lesson::shown_question`].
     #[must_use]
     pub fn answer_action(&self, option: usize) -> LessonAction {
-        if self.is_behind() { LessonAction::AnswerLate(option) } else { LessonAction::Answer(option) }
+        if self.is_behind() {
+            LessonAction::AnswerLate(option)
+        } else {
+            LessonAction::Answer(option)
+        }
     }
 
     /// The action that leaves the shown step, if nothing but reading is left to do there.
@@ -138,13 +156,16 @@ impl Lesson {
     /// Whether this is a cluster to play with: one text, no goal and no end.
     #[must_use]
     pub fn is_sandbox(&self) -> bool {
-        self.scenario.label("track") == Some("sandbox") && self.steps.len() == 1 && self.goals().next().is_none()
+        self.scenario.label("track") == Some("sandbox")
+            && self.steps.len() == 1
+            && self.goals().next().is_none()
     }
 
     /// Whether the goal of the present step names this Pod.
     #[must_use]
     pub fn is_about(&self, pod: &Pod) -> bool {
-        let goal = self.scenario.goals().steps.get(self.current).and_then(|step| step.expr.as_ref());
+        let goal =
+            self.scenario.goals().steps.get(self.current).and_then(|step| step.expr.as_ref());
         goal.is_some_and(|goal| goal.is_about(pod))
     }
 
@@ -161,7 +182,9 @@ impl Lesson {
 
     #[must_use]
     pub fn solved_at(&self) -> Option<SimTime> {
-        let reached_at = |step: &StepProgress| if let GoalState::Reached { at } = step.goal { Some(at) } else { None };
+        let reached_at = |step: &StepProgress| {
+            if let GoalState::Reached { at } = step.goal { Some(at) } else { None }
+        };
         self.steps.iter().filter_map(reached_at).max().filter(|_| self.is_solved())
     }
 
@@ -194,7 +217,8 @@ impl Lesson {
         &self.observed
     }
 
-    /// Goes on in a scenario that differs only in texts and in the answers to its questions. In a class these come when they are due.
+    /// Goes on in a scenario that differs only in texts and in the answers to its questions. In a
+    /// class these come when they are due.
     pub fn set_texts(&mut self, scenario: &Arc<Scenario>) {
         for (step, state) in scenario.spec().steps.iter().zip(&mut self.steps) {
             let taken = step.hints.iter().zip(&state.hint_conditions_held);
@@ -206,7 +230,8 @@ impl Lesson {
         self.scenario = Arc::clone(scenario);
     }
 
-    /// Evaluates the goals; returns the inputs of the timeline that are due. Called every 100 ms of simulated time.
+    /// Evaluates the goals; returns the inputs of the timeline that are due. Called every 100 ms of
+    /// simulated time.
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
         self.observed.sync(cluster);
         if let Some(assessment) = self.assessment() {
@@ -220,8 +245,8 @@ impl Lesson {
         self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario)
     }
 
-    /// Applies an action; returns whether that changed anything. The caller has to journal [`LessonAction::to_input`] as well, so
-    /// that a replay repeats it.
+    /// Applies an action; returns whether that changed anything. The caller has to journal
+    /// [`LessonAction::to_input`] as well, so that a replay repeats it.
     pub fn act(&mut self, act: LessonAction, now: SimTime) -> bool {
         let is_done = match act {
             LessonAction::AnswerLate(option) => return self.answer(self.shown, option),
@@ -256,7 +281,8 @@ impl Lesson {
     }
 
     fn answer(&mut self, step: usize, option: usize) -> bool {
-        let Some(predict) = self.unanswered(step).filter(|predict| option < predict.options.len()) else {
+        let Some(predict) = self.unanswered(step).filter(|predict| option < predict.options.len())
+        else {
             return false;
         };
         self.steps[step].answer = Some(Answer { option, is_right: option == predict.answer });
@@ -283,11 +309,12 @@ impl Lesson {
     fn give_hint(&mut self) -> bool {
         let Some(state) = self.steps.get_mut(self.current) else { return false };
         let number = state.hints.len();
-        let Some(hint) = self.scenario.spec().steps[self.current].hints.get(number) else { return false };
-        let holds = state
-            .hint_conditions
-            .get(number)
-            .is_some_and(|when| when.as_ref().is_some_and(|when| when.last() == Some(&Verdict::Holds)));
+        let Some(hint) = self.scenario.spec().steps[self.current].hints.get(number) else {
+            return false;
+        };
+        let holds = state.hint_conditions.get(number).is_some_and(|when| {
+            when.as_ref().is_some_and(|when| when.last() == Some(&Verdict::Holds))
+        });
         state.hints.push(hint.text(holds).clone());
         state.hint_conditions_held.push(holds);
         true
@@ -334,7 +361,9 @@ impl Lesson {
     fn check_goal(&mut self, cluster: &Cluster) -> bool {
         let now = cluster.now();
         let Some(state) = self.steps.get_mut(self.current) else { return false };
-        let Some(goal) = self.scenario.spec().steps.get(self.current).and_then(|step| step.goal.as_ref()) else {
+        let Some(goal) =
+            self.scenario.spec().steps.get(self.current).and_then(|step| step.goal.as_ref())
+        else {
             return false;
         };
         if matches!(state.goal, GoalState::Missed { .. }) {
@@ -378,7 +407,8 @@ impl Lesson {
         }
         for (detect, mistake) in &mut self.wrong {
             let Some(detect) = detect else { continue };
-            let is_present = *detect.evaluate(cluster, &self.observed, self.arrived_at) == Verdict::Holds;
+            let is_present =
+                *detect.evaluate(cluster, &self.observed, self.arrived_at) == Verdict::Holds;
             match mistake {
                 Some(mistake) => mistake.is_present = is_present,
                 None if is_present => *mistake = Some(Mistake { at: cluster.now(), is_present }),

@@ -10,7 +10,8 @@ pub enum LessonAction {
     /// Answers the question of the present step with this option, from 0.
     Answer(usize),
     Hint,
-    /// Answers the question of the [shown](crate::Lesson::shown) step, whose goal is reached already.
+    /// Answers the question of the [shown](crate::Lesson::shown) step, whose goal is reached
+    /// already.
     AnswerLate(usize),
     /// Leaves the shown step, whose goal is reached already.
     Continue,
@@ -39,7 +40,9 @@ impl LessonAction {
             "hand in" => Some(Self::HandIn),
             "hint" => Some(Self::Hint),
             "continue" => Some(Self::Continue),
-            other if let Some(option) = other.strip_prefix("late answer ") => option.parse().ok().map(Self::AnswerLate),
+            other if let Some(option) = other.strip_prefix("late answer ") => {
+                option.parse().ok().map(Self::AnswerLate)
+            }
             other => other.strip_prefix("answer ")?.parse().ok().map(Self::Answer),
         }
     }

@@ -1,12 +1,15 @@
 //! Lessons in YAML: a starting cluster, a story, goals, hints, solutions.
 //!
-//! In goes the text of a file. Out come a [`Scenario`] that builds its cluster, and a [`Lesson`] that observes the cluster and
-//! knows how far the learner has come. Goals are CEL expressions over the state of the cluster.
+//! In goes the text of a file. Out come a [`Scenario`] that builds its cluster, and a [`Lesson`]
+//! that observes the cluster and knows how far the learner has come. Goals are CEL expressions over
+//! the state of the cluster.
 //!
-//! **Invariants.** A lesson is checked by what the cluster does, never by what was typed. Evaluating a goal changes nothing.
+//! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
+//! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`spec`], [`text`], [`load`](mod@load), [`scenario`], [`goal`], [`goals`], [`lesson`] with [`step_progress`], [`lesson_action`] and
-//! [`timeline`], [`lint`](mod@lint), [`command`], [`run`], [`test`](mod@test), [`mutation`], [`reference`](mod@reference),
+//! Reading order: [`spec`], [`text`], [`load`](mod@load), [`scenario`], [`goal`], [`goals`],
+//! [`lesson`] with [`step_progress`], [`lesson_action`] and [`timeline`], [`lint`](mod@lint),
+//! [`command`], [`run`], [`test`](mod@test), [`mutation`], [`reference`](mod@reference),
 //! [`schema`](mod@schema), [`catalog`].
 
 pub mod assessment;

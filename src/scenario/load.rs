@@ -41,12 +41,15 @@ pub fn load(file: &str, text: &str) -> Result<Scenario, LoadError> {
     with_valid_goals(read(file, text)?)
 }
 
-/// Like [`load`], for the text that an attempt or a class has stored: it may have been played with a tag that has no effect.
+/// Like [`load`], for the text that an attempt or a class has stored: it may have been played with
+/// a tag that has no effect.
 ///
 /// # Errors
 /// As [`load`].
 pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
-    with_valid_goals(read_with(file, text, |text| yaml::read(file, text).map_err(|error| syntax_error(&error, text)))?)
+    with_valid_goals(read_with(file, text, |text| {
+        yaml::read(file, text).map_err(|error| syntax_error(&error, text))
+    })?)
 }
 
 fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
@@ -71,7 +74,8 @@ fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadError> {
     Ok(documents)
 }
 
-/// In podlab's own formats, what kubectl would drop in silence is an error, such as the tag `!include`.
+/// In podlab's own formats, what kubectl would drop in silence is an error, such as the tag
+/// `!include`.
 ///
 /// # Errors
 /// For the first thing that the reader has dropped.
@@ -87,7 +91,8 @@ fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
 
     let (message, hint) = diagnosis::of_syntax(error, text);
     // The parser notices a key without a proper space only in the next line.
-    let odd_space = (0..2).find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
+    let odd_space = (0..2)
+        .find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
     LoadError::at(&error.file, error.place, "", message, odd_space.or(hint))
 }
 
@@ -102,7 +107,10 @@ fn read_with(
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
-            Some(second) => (second.spans.nearest("").value.start, "list objects under `manifests:`, without `---`"),
+            Some(second) => (
+                second.spans.nearest("").value.start,
+                "list objects under `manifests:`, without `---`",
+            ),
             None => (Place::START, "`podlab new NAME` writes one to begin with"),
         };
         return Err(LoadError::at(file, place, "", message, Some(hint.to_owned())));
@@ -126,7 +134,8 @@ fn read_with(
 /// # Errors
 /// With the place in the file and, where there is one, a suggestion.
 pub fn decode<T: DeserializeOwned>(file: &str, document: &yaml::Document) -> Result<T, LoadError> {
-    from_value(document.value.clone()).map_err(|error| explain(file, "", document, &error.path, &error.message))
+    from_value(document.value.clone())
+        .map_err(|error| explain(file, "", document, &error.path, &error.message))
 }
 
 /// Reads a file that comes with podlab.
@@ -158,20 +167,30 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
     LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
 }
 
-fn explain(file: &str, text: &str, document: &yaml::Document, path: &str, message: &str) -> LoadError {
+fn explain(
+    file: &str,
+    text: &str,
+    document: &yaml::Document,
+    path: &str,
+    message: &str,
+) -> LoadError {
     let pointer = diagnosis::pointer_in(&document.value, path);
     let unknown = diagnosis::quoted(message, "unknown field `");
     let place = match &unknown {
         // For an unknown field the place is its key, not the mapping around it.
         Some(field) => {
-            let own =
-                if pointer.ends_with(&format!("/{field}")) { pointer.clone() } else { format!("{pointer}/{field}") };
+            let own = if pointer.ends_with(&format!("/{field}")) {
+                pointer.clone()
+            } else {
+                format!("{pointer}/{field}")
+            };
             let found = document.spans.nearest(&own);
             found.key.map_or(found.value.start, |key| key.start)
         }
         None => document.spans.nearest(&pointer).value.start,
     };
     let value = document.value.pointer(&pointer).unwrap_or(&Value::Null);
-    let (message, hint) = BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);
+    let (message, hint) =
+        BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);
     LoadError::at(file, place, path, message, diagnosis::odd_space_hint(text, place.line).or(hint))
 }

@@ -1,4 +1,5 @@
-//! Finds weak goals: commands that a solution does not need, and goals that are true when their step begins.
+//! Finds weak goals: commands that a solution does not need, and goals that are true when their
+//! step begins.
 
 use std::sync::Arc;
 
@@ -35,7 +36,9 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
             if run.held_from_the_start(step) && early.insert(step) {
                 let place = scenario.place(&format!("/spec/steps/{step}/goal/expr"));
                 let title = goal.title.get(Language::English);
-                found.push(format!("{place}: \"{title}\" already holds when its step begins (solution {name})"));
+                found.push(format!(
+                    "{place}: \"{title}\" already holds when its step begins (solution {name})"
+                ));
             }
         }
     }

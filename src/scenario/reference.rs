@@ -1,4 +1,5 @@
-//! What authors look up. `podlab explain` prints these tables; a test compares `docs/scenarios.md` with them.
+//! What authors look up. `podlab explain` prints these tables; a test compares `docs/scenarios.md`
+//! with them.
 
 use serde::Serialize;
 
@@ -20,9 +21,13 @@ fn entry(usage: &str, about: &str) -> Entry {
 
 #[must_use]
 pub fn goals() -> Vec<Entry> {
-    let plurals =
-        entry("pods('default', 'app=web')", "the plural of every kind lists it: `deployments('default')`, `nodes()`");
-    std::iter::once(plurals).chain(FUNCTIONS.iter().map(|function| entry(function.usage, function.about))).collect()
+    let plurals = entry(
+        "pods('default', 'app=web')",
+        "the plural of every kind lists it: `deployments('default')`, `nodes()`",
+    );
+    std::iter::once(plurals)
+        .chain(FUNCTIONS.iter().map(|function| entry(function.usage, function.about)))
+        .collect()
 }
 
 /// The fields that objects have in goals beside those of their YAML.
@@ -45,7 +50,9 @@ pub fn commands() -> Vec<Entry> {
 pub fn addons() -> Vec<Entry> {
     let schema = schemars::schema_for!(Addon).to_value();
     let variants = schema["oneOf"].as_array().into_iter().flatten();
-    variants.filter_map(|addon| Some(entry(addon["const"].as_str()?, addon["description"].as_str()?))).collect()
+    variants
+        .filter_map(|addon| Some(entry(addon["const"].as_str()?, addon["description"].as_str()?)))
+        .collect()
 }
 
 #[cfg(test)]
@@ -55,18 +62,33 @@ mod tests {
 
     #[test]
     fn the_page_has_every_function_command_fault_and_addon() {
-        let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scenarios.md")).unwrap();
-        let rows =
-            goals().into_iter().chain(commands()).map(|Entry { usage, about }| format!("| `{usage}` | {about} |"));
-        let names = FAULTS.iter().map(|fault| fault.name.clone()).chain(addons().into_iter().map(|addon| addon.usage));
-        let missing: Vec<_> =
-            rows.chain(names.map(|name| format!("`{name}`"))).filter(|text| !page.contains(text)).collect();
+        let page = std::fs::read_to_string(concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../docs/scenarios.md"
+        ))
+        .unwrap();
+        let rows = goals()
+            .into_iter()
+            .chain(commands())
+            .map(|Entry { usage, about }| format!("| `{usage}` | {about} |"));
+        let names = FAULTS
+            .iter()
+            .map(|fault| fault.name.clone())
+            .chain(addons().into_iter().map(|addon| addon.usage));
+        let missing: Vec<_> = rows
+            .chain(names.map(|name| format!("`{name}`")))
+            .filter(|text| !page.contains(text))
+            .collect();
         assert!(missing.is_empty(), "docs/scenarios.md lacks:\n{}", missing.join("\n"));
     }
 
     #[test]
     fn the_tables_are_complete_and_their_examples_work() {
-        assert_eq!(addons().len(), Addon::ALL.len(), "an add-on lacks its doc comment or its place in Addon::ALL");
+        assert_eq!(
+            addons().len(),
+            Addon::ALL.len(),
+            "an add-on lacks its doc comment or its place in Addon::ALL"
+        );
         for Entry { usage, about } in faults() {
             assert!(!about.is_empty(), "{usage} lacks its doc comment");
         }

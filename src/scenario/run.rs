@@ -53,7 +53,8 @@ pub enum RunError {
 }
 
 impl Run {
-    /// Builds the cluster, applies the scenario's objects, waits until the cluster has settled, and begins the lesson.
+    /// Builds the cluster, applies the scenario's objects, waits until the cluster has settled, and
+    /// begins the lesson.
     ///
     /// # Errors
     /// When the cluster cannot be built or refuses an object.
@@ -103,7 +104,10 @@ impl Run {
     ///
     /// # Errors
     /// At the first one that cannot be read; what came before has been done.
-    pub fn run_all<'l>(&mut self, lines: impl IntoIterator<Item = &'l String>) -> Result<(), RunError> {
+    pub fn run_all<'l>(
+        &mut self,
+        lines: impl IntoIterator<Item = &'l String>,
+    ) -> Result<(), RunError> {
         for line in lines {
             let failed = |message| RunError::Command { command: line.trim().to_owned(), message };
             let command = Command::parse(line).map_err(failed)?;
@@ -125,7 +129,9 @@ impl Run {
             Command::Wait(span) => self.run_for(*span),
             Command::WaitGoal(span) => {
                 let step = self.lesson.current();
-                self.run_while(*span, |run| run.lesson.current() == step && !run.lesson.is_solved());
+                self.run_while(*span, |run| {
+                    run.lesson.current() == step && !run.lesson.is_solved()
+                });
                 if self.lesson.current() == step && !self.lesson.is_solved() {
                     return (1, "the goal was not reached\n".into());
                 }
@@ -158,17 +164,21 @@ impl Run {
     }
 
     fn kubectl(&mut self, line: &str) -> (i32, String) {
-        let find = |reference: &str| self.cluster.find_pod(reference).map_err(|error| error.to_string());
-        let line = match expand_pods(line, |reference| Ok(find(reference)?.metadata.name().to_owned())) {
-            Ok(line) => line,
-            Err(message) => return (1, message + "\n"),
-        };
+        let find =
+            |reference: &str| self.cluster.find_pod(reference).map_err(|error| error.to_string());
+        let line =
+            match expand_pods(line, |reference| Ok(find(reference)?.metadata.name().to_owned())) {
+                Ok(line) => line,
+                Err(message) => return (1, message + "\n"),
+            };
         let invocation = self.next_invocation;
         self.next_invocation += 1;
         let files = Arc::clone(&self.files);
         self.cluster.submit(Input::Kubectl { invocation, line, files, stdin: None });
         let runs = |run: &Self| run.cluster.outcome_of(invocation).is_none();
-        let waits = |run: &Self| run.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some());
+        let waits = |run: &Self| {
+            run.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some())
+        };
         self.run_while(COMMAND_TIME_MAX, |run| runs(run) && !waits(run));
         if waits(self) {
             // A script has no editor, so the edit is cancelled.
@@ -182,7 +192,9 @@ impl Run {
         for (name, text) in self.cluster.take_written() {
             Arc::make_mut(&mut self.files).insert(name, text);
         }
-        self.cluster.outcome_of(invocation).map_or((1, String::new()), |(code, output)| (code, output.to_owned()))
+        self.cluster
+            .outcome_of(invocation)
+            .map_or((1, String::new()), |(code, output)| (code, output.to_owned()))
     }
 
     pub fn perform(&mut self, action: LessonAction) -> bool {
@@ -198,7 +210,8 @@ impl Run {
         self.run_while(span, |_| true);
     }
 
-    /// Runs until the lesson is solved or lost, or `time_limit` has passed; returns whether it is solved.
+    /// Runs until the lesson is solved or lost, or `time_limit` has passed; returns whether it is
+    /// solved.
     pub fn run_until_solved(&mut self, time_limit: SimDuration) -> bool {
         self.run_while(time_limit, |run| !run.lesson.is_solved() && !run.lesson.is_lost());
         self.lesson.is_solved()
@@ -210,16 +223,25 @@ impl Run {
 
     /// The faults and commands of the timeline that had no effect; nobody else sees their errors.
     pub(super) fn timeline_failures(&self) -> Vec<String> {
-        let commands = self.timeline_commands.iter().filter_map(|number| self.cluster.invocation(*number));
+        let commands =
+            self.timeline_commands.iter().filter_map(|number| self.cluster.invocation(*number));
         let failed = commands.filter(|command| command.exit_code().is_some_and(|code| code != 0));
-        let failed =
-            failed.map(|command| format!("the timeline's `{}` failed: {}", command.line(), command.output().trim()));
+        let failed = failed.map(|command| {
+            format!("the timeline's `{}` failed: {}", command.line(), command.output().trim())
+        });
         self.missed_faults.iter().cloned().chain(failed).collect()
     }
 
     fn note_new_steps(&mut self) {
-        let begun = self.lesson.steps().iter().take(self.lesson.current() + 1).skip(self.held_at_start.len());
-        let holds = |goal: &GoalState| matches!(goal, GoalState::Holding { .. } | GoalState::Reached { .. });
+        let begun = self
+            .lesson
+            .steps()
+            .iter()
+            .take(self.lesson.current() + 1)
+            .skip(self.held_at_start.len());
+        let holds = |goal: &GoalState| {
+            matches!(goal, GoalState::Holding { .. } | GoalState::Reached { .. })
+        };
         self.held_at_start.extend(begun.map(|step| holds(&step.goal)));
     }
 
@@ -239,7 +261,8 @@ impl Run {
                 if let Input::Fault(fault) = &input
                     && let Err(error) = self.cluster.preview(fault)
                 {
-                    self.missed_faults.push(format!("the timeline's {} did nothing: {error}", fault.name()));
+                    self.missed_faults
+                        .push(format!("the timeline's {} did nothing: {error}", fault.name()));
                 }
                 if let Input::Kubectl { invocation, .. } = &input {
                     self.timeline_commands.push(*invocation);

@@ -15,8 +15,8 @@ use podlab_network::{LoadSource, LoadSpec};
 use super::goals::Goals;
 use super::spec::{Load, ScenarioFile, ScenarioSpec};
 
-/// How long the control plane gets to come up before the scenario's objects are applied: Raft elects, leases are taken,
-/// nodes register and become Ready.
+/// How long the control plane gets to come up before the scenario's objects are applied: Raft
+/// elects, leases are taken, nodes register and become Ready.
 const BOOT_TIME: SimDuration = SimDuration::from_secs(25);
 /// How long an object of the scenario may take to be accepted.
 const APPLY_TIME: SimDuration = SimDuration::from_secs(20);
@@ -39,7 +39,13 @@ pub struct Scenario {
 impl Scenario {
     pub(super) fn new(source: &str, text: &str, file: ScenarioFile, spans: Spans) -> Self {
         let goals = OnceLock::new();
-        Self { source: source.into(), text: text.into(), file: Arc::new(file), spans: Arc::new(spans), goals }
+        Self {
+            source: source.into(),
+            text: text.into(),
+            file: Arc::new(file),
+            spans: Arc::new(spans),
+            goals,
+        }
     }
 
     #[must_use]
@@ -91,7 +97,8 @@ impl Scenario {
     /// When no such cluster can be built.
     pub fn boot(&self, seed: u64) -> Result<Cluster, SpecError> {
         let catalogue = self.catalogue().map_err(SpecError::Images)?;
-        let mut cluster = Cluster::boot(self.spec().cluster.clone(), catalogue, Seed(seed), Recording::On)?;
+        let mut cluster =
+            Cluster::boot(self.spec().cluster.clone(), catalogue, Seed(seed), Recording::On)?;
         for load in &self.spec().load {
             let spec = load_spec(load, &cluster)?;
             cluster.add_load(spec);
@@ -99,8 +106,8 @@ impl Scenario {
         Ok(cluster)
     }
 
-    /// Waits for the control plane, applies the scenario's objects, starts its clients and runs for the `settle` time. Returns
-    /// the error message if an object was refused.
+    /// Waits for the control plane, applies the scenario's objects, starts its clients and runs for
+    /// the `settle` time. Returns the error message if an object was refused.
     pub fn settle(&self, cluster: &mut Cluster) -> Option<String> {
         if self.spec().fast_start {
             cluster.with_fast_start(|cluster| self.set_up(cluster))
@@ -114,7 +121,10 @@ impl Scenario {
         for (index, object) in self.spec().manifests.iter().enumerate() {
             if let Some(refusal) = apply(cluster, OWN_INVOCATIONS + index as u64, object) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
-                return Some(format!("{place}: {}", refusal.replace("error when creating \"STDIN\": ", "")));
+                return Some(format!(
+                    "{place}: {}",
+                    refusal.replace("error when creating \"STDIN\": ", "")
+                ));
             }
         }
         for load in 0..self.spec().load.len() {
@@ -171,7 +181,12 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
             None => LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into()),
             Some((_, Some(pod))) => LoadSource::Pod(load.namespace.as_str().into(), pod.into()),
             Some(("outside", _)) => LoadSource::Outside,
-            Some((other, _)) => return Err(SpecError::LoadFrom { name: load.name.clone(), from: other.to_owned() }),
+            Some((other, _)) => {
+                return Err(SpecError::LoadFrom {
+                    name: load.name.clone(),
+                    from: other.to_owned(),
+                });
+            }
         },
     })
 }

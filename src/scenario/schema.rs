@@ -1,5 +1,5 @@
-//! The JSON Schema of the format, for editors. `assets/scenario.schema.json` is the same without the types of Kubernetes, which
-//! are ten times as large.
+//! The JSON Schema of the format, for editors. `assets/scenario.schema.json` is the same without
+//! the types of Kubernetes, which are ten times as large.
 
 use serde_json::{Value, json};
 
@@ -18,15 +18,20 @@ pub fn schema() -> String {
         definitions[name] = definition;
     }
     for kind in Kind::all() {
-        let name = podlab_model::schema::of(kind)["title"].as_str().expect("a root schema has a title").to_owned();
-        let header = json!({"kind": {"const": kind.name()}, "apiVersion": {"const": &*kind.api_version()}});
+        let name = podlab_model::schema::of(kind)["title"]
+            .as_str()
+            .expect("a root schema has a title")
+            .to_owned();
+        let header =
+            json!({"kind": {"const": kind.name()}, "apiVersion": {"const": &*kind.api_version()}});
         by_kind.push(json!({
             "if": {"properties": header, "required": ["apiVersion", "kind"]},
             "then": {"$ref": format!("#/$defs/{name}")},
         }));
     }
     let kinds: Vec<_> = Kind::all().map(Kind::name).collect();
-    let versions: std::collections::BTreeSet<_> = Kind::all().map(|kind| kind.api_version().to_string()).collect();
+    let versions: std::collections::BTreeSet<_> =
+        Kind::all().map(|kind| kind.api_version().to_string()).collect();
     definitions["Manifest"] = json!({
         "type": "object",
         "required": ["apiVersion", "kind"],
@@ -43,15 +48,21 @@ fn format_schema() -> Value {
     schemars::schema_for!(ScenarioFile).to_value()
 }
 
-/// The published schemas describe what a server returns. It accepts more than that, but no unknown fields.
+/// The published schemas describe what a server returns. It accepts more than that, but no unknown
+/// fields.
 fn adapt_to_manifests(name: &str, definition: &mut Value) {
     match name.rsplit('.').next() {
         Some("Quantity" | "IntOrString") => *definition = json!({"type": ["string", "number"]}),
         Some("Time" | "MicroTime") => *definition = json!({"type": ["string", "null"]}),
-        Some("JSON" | "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrBool" | "JSONSchemaPropsOrStringArray") => {
-            *definition = json!({})
+        Some(
+            "JSON"
+            | "JSONSchemaPropsOrArray"
+            | "JSONSchemaPropsOrBool"
+            | "JSONSchemaPropsOrStringArray",
+        ) => *definition = json!({}),
+        _ if definition.get("properties").is_some() => {
+            definition["additionalProperties"] = false.into()
         }
-        _ if definition.get("properties").is_some() => definition["additionalProperties"] = false.into(),
         _ => {}
     }
 }

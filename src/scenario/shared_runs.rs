@@ -17,13 +17,20 @@ impl<'s> SharedRuns<'s> {
 
     /// The state after `script`.
     pub(super) fn after(&mut self, script: &'s [String]) -> Result<Run, RunError> {
-        let (done, run) =
-            self.saved.iter().rfind(|(prefix, _)| script.starts_with(prefix)).expect("the start is saved");
+        let (done, run) = self
+            .saved
+            .iter()
+            .rfind(|(prefix, _)| script.starts_with(prefix))
+            .expect("the start is saved");
         let mut run = run.clone();
         for length in done.len() + 1..=script.len() {
             let prefix = &script[..length];
             run.run_all(prefix.last())?;
-            if self.scripts.iter().any(|other| other.starts_with(prefix) && other.get(length) != script.get(length)) {
+            if self
+                .scripts
+                .iter()
+                .any(|other| other.starts_with(prefix) && other.get(length) != script.get(length))
+            {
                 self.saved.insert(prefix, run.clone());
             }
         }

@@ -11,11 +11,13 @@ impl Solution {
     /// An entry of `solutions:`, with one command a line.
     #[must_use]
     pub fn to_yaml(&self) -> String {
-        let commands: String = self.run.iter().map(|command| format!("  - {}\n", scalar(command))).collect();
+        let commands: String =
+            self.run.iter().map(|command| format!("  - {}\n", scalar(command))).collect();
         format!("- name: {}\n  run:\n{commands}", scalar(&self.name))
     }
 
-    /// The text of a scenario with this as its last solution; `None` if its layout allows no such edit.
+    /// The text of a scenario with this as its last solution; `None` if its layout allows no such
+    /// edit.
     #[must_use]
     pub fn added_to(&self, text: &str) -> Option<String> {
         let scenario = read("", text).ok()?;
@@ -33,11 +35,13 @@ impl Solution {
         let mut expected = scenario.spec().solutions.clone();
         expected.push(self.clone());
         let result = read("", &edited).ok()?;
-        (result.spec().solutions == expected && result.spec().steps == scenario.spec().steps).then_some(edited)
+        (result.spec().solutions == expected && result.spec().steps == scenario.spec().steps)
+            .then_some(edited)
     }
 }
 
-/// The end of the list that begins at the index `first`, below a key with this indentation; and the list's own indentation.
+/// The end of the list that begins at the index `first`, below a key with this indentation; and the
+/// list's own indentation.
 fn block_below(lines: &[String], first: usize, key_indent: usize) -> (usize, usize) {
     let entries = lines
         .iter()
@@ -45,11 +49,17 @@ fn block_below(lines: &[String], first: usize, key_indent: usize) -> (usize, usi
         .skip(first)
         .map(|(index, line)| (index, line.len() - line.trim_start().len(), line.trim()));
     let inside: Vec<_> = entries
-        .filter(|(_, indent, content)| !(content.is_empty() || content.starts_with('#') && *indent <= key_indent))
-        .take_while(|(_, indent, content)| *indent > key_indent || *indent == key_indent && content.starts_with('-'))
+        .filter(|(_, indent, content)| {
+            !(content.is_empty() || content.starts_with('#') && *indent <= key_indent)
+        })
+        .take_while(|(_, indent, content)| {
+            *indent > key_indent || *indent == key_indent && content.starts_with('-')
+        })
         .collect();
-    let indent =
-        inside.iter().find(|(.., content)| content.starts_with('-')).map_or(key_indent, |(_, indent, _)| *indent);
+    let indent = inside
+        .iter()
+        .find(|(.., content)| content.starts_with('-'))
+        .map_or(key_indent, |(_, indent, _)| *indent);
     (inside.last().map_or(first, |(index, ..)| index + 1).min(lines.len()), indent)
 }
 

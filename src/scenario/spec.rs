@@ -1,4 +1,5 @@
-//! The format of a scenario, field by field. `podlab schema` prints it as JSON Schema, with these comments as descriptions.
+//! The format of a scenario, field by field. `podlab schema` prints it as JSON Schema, with these
+//! comments as descriptions.
 
 use std::collections::BTreeMap;
 
@@ -76,7 +77,8 @@ pub struct ScenarioSpec {
     /// What the programs of this lesson do, over the image catalogue.
     #[serde(default)]
     pub images: Vec<ImageSpec>,
-    /// Files in the learner's directory, by name: `kubectl apply -f NAME` and `kubectl edit` find them.
+    /// Files in the learner's directory, by name: `kubectl apply -f NAME` and `kubectl edit` find
+    /// them.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// Clients that send requests.
@@ -85,8 +87,8 @@ pub struct ScenarioSpec {
     /// How long the cluster runs before the learner arrives, such as `30s`.
     #[serde(default = "default_settle")]
     pub settle: Duration,
-    /// For thousands of nodes or Pods: the time before the learner arrives leaves no Normal Events and no causes, and Pods are
-    /// scheduled and started without the usual delays.
+    /// For thousands of nodes or Pods: the time before the learner arrives leaves no Normal Events
+    /// and no causes, and Pods are scheduled and started without the usual delays.
     #[serde(default)]
     pub fast_start: bool,
     /// What happens while the learner works, counted from the arrival.
@@ -94,7 +96,8 @@ pub struct ScenarioSpec {
     pub timeline: Vec<TimelineEntry>,
     /// The story, step by step.
     pub steps: Vec<Step>,
-    /// Makes the steps tasks of an exam or incidents of a night on call: in any order, against a clock.
+    /// Makes the steps tasks of an exam or incidents of a night on call: in any order, against a
+    /// clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub assessment: Option<Assessment>,
     /// Ways to reach every goal.
@@ -114,14 +117,15 @@ pub struct ScenarioSpec {
 pub struct Load {
     /// What it is called in goals and on screen.
     pub name: String,
-    /// `http://web.default`, `http://web.default.svc.cluster.local:8080/path`; resolved as a Pod of `namespace` would. With `https://` the
-    /// certificate has to be one for the host.
+    /// `http://web.default`,
+    /// `http://web.default.svc.cluster.local:8080/path`; resolved as a Pod of `namespace` would. With `https://`
+    /// the certificate has to be one for the host.
     pub target: String,
     /// Requests per second.
     #[serde(default = "default_rate")]
     pub rate: u32,
-    /// So many requests a second are sent one by one, 500 when absent. Where there are more, each that is sent stands for several: a busy
-    /// shop costs no more to simulate than a quiet one.
+    /// So many requests a second are sent one by one, 500 when absent. Where there are more, each
+    /// that is sent stands for several: a busy shop costs no more to simulate than a quiet one.
     #[serde(default)]
     pub one_by_one: Option<u32>,
     /// When a request counts as timed out.
@@ -133,10 +137,12 @@ pub struct Load {
     /// How often a request that nobody has answered is sent again.
     #[serde(default)]
     pub retries: u32,
-    /// So many connections are kept open and used in turn, as gRPC and HTTP with keep-alive do. 0: a new one for each request.
+    /// So many connections are kept open and used in turn, as gRPC and HTTP with keep-alive do. 0:
+    /// a new one for each request.
     #[serde(default)]
     pub connections: u32,
-    /// How long an address is remembered before the DNS is asked again; when absent, it is asked for every connection.
+    /// How long an address is remembered before the DNS is asked again; when absent, it is asked
+    /// for every connection.
     #[serde(default)]
     pub dns_cache: Option<Duration>,
     /// The namespace whose DNS search path is used.
@@ -145,8 +151,8 @@ pub struct Load {
     /// The node it runs on; the first worker when absent.
     #[serde(default)]
     pub node: Option<String>,
-    /// `pod/NAME`: it sends as that Pod of `namespace`, with its address and under its policies; `outside`: it is outside the
-    /// cluster. A program on `node` when absent.
+    /// `pod/NAME`: it sends as that Pod of `namespace`, with its address and under its policies;
+    /// `outside`: it is outside the cluster. A program on `node` when absent.
     #[serde(default)]
     pub from: Option<String>,
 }
@@ -286,7 +292,11 @@ impl Serialize for Duration {
 impl<'de> Deserialize<'de> for Duration {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let value = Value::deserialize(deserializer)?;
-        let refused = || serde::de::Error::custom(format!("{value} is no duration; write it like 500ms, 30s or 1m30s"));
+        let refused = || {
+            serde::de::Error::custom(format!(
+                "{value} is no duration; write it like 500ms, 30s or 1m30s"
+            ))
+        };
         value.as_str().and_then(podlab_engine::SimDuration::parse).map(Self).ok_or_else(refused)
     }
 }

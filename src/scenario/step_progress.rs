@@ -74,7 +74,11 @@ impl StepProgress {
             hint_conditions_held: Vec::new(),
             expr: goals.expr.clone().map(CachedExpression::new),
             always: goals.always.clone().map(CachedExpression::new),
-            hint_conditions: goals.hints.iter().map(|hint| hint.clone().map(CachedExpression::new)).collect(),
+            hint_conditions: goals
+                .hints
+                .iter()
+                .map(|hint| hint.clone().map(CachedExpression::new))
+                .collect(),
         }
     }
 }

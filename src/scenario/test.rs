@@ -1,5 +1,5 @@
-//! Tests a scenario: its solutions solve it, doing nothing does not, its wrong answers are recognised, and the same seed gives
-//! the same history.
+//! Tests a scenario: its solutions solve it, doing nothing does not, its wrong answers are
+//! recognised, and the same seed gives the same history.
 
 use std::sync::Arc;
 
@@ -58,7 +58,11 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
     };
     add("unsolved while nothing is done".into(), check_unsolved(start.clone()));
     let spec = scenario.spec();
-    let scripts = spec.solutions.iter().map(|one| &one.run[..]).chain(spec.wrong.iter().map(|one| &one.run[..]));
+    let scripts = spec
+        .solutions
+        .iter()
+        .map(|one| &one.run[..])
+        .chain(spec.wrong.iter().map(|one| &one.run[..]));
     let mut runs = SharedRuns::new(start, scripts.collect());
     let mut after = |script| runs.after(script).map_err(|error| error.to_string());
     let mut first_run = None;
@@ -71,7 +75,10 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
         add(format!("solution {}", solution.name), outcome);
     }
     for wrong in &spec.wrong {
-        add(format!("wrong answer {}", wrong.name), after(&wrong.run).and_then(|run| check_wrong_answer(run, wrong)));
+        add(
+            format!("wrong answer {}", wrong.name),
+            after(&wrong.run).and_then(|run| check_wrong_answer(run, wrong)),
+        );
     }
     if let Some((run, commands)) = first_run {
         add("same seed, same history".into(), check_determinism(scenario, seed, &run, commands));
@@ -86,7 +93,9 @@ fn check_lint(scenario: &Scenario) -> Result<String, String> {
         None if findings.is_empty() => Ok("clean".into()),
         None => {
             let mistakes = findings.iter().filter(|finding| !finding.is_about_unwritten_part());
-            Ok(mistakes.fold(format!("{} warnings", findings.len()), |text, finding| format!("{text}\n{finding}")))
+            Ok(mistakes.fold(format!("{} warnings", findings.len()), |text, finding| {
+                format!("{text}\n{finding}")
+            }))
         }
     }
 }
@@ -97,14 +106,18 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
     let missed: String = run.timeline_failures().iter().map(|why| format!("\n{why}")).collect();
     if is_solved {
         let took = run.cluster().now().since(run.lesson().arrived_at());
-        let last = run.lesson().goals().last().map(|(_, goal, _)| Breakdown::of(goal)).unwrap_or_default();
+        let last =
+            run.lesson().goals().last().map(|(_, goal, _)| Breakdown::of(goal)).unwrap_or_default();
         return Err(format!(
             "it solves itself; nothing has to be done\nthe last goal after {took}:{}{missed}",
             parts_text(&last, &run)
         ));
     }
     if let Some((wrong, _)) = run.lesson().mistakes().next() {
-        return Err(format!("the wrong answer {} is recognised although nothing was done", wrong.name));
+        return Err(format!(
+            "the wrong answer {} is recognised although nothing was done",
+            wrong.name
+        ));
     }
     Ok(format!("still unsolved after {idle}{missed}{}", exceeded_limits(&run)))
 }
@@ -119,7 +132,11 @@ pub fn check_solution(run: &mut Run) -> Result<String, String> {
         if let Some((wrong, _)) = run.lesson().mistakes().find(|(_, mistake)| mistake.is_present) {
             return Err(format!("it is taken for the wrong answer {}", wrong.name));
         }
-        return Ok(format!("solved in {}{}", run.cluster().now().since(began_at), exceeded_limits(run)));
+        return Ok(format!(
+            "solved in {}{}",
+            run.cluster().now().since(began_at),
+            exceeded_limits(run)
+        ));
     }
     Err(format!("not solved: {}", progress_text(run)))
 }
@@ -140,12 +157,19 @@ fn progress_text(run: &Run) -> String {
     let lesson = run.lesson();
     let mut text = format!("step {} of {}", lesson.current() + 1, lesson.steps().len());
     let missed = lesson.goals().find(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
-    if let Some((index, goal, state)) = missed.or_else(|| lesson.goals().find(|(index, ..)| *index == lesson.current()))
+    if let Some((index, goal, state)) =
+        missed.or_else(|| lesson.goals().find(|(index, ..)| *index == lesson.current()))
     {
         let verdict = match state {
-            GoalState::Missed { why: Miss::TooLate, .. } => "was not reached `within` its time".to_owned(),
-            GoalState::Missed { why: Miss::Interrupted, .. } => "is lost because `always` became false".to_owned(),
-            GoalState::Missed { why: Miss::Broken(error), .. } => format!("cannot be evaluated: {error}"),
+            GoalState::Missed { why: Miss::TooLate, .. } => {
+                "was not reached `within` its time".to_owned()
+            }
+            GoalState::Missed { why: Miss::Interrupted, .. } => {
+                "is lost because `always` became false".to_owned()
+            }
+            GoalState::Missed { why: Miss::Broken(error), .. } => {
+                format!("cannot be evaluated: {error}")
+            }
             GoalState::Holding { .. } => "has not been true for as long as `hold` asks".to_owned(),
             GoalState::Reached { .. } => "is reached".to_owned(),
             _ => "is not reached".to_owned(),
@@ -158,7 +182,9 @@ fn progress_text(run: &Run) -> String {
 }
 
 fn parts_text(breakdown: &Breakdown, run: &Run) -> String {
-    let line = |part: Part<'_>| format!("\n  {:<7}  {}{}", part.value, "  ".repeat(part.depth), part.source);
+    let line = |part: Part<'_>| {
+        format!("\n  {:<7}  {}{}", part.value, "  ".repeat(part.depth), part.source)
+    };
     breakdown.evaluate(run.cluster(), run.lesson()).into_iter().map(line).collect()
 }
 
@@ -171,12 +197,23 @@ fn failed_commands(run: &Run) -> String {
     let mut text = exceeded_limits(run);
     let failed = run.transcript().iter().filter(|entry| entry.code != 0);
     for entry in failed {
-        text.push_str(&format!("\n  {} `{}` exit {}: {}", entry.at, entry.command, entry.code, entry.output.trim()));
+        text.push_str(&format!(
+            "\n  {} `{}` exit {}: {}",
+            entry.at,
+            entry.command,
+            entry.code,
+            entry.output.trim()
+        ));
     }
     text
 }
 
-fn check_determinism(scenario: &Arc<Scenario>, seed: u64, first: &Run, commands: &[String]) -> Result<String, String> {
+fn check_determinism(
+    scenario: &Arc<Scenario>,
+    seed: u64,
+    first: &Run,
+    commands: &[String],
+) -> Result<String, String> {
     let mut second = Run::open(Arc::clone(scenario), seed).map_err(|error| error.to_string())?;
     second.run_all(commands).map_err(|error| error.to_string())?;
     second.run_until_solved(SOLVED_WITHIN);

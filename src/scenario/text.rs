@@ -1,4 +1,5 @@
-//! A text in several languages, as scenarios write it: `{en: …, zh-Hant: …}` or just a string in English.
+//! A text in several languages, as scenarios write it: `{en: …, zh-Hant: …}` or just a string in
+//! English.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -7,7 +8,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The languages that podlab speaks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 pub enum Language {
     /// English.
     #[default]
@@ -35,7 +38,8 @@ impl Language {
         }
     }
 
-    /// The language that a tag or a POSIX locale names: `zh-TW`, `zh_HK.UTF-8`, `zh`, `en_GB`; English for any other.
+    /// The language that a tag or a POSIX locale names: `zh-TW`, `zh_HK.UTF-8`, `zh`, `en_GB`;
+    /// English for any other.
     #[must_use]
     pub fn from_tag(tag: &str) -> Self {
         let tag = tag.to_ascii_lowercase().replace('_', "-");
@@ -68,12 +72,15 @@ pub enum Text {
 }
 
 fn languages_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-    let texts = BTreeMap::from(Language::ALL.map(|language| (language.tag(), serde_json::json!({"type": "string"}))));
+    let texts = BTreeMap::from(
+        Language::ALL.map(|language| (language.tag(), serde_json::json!({"type": "string"}))),
+    );
     schemars::json_schema!({"type": "object", "properties": texts, "required": ["en"], "additionalProperties": false})
 }
 
 impl Text {
-    /// The text in `language`; Traditional and Simplified Chinese stand in for each other, English for both.
+    /// The text in `language`; Traditional and Simplified Chinese stand in for each other, English
+    /// for both.
     #[must_use]
     pub fn get(&self, language: Language) -> &str {
         match self {
@@ -85,7 +92,10 @@ impl Text {
                     Language::TraditionalChinese => "zh-Hans",
                     Language::SimplifiedChinese => "zh-Hant",
                 };
-                [language.tag(), stand_in, "en"].iter().find_map(|tag| texts.get(*tag)).map_or("", String::as_str)
+                [language.tag(), stand_in, "en"]
+                    .iter()
+                    .find_map(|tag| texts.get(*tag))
+                    .map_or("", String::as_str)
             }
         }
     }
@@ -123,7 +133,8 @@ mod tests {
 
     #[test]
     fn a_text_falls_back_to_what_can_be_read() {
-        let text: Text = podlab_model::from_value(serde_json::json!({"en": "node", "zh-Hant": "節點"})).unwrap();
+        let text: Text =
+            podlab_model::from_value(serde_json::json!({"en": "node", "zh-Hant": "節點"})).unwrap();
         assert_eq!(text.get(Language::SimplifiedChinese), "節點");
         assert_eq!(text.get(Language::English), "node");
         assert!(!text.has(Language::SimplifiedChinese));

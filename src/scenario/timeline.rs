@@ -32,7 +32,9 @@ impl Timeline {
     /// The inputs that became due up to `since` after the arrival.
     pub fn due(&mut self, since: SimDuration, scenario: &Scenario) -> Vec<Input> {
         let mut inputs = Vec::new();
-        while let Some((_, index)) = self.entries.get(self.done).copied().filter(|(at, _)| *at <= since) {
+        while let Some((_, index)) =
+            self.entries.get(self.done).copied().filter(|(at, _)| *at <= since)
+        {
             self.done += 1;
             inputs.extend(inputs_of(&scenario.spec().timeline[index], index as u64, scenario));
         }
@@ -48,7 +50,12 @@ fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Inp
     };
     let fault = entry.fault.clone().map(Input::Fault);
     let applied = entry.apply.iter().enumerate();
-    let applied = applied.map(|(offset, object)| kubectl(offset, "apply -f -", Some(yaml::write(object))));
-    let run = entry.run.iter().enumerate().map(|(offset, line)| kubectl(entry.apply.len() + offset, line, None));
+    let applied =
+        applied.map(|(offset, object)| kubectl(offset, "apply -f -", Some(yaml::write(object))));
+    let run = entry
+        .run
+        .iter()
+        .enumerate()
+        .map(|(offset, line)| kubectl(entry.apply.len() + offset, line, None));
     fault.into_iter().chain(applied).chain(run).collect()
 }

@@ -1,4 +1,5 @@
-//! Binds a Pod to its node: first its volumes, then the Pod itself, while the scheduler continues with other Pods.
+//! Binds a Pod to its node: first its volumes, then the Pod itself, while the scheduler continues
+//! with other Pods.
 //!
 //! Models `bindingCycle` of `pkg/scheduler/schedule_one.go` and `plugins/defaultbinder`.
 
@@ -13,7 +14,8 @@ use super::component::{Scheduler, TIMER_BINDING};
 use super::framework::{ClusterEvent, VolumeReservation};
 use super::queue::QueuedPod;
 
-/// How long volumes may take. Source: `pkg/scheduler/apis/config/v1/defaults.go`, `bindTimeoutSeconds`.
+/// How long volumes may take. Source: `pkg/scheduler/apis/config/v1/defaults.go`,
+/// `bindTimeoutSeconds`.
 const VOLUME_TIMEOUT: SimDuration = SimDuration::from_secs(600);
 
 /// Pods whose binding is in progress.
@@ -50,7 +52,11 @@ impl Scheduler {
         let binding = Binding { number: self.bindings.last_number, queued, node, reservation };
         let pod = &binding.queued.info;
         if ctx.trace.is_recording() {
-            ctx.record("bind", Object::from(Arc::clone(&pod.pod)).key().path(), format!("to {}", binding.node));
+            ctx.record(
+                "bind",
+                Object::from(Arc::clone(&pod.pod)).key().path(),
+                format!("to {}", binding.node),
+            );
         }
         if self.are_volumes_bound(&binding.reservation) {
             self.send_binding(binding, ctx);
@@ -67,7 +73,8 @@ impl Scheduler {
     }
 
     pub(super) fn advance_bindings(&mut self, ctx: &mut Ctx<'_>) {
-        let is_ready = |(_, binding): &(&Arc<str>, &Binding)| self.are_volumes_bound(&binding.reservation);
+        let is_ready =
+            |(_, binding): &(&Arc<str>, &Binding)| self.are_volumes_bound(&binding.reservation);
         let ready: Vec<Arc<str>> =
             self.bindings.waiting.iter().filter(is_ready).map(|(uid, _)| Arc::clone(uid)).collect();
         for uid in ready {
@@ -78,12 +85,20 @@ impl Scheduler {
     }
 
     /// Returns `false` if the outcome belongs to something else.
-    pub(super) fn on_binding_outcome(&mut self, ticket: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) -> bool {
+    pub(super) fn on_binding_outcome(
+        &mut self,
+        ticket: CallId,
+        outcome: &Outcome,
+        ctx: &mut Ctx<'_>,
+    ) -> bool {
         if let Some(uid) = self.bindings.writes.remove(&ticket) {
             if let Err(status) = outcome
                 && let Some(binding) = self.bindings.waiting.remove(&uid)
             {
-                let text = format!("running PreBind plugin \"VolumeBinding\": binding volumes: {}", status.message);
+                let text = format!(
+                    "running PreBind plugin \"VolumeBinding\": binding volumes: {}",
+                    status.message
+                );
                 self.binding_failed(binding, &text, ctx);
             }
             return true;
@@ -96,7 +111,14 @@ impl Scheduler {
                 let note = format!("Successfully assigned {} to {}", pod.full_name(), binding.node);
                 let object = Object::from(Arc::clone(&pod.pod));
                 let recorder = self.recorder_of(&Arc::clone(pod));
-                recorder.event_series(ctx, &object, EventType::Normal, "Scheduled", "Binding", note);
+                recorder.event_series(
+                    ctx,
+                    &object,
+                    EventType::Normal,
+                    "Scheduled",
+                    "Binding",
+                    note,
+                );
             }
             // The Pod was deleted, so there is nothing to report.
             Err(status) if status.is(Reason::NotFound) => self.release_node(&binding, ctx),
@@ -128,7 +150,8 @@ impl Scheduler {
     fn send_binding(&mut self, binding: Binding, ctx: &mut Ctx<'_>) {
         let pod = &binding.queued.info;
         let request = ctx.request(Verb::Create, Kind::Pod, pod.namespace()).named(pod.name());
-        let request = request.part(Subresource::Binding).body(Body::Binding(Arc::clone(&binding.node)));
+        let request =
+            request.part(Subresource::Binding).body(Body::Binding(Arc::clone(&binding.node)));
         let ticket = ctx.send(request);
         self.bindings.sent.insert(ticket, binding);
     }
@@ -152,7 +175,8 @@ impl Scheduler {
         let profile = self.algorithm.profile_of(&queued.info);
         for (_, plugin) in profile.plugins() {
             if let Some(point) = plugin.as_reserve() {
-                let reservation = point.reserve(&queued.info, &node, &mut self.cache.snapshot.volumes);
+                let reservation =
+                    point.reserve(&queued.info, &node, &mut self.cache.snapshot.volumes);
                 all.updates.extend(reservation.updates);
                 all.assumed.extend(reservation.assumed);
                 all.awaited.extend(reservation.awaited);
@@ -171,7 +195,12 @@ impl Scheduler {
     }
 
     fn are_volumes_bound(&self, reservation: &VolumeReservation) -> bool {
-        let points = self.algorithm.profiles.first().plugins().filter_map(|(_, plugin)| plugin.as_pre_bind());
+        let points = self
+            .algorithm
+            .profiles
+            .first()
+            .plugins()
+            .filter_map(|(_, plugin)| plugin.as_pre_bind());
         points.into_iter().all(|point| point.is_done(reservation, &self.cache.snapshot.volumes))
     }
 }

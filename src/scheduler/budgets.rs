@@ -1,6 +1,7 @@
 //! The PodDisruptionBudgets, which preemption respects if possible.
 //!
-//! Models `filterPodsWithPDBViolation` of `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`.
+//! Models `filterPodsWithPDBViolation` of
+//! `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -52,8 +53,8 @@ impl Budgets {
         self.epoch += 1;
     }
 
-    /// Splits Pods that would be evicted in this order into those that violate a budget and those that do not. A Pod
-    /// without labels belongs to no budget.
+    /// Splits Pods that would be evicted in this order into those that violate a budget and those
+    /// that do not. A Pod without labels belongs to no budget.
     #[must_use]
     pub fn split(&self, pods: &[Arc<PodInfo>]) -> (Vec<Arc<PodInfo>>, Vec<Arc<PodInfo>>) {
         let mut left: Vec<i32> = self.by_name.values().map(|budget| budget.allowed).collect();

@@ -1,7 +1,8 @@
-//! The scheduler cache: the snapshot, and the node of each Pod. A Pod counts on its node as soon as it is scheduled,
-//! before it is bound in the API.
+//! The scheduler cache: the snapshot, and the node of each Pod. A Pod counts on its node as soon as
+//! it is scheduled, before it is bound in the API.
 //!
-//! Models `pkg/scheduler/backend/cache/cache.go`. Assumed Pods never expire, as with upstream's default.
+//! Models `pkg/scheduler/backend/cache/cache.go`. Assumed Pods never expire, as with upstream's
+//! default.
 
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
-//! Keeps the recent decisions of the scheduler, to explain them to the user: which plugin rejected which node, and
-//! the scores. The scheduler itself does not use them.
+//! Keeps the recent decisions of the scheduler, to explain them to the user: which plugin rejected
+//! which node, and the scores. The scheduler itself does not use them.
 //!
 //! To save memory, only a limited number of Pods is kept, and the details only in small clusters.
 
@@ -140,12 +140,19 @@ impl Attempt {
     /// The result of a plugin for the node with this index.
     #[must_use]
     pub fn verdict(&self, plugin: &str, node: usize) -> Verdict<'_> {
-        let seen = self.matrix.as_ref().and_then(|matrix| matrix.seen.get(node)).copied().unwrap_or_default();
+        let seen = self
+            .matrix
+            .as_ref()
+            .and_then(|matrix| matrix.seen.get(node))
+            .copied()
+            .unwrap_or_default();
         match seen {
             NodeOutcome::NotExamined => Verdict::NotAsked,
             NodeOutcome::Feasible => Verdict::Passed,
             NodeOutcome::Rejected(number) => {
-                let Some(answer) = self.answers.get(usize::from(number)) else { return Verdict::NotAsked };
+                let Some(answer) = self.answers.get(usize::from(number)) else {
+                    return Verdict::NotAsked;
+                };
                 let plugin_index = |name: &str| self.plugins.iter().position(|one| *one == name);
                 match answer.plugin.map(|name| plugin_index(name).cmp(&plugin_index(plugin))) {
                     Some(std::cmp::Ordering::Equal) => Verdict::Rejected(answer),
@@ -184,12 +191,15 @@ impl Decisions {
     #[must_use]
     pub fn new(profiles: &Profiles) -> Self {
         let filters = |profile: &Profile| {
-            let all = profile
-                .plugins()
-                .filter(|(_, plugin)| plugin.as_filter().is_some() || plugin.as_pre_filter().is_some());
+            let all = profile.plugins().filter(|(_, plugin)| {
+                plugin.as_filter().is_some() || plugin.as_pre_filter().is_some()
+            });
             all.map(|(_, plugin)| plugin.name()).collect()
         };
-        let plugins = profiles.iter().map(|profile| (Arc::clone(&profile.scheduler_name), filters(profile))).collect();
+        let plugins = profiles
+            .iter()
+            .map(|profile| (Arc::clone(&profile.scheduler_name), filters(profile)))
+            .collect();
         Self { plugins, ..Self::default() }
     }
 
@@ -268,12 +278,20 @@ impl Decisions {
         snapshot: &Snapshot,
     ) -> Attempt {
         let outcome = AttemptOutcome::Assigned { node: placement.node };
-        let scores = (snapshot.len() <= MAX_NODES_WITH_SCORES && !placement.scores.is_empty()).then(|| Scores {
-            nodes: placement.feasible.iter().map(|node_index| Arc::clone(&snapshot.at(*node_index).name)).collect(),
-            plugins: placement.scores,
-            totals: placement.totals,
-        });
-        Attempt { scores, ..self.attempt(at, number, outcome, profile, snapshot, placement.diagnosis) }
+        let scores = (snapshot.len() <= MAX_NODES_WITH_SCORES && !placement.scores.is_empty())
+            .then(|| Scores {
+                nodes: placement
+                    .feasible
+                    .iter()
+                    .map(|node_index| Arc::clone(&snapshot.at(*node_index).name))
+                    .collect(),
+                plugins: placement.scores,
+                totals: placement.totals,
+            });
+        Attempt {
+            scores,
+            ..self.attempt(at, number, outcome, profile, snapshot, placement.diagnosis)
+        }
     }
 }
 
@@ -286,7 +304,8 @@ mod tests {
         let mut decisions = Decisions::default();
         let outcome = AttemptOutcome::Assigned { node: "node-1".into() };
         let (profile, snapshot) = (Profile::default_scheduler(), Snapshot::default());
-        let attempt = decisions.attempt(SimTime::ZERO, 1, outcome, &profile, &snapshot, Diagnosis::default());
+        let attempt =
+            decisions.attempt(SimTime::ZERO, 1, outcome, &profile, &snapshot, Diagnosis::default());
         let names: Vec<_> = (0..2 * MAX_PODS + 7).map(|number| format!("{number:05}")).collect();
         for name in &names {
             decisions.record("default", name, attempt.clone());

@@ -1,4 +1,5 @@
-//! Handles the changes of watched objects: updates the cache and the queue, and retries Pods that a change may help.
+//! Handles the changes of watched objects: updates the cache and the queue, and retries Pods that a
+//! change may help.
 //!
 //! Models `pkg/scheduler/eventhandlers.go`.
 
@@ -26,13 +27,19 @@ impl Scheduler {
             },
             Kind::PodDisruptionBudget => match &delta.new {
                 Some(object) => self.cache.snapshot.budgets.set(object),
-                None => self.cache.snapshot.budgets.remove(delta.object().namespace(), delta.object().name()),
+                None => self
+                    .cache
+                    .snapshot
+                    .budgets
+                    .remove(delta.object().namespace(), delta.object().name()),
             },
             Kind::ReplicaSet if keeps_replica_set_spec(&delta) => {}
-            Kind::Service | Kind::ReplicationController | Kind::ReplicaSet | Kind::StatefulSet => match &delta.new {
-                Some(object) => self.cache.snapshot.workloads.set(object),
-                None => self.cache.snapshot.workloads.remove(delta.object()),
-            },
+            Kind::Service | Kind::ReplicationController | Kind::ReplicaSet | Kind::StatefulSet => {
+                match &delta.new {
+                    Some(object) => self.cache.snapshot.workloads.set(object),
+                    None => self.cache.snapshot.workloads.remove(delta.object()),
+                }
+            }
             _ => self.on_storage(kind, delta, ctx),
         }
     }
@@ -76,7 +83,9 @@ impl Scheduler {
         let nominated = info.nominated_node();
         if !nominated.is_empty() {
             self.cache.snapshot.nominate(nominated, Arc::clone(&info));
-        } else if old.is_some_and(|old| old.status.nominated_node().is_some_and(|node| !node.is_empty())) {
+        } else if old
+            .is_some_and(|old| old.status.nominated_node().is_some_and(|node| !node.is_empty()))
+        {
             self.cache.snapshot.withdraw(&info.uid);
         }
         self.queue.update(info, ctx.cause, &self.algorithm.profiles, ctx.now);
@@ -84,7 +93,9 @@ impl Scheduler {
 
     fn bound_pod_changed(&mut self, old: Option<&Arc<Pod>>, pod: Arc<Pod>, ctx: &mut Ctx<'_>) {
         let counted = self.cache.get(pod.metadata.uid());
-        let known = counted.filter(|(_, is_assumed)| !is_assumed).map(|(known, _)| Arc::clone(&known.demand));
+        let known = counted
+            .filter(|(_, is_assumed)| !is_assumed)
+            .map(|(known, _)| Arc::clone(&known.demand));
         // Confirmed Pods have already left the queue.
         if known.is_none() {
             self.queue.remove(pod.metadata.uid());
@@ -104,7 +115,9 @@ impl Scheduler {
             {
                 return;
             }
-            Some(old) => ClusterEvent::PodUpdated(Arc::new(self.demands.info(Arc::clone(old))), info),
+            Some(old) => {
+                ClusterEvent::PodUpdated(Arc::new(self.demands.info(Arc::clone(old))), info)
+            }
         };
         self.requeue_pods(&event, ctx);
     }
@@ -169,7 +182,8 @@ impl Scheduler {
 
 /// True for the many changes of the status, which leave the selector as it is.
 fn keeps_replica_set_spec(delta: &Delta) -> bool {
-    let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<ReplicaSet>()?.spec.as_ref());
+    let [old, new] =
+        [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<ReplicaSet>()?.spec.as_ref());
     old.zip(new).is_some_and(|(old, new)| Arc::ptr_eq(old, new))
 }
 

@@ -1,4 +1,5 @@
-//! Evicts the victims of a preemption: marks each with a condition, and then deletes it with its own grace period.
+//! Evicts the victims of a preemption: marks each with a condition, and then deletes it with its
+//! own grace period.
 //!
 //! Models `pkg/scheduler/framework/preemption/executor.go`.
 
@@ -7,7 +8,9 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use podlab_client::{Body, CallId, Ctx, DeleteOptions, EventType, Outcome, PatchType, Subresource, Verb};
+use podlab_client::{
+    Body, CallId, Ctx, DeleteOptions, EventType, Outcome, PatchType, Subresource, Verb,
+};
 use podlab_engine::CauseId;
 use podlab_model::{Kind, Meta, Object, time};
 
@@ -36,11 +39,23 @@ enum Step {
 }
 
 impl Scheduler {
-    /// Marks the victims for deletion, and clears the nominations of Pods with a lower priority on the same node.
-    pub(super) fn evict_victims(&mut self, pod: &Arc<PodInfo>, candidate: Candidate, ctx: &mut Ctx<'_>) {
+    /// Marks the victims for deletion, and clears the nominations of Pods with a lower priority on
+    /// the same node.
+    pub(super) fn evict_victims(
+        &mut self,
+        pod: &Arc<PodInfo>,
+        candidate: Candidate,
+        ctx: &mut Ctx<'_>,
+    ) {
         let lower = |other: &&Arc<PodInfo>| other.priority() < pod.priority();
-        let lower_priority: Vec<_> =
-            self.cache.snapshot.nominated_on(&candidate.node).iter().filter(lower).cloned().collect();
+        let lower_priority: Vec<_> = self
+            .cache
+            .snapshot
+            .nominated_on(&candidate.node)
+            .iter()
+            .filter(lower)
+            .cloned()
+            .collect();
         for other in lower_priority {
             self.clear_nomination(&other, ctx);
         }
@@ -56,7 +71,12 @@ impl Scheduler {
     }
 
     /// The victim was marked or deleted.
-    pub(super) fn on_eviction_outcome(&mut self, ticket: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_eviction_outcome(
+        &mut self,
+        ticket: CallId,
+        outcome: &Outcome,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some(mut eviction) = self.evictions.0.remove(&ticket) else { return };
         // The victim may be gone, or the request failed. The next scheduling attempt decides again.
         if outcome.is_err() {
@@ -68,16 +88,25 @@ impl Scheduler {
             Step::Mark => {
                 let uid = Some(Arc::clone(&victim.uid)).filter(|uid| !uid.is_empty());
                 let options = DeleteOptions { uid, ..DeleteOptions::default() };
-                let request = ctx.request(Verb::Delete, Kind::Pod, victim.namespace()).named(victim.name());
+                let request =
+                    ctx.request(Verb::Delete, Kind::Pod, victim.namespace()).named(victim.name());
                 eviction.step = Step::Delete;
                 let ticket = ctx.send(request.body(Body::Delete(options)));
                 self.evictions.0.insert(ticket, eviction);
             }
             Step::Delete => {
-                let note = format!("Preempted by pod {} on node {}", eviction.preemptor, eviction.node);
+                let note =
+                    format!("Preempted by pod {} on node {}", eviction.preemptor, eviction.node);
                 let object = Object::from(Arc::clone(&victim.pod));
                 let recorder = self.recorder_of(&victim);
-                recorder.event_series(ctx, &object, EventType::Normal, "Preempted", "Preempting", note);
+                recorder.event_series(
+                    ctx,
+                    &object,
+                    EventType::Normal,
+                    "Preempted",
+                    "Preempting",
+                    note,
+                );
             }
         }
     }

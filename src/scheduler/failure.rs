@@ -1,4 +1,5 @@
-//! Handles an unsuccessful scheduling attempt: preemption, event, condition, and the return to the queue.
+//! Handles an unsuccessful scheduling attempt: preemption, event, condition, and the return to the
+//! queue.
 //!
 //! Models `handleSchedulingFailure` of `pkg/scheduler/schedule_one.go`.
 
@@ -11,13 +12,16 @@ use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Scheduler;
 use super::decision::{AttemptOutcome, PreemptionInfo};
-use super::framework::{CycleState, Diagnosis, FitError, PluginSet, PostFilterFailure, PostFilterOutcome};
+use super::framework::{
+    CycleState, Diagnosis, FitError, PluginSet, PostFilterFailure, PostFilterOutcome,
+};
 use super::pod_info::PodInfo;
 use super::queue::QueuedPod;
 
 /// Source: `schedule_one.go`, `ErrNoNodesAvailable`.
 const NO_NODES: &str = "no nodes available to schedule pods";
-/// The highest length of a note, in bytes. Source: `pkg/apis/core/validation/events.go`, `NoteLengthLimit`.
+/// The highest length of a note, in bytes. Source: `pkg/apis/core/validation/events.go`,
+/// `NoteLengthLimit`.
 const NOTE_MAX: usize = 1024;
 const ELLIPSIS: &str = " ...";
 
@@ -43,11 +47,13 @@ impl Scheduler {
         let outcome = self.algorithm.post_filter(pod, &self.cache.snapshot, &error, state, offset);
         let nomination = match &outcome {
             PostFilterOutcome::Room(candidate) => Nomination::Node(Arc::clone(&candidate.node)),
-            PostFilterOutcome::Unschedulable(failure) if failure.is_nomination_kept => Nomination::Keep,
+            PostFilterOutcome::Unschedulable(failure) if failure.is_nomination_kept => {
+                Nomination::Keep
+            }
             _ => Nomination::Clear,
         };
-        if let PostFilterOutcome::Unschedulable(PostFilterFailure { text, .. }) | PostFilterOutcome::Error(text) =
-            &outcome
+        if let PostFilterOutcome::Unschedulable(PostFilterFailure { text, .. })
+        | PostFilterOutcome::Error(text) = &outcome
         {
             error.diagnosis.post_filter.clone_from(text);
         }
@@ -97,7 +103,12 @@ impl Scheduler {
     pub(super) fn on_binding_error(&mut self, queued: QueuedPod, text: &str, ctx: &mut Ctx<'_>) {
         ctx.cause = queued.cause;
         let pod = Arc::clone(&queued.info);
-        self.record_attempt(&queued, AttemptOutcome::Failed { message: text.into() }, Diagnosis::default(), ctx);
+        self.record_attempt(
+            &queued,
+            AttemptOutcome::Failed { message: text.into() },
+            Diagnosis::default(),
+            ctx,
+        );
         self.record_failure(&pod, text, ctx);
         self.write_failure(&pod, "SchedulerError", text, Nomination::Clear, ctx);
         self.queue.add_unschedulable(queued, PluginSet::default(), ctx.now);
@@ -107,11 +118,23 @@ impl Scheduler {
     pub(super) fn record_failure(&mut self, pod: &PodInfo, message: &str, ctx: &mut Ctx<'_>) {
         let object = Object::from(Arc::clone(&pod.pod));
         let recorder = self.recorder_of(pod);
-        recorder.event_series(ctx, &object, EventType::Warning, "FailedScheduling", "Scheduling", truncate(message));
+        recorder.event_series(
+            ctx,
+            &object,
+            EventType::Warning,
+            "FailedScheduling",
+            "Scheduling",
+            truncate(message),
+        );
     }
 
     /// Sets `status.nominatedNodeName` while volumes are being bound.
-    pub(super) fn write_nominated_node(&mut self, pod: &PodInfo, node: &Arc<str>, ctx: &mut Ctx<'_>) {
+    pub(super) fn write_nominated_node(
+        &mut self,
+        pod: &PodInfo,
+        node: &Arc<str>,
+        ctx: &mut Ctx<'_>,
+    ) {
         write_status(pod, json!({"nominatedNodeName": &**node}), ctx);
     }
 
@@ -133,10 +156,13 @@ impl Scheduler {
         let mut status = json!({});
         let held = pod.pod.condition("PodScheduled");
         let same = |text: &Option<String>, wanted: &str| text.as_deref() == Some(wanted);
-        let is_written = held
-            .is_some_and(|held| held.status == "False" && same(&held.reason, reason) && same(&held.message, message));
+        let is_written = held.is_some_and(|held| {
+            held.status == "False" && same(&held.reason, reason) && same(&held.message, message)
+        });
         if !is_written {
-            let since = held.filter(|held| held.status == "False").and_then(|held| held.last_transition_time.clone());
+            let since = held
+                .filter(|held| held.status == "False")
+                .and_then(|held| held.last_transition_time.clone());
             status["conditions"] = json!([{
                 "type": "PodScheduled", "status": "False", "reason": reason, "message": message,
                 "lastProbeTime": null, "lastTransitionTime": since.unwrap_or_else(|| time::time(ctx.now)),
@@ -163,16 +189,32 @@ impl Scheduler {
         }
     }
 
-    fn record_attempt(&mut self, queued: &QueuedPod, outcome: AttemptOutcome, diagnosis: Diagnosis, ctx: &Ctx<'_>) {
+    fn record_attempt(
+        &mut self,
+        queued: &QueuedPod,
+        outcome: AttemptOutcome,
+        diagnosis: Diagnosis,
+        ctx: &Ctx<'_>,
+    ) {
         let profile = self.algorithm.profile_of(&queued.info);
         let snapshot = &self.cache.snapshot;
-        let attempt = self.decisions.attempt(ctx.now, queued.attempts, outcome, &profile, snapshot, diagnosis);
+        let attempt = self.decisions.attempt(
+            ctx.now,
+            queued.attempts,
+            outcome,
+            &profile,
+            snapshot,
+            diagnosis,
+        );
         self.decisions.record(queued.info.namespace(), queued.info.name(), attempt);
     }
 }
 
 fn write_status(pod: &PodInfo, status: Value, ctx: &mut Ctx<'_>) {
-    let request = ctx.request(Verb::Patch, Kind::Pod, pod.namespace()).named(pod.name()).part(Subresource::Status);
+    let request = ctx
+        .request(Verb::Patch, Kind::Pod, pod.namespace())
+        .named(pod.name())
+        .part(Subresource::Status);
     ctx.send(request.body(Body::Patch(PatchType::Strategic, json!({"status": status}))));
 }
 

@@ -78,8 +78,10 @@ pub fn pod(name: &str) -> PodFixture {
 impl PodFixture {
     /// `0` means no request.
     pub fn requests(mut self, cpu: &str, memory: &str) -> Self {
-        let named = [("cpu", cpu), ("memory", memory)].into_iter().filter(|(_, amount)| *amount != "0");
-        let list: serde_json::Map<_, _> = named.map(|(name, amount)| (name.to_owned(), json!(amount))).collect();
+        let named =
+            [("cpu", cpu), ("memory", memory)].into_iter().filter(|(_, amount)| *amount != "0");
+        let list: serde_json::Map<_, _> =
+            named.map(|(name, amount)| (name.to_owned(), json!(amount))).collect();
         self.0["spec"]["containers"][0]["resources"] = json!({"requests": list});
         self
     }
@@ -108,12 +110,16 @@ impl PodFixture {
     }
 
     pub fn host_port(mut self, port: u16) -> Self {
-        self.0["spec"]["containers"][0]["ports"] = json!([{"containerPort": 80, "hostPort": port, "protocol": "TCP"}]);
+        self.0["spec"]["containers"][0]["ports"] =
+            json!([{"containerPort": 80, "hostPort": port, "protocol": "TCP"}]);
         self
     }
 
     pub fn claim(self, name: &str) -> Self {
-        self.spec("volumes", json!([{"name": "data", "persistentVolumeClaim": {"claimName": name}}]))
+        self.spec(
+            "volumes",
+            json!([{"name": "data", "persistentVolumeClaim": {"claimName": name}}]),
+        )
     }
 
     pub fn object(&self) -> Object {
@@ -155,11 +161,15 @@ pub fn place(snapshot: &Snapshot, pod: &PodFixture) -> Result<Placement, String>
 
 /// The message of an unschedulable Pod, or the node.
 pub fn message(snapshot: &Snapshot, pod: &PodFixture) -> String {
-    place(snapshot, pod).map_or_else(|message| message, |placement| format!("placed on {}", placement.node))
+    place(snapshot, pod)
+        .map_or_else(|message| message, |placement| format!("placed on {}", placement.node))
 }
 
 /// The placement, or the message and the result of preemption.
-pub fn attempt(snapshot: &Snapshot, pod: &PodFixture) -> Result<Placement, (String, Option<Candidate>)> {
+pub fn attempt(
+    snapshot: &Snapshot,
+    pod: &PodFixture,
+) -> Result<Placement, (String, Option<Candidate>)> {
     let mut algorithm = Algorithm::new(Profile::default_scheduler());
     let pod = pod.info();
     match algorithm.schedule_pod(&pod, snapshot, &mut stream()) {

@@ -1,20 +1,23 @@
-//! The scheduler: chooses a node for one Pod at a time, in the steps queue, filter, score, reserve and bind.
+//! The scheduler: chooses a node for one Pod at a time, in the steps queue, filter, score, reserve
+//! and bind.
 //!
-//! Its input: Pods, nodes, claims, volumes and classes, by watch. Its output: bindings, conditions, events, and with
-//! preemption the deletion of Pods. If there are several instances, only the holder of the Lease
-//! `kube-system/kube-scheduler` schedules Pods.
+//! Its input: Pods, nodes, claims, volumes and classes, by watch. Its output: bindings, conditions,
+//! events, and with preemption the deletion of Pods. If there are several instances, only the
+//! holder of the Lease `kube-system/kube-scheduler` schedules Pods.
 //!
 //! Models <https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/>.
 //!
-//! **Invariants.** The scheduler knows only what it has read by watch, and changes Pods only through the API. It uses
-//! requests and never the actual usage of nodes, unless a profile enables the plugin [`plugins::real_use`]. A
-//! scheduled Pod counts on its node at once, before it is bound in the API.
+//! **Invariants.** The scheduler knows only what it has read by watch, and changes Pods only
+//! through the API. It uses requests and never the actual usage of nodes, unless a profile enables
+//! the plugin [`plugins::real_use`]. A scheduled Pod counts on its node at once, before it is bound
+//! in the API.
 //!
-//! **Not modelled:** the rate limit of the client (50 requests per second), extenders, and the plugins named in
-//! [`plugins`].
+//! **Not modelled:** the rate limit of the client (50 requests per second), extenders, and the
+//! plugins named in [`plugins`].
 //!
-//! Reading order: [`demand`], [`pod_info`], [`node_info`], [`snapshot`], [`framework`], [`plugins`], [`counts`],
-//! [`cycle`], [`preemption`], [`queue`], [`cache`], [`component`], [`configuration`], [`decision`], [`explain`].
+//! Reading order: [`demand`], [`pod_info`], [`node_info`], [`snapshot`], [`framework`],
+//! [`plugins`], [`counts`], [`cycle`], [`preemption`], [`queue`], [`cache`], [`component`],
+//! [`configuration`], [`decision`], [`explain`].
 
 mod binding;
 pub mod budgets;

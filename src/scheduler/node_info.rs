@@ -24,7 +24,8 @@ pub struct NodeInfo {
     /// The requests for scoring, where containers without requests count as small ones.
     pub non_zero: NonZeroRequests,
     pub pods: Vec<Arc<PodInfo>>,
-    /// The number of the demand of each of `pods`, so that a count need not read the Pods of other workloads.
+    /// The number of the demand of each of `pods`, so that a count need not read the Pods of other
+    /// workloads.
     pub(crate) demands: Vec<u32>,
     pub is_unschedulable: bool,
     /// Names, with sizes in bytes.
@@ -48,14 +49,16 @@ impl NodeInfo {
     }
 
     pub fn set_node(&mut self, node: Arc<Node>) {
-        self.allocatable = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+        self.allocatable =
+            Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
         self.is_unschedulable = node.is_unschedulable();
         self.node = Some(node);
     }
 
     pub fn add_pod(&mut self, pod: Arc<PodInfo>) {
         self.requested.add(&pod.demand.requests);
-        self.non_zero.milli_cpu = self.non_zero.milli_cpu.wrapping_add(pod.demand.non_zero.milli_cpu);
+        self.non_zero.milli_cpu =
+            self.non_zero.milli_cpu.wrapping_add(pod.demand.non_zero.milli_cpu);
         self.non_zero.memory = self.non_zero.memory.wrapping_add(pod.demand.non_zero.memory);
         self.demands.push(pod.demand.number);
         self.pods.push(pod);
@@ -67,7 +70,8 @@ impl NodeInfo {
         let pod = self.pods.swap_remove(index);
         self.demands.swap_remove(index);
         self.requested.subtract(&pod.demand.requests);
-        self.non_zero.milli_cpu = self.non_zero.milli_cpu.wrapping_sub(pod.demand.non_zero.milli_cpu);
+        self.non_zero.milli_cpu =
+            self.non_zero.milli_cpu.wrapping_sub(pod.demand.non_zero.milli_cpu);
         self.non_zero.memory = self.non_zero.memory.wrapping_sub(pod.demand.non_zero.memory);
         Some(pod)
     }
@@ -107,10 +111,12 @@ impl NodeInfo {
     /// Region and zone. Source: `component-helpers/node/topology/helpers.go`, `GetZoneKey`.
     #[must_use]
     pub fn zone(&self) -> String {
-        let label =
-            |names: [&str; 2]| names.iter().find_map(|name| self.labels().get(*name)).map_or("", String::as_str);
+        let label = |names: [&str; 2]| {
+            names.iter().find_map(|name| self.labels().get(*name)).map_or("", String::as_str)
+        };
         let zone = label(["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]);
-        let region = label(["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"]);
+        let region =
+            label(["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"]);
         format!("{region}/{zone}")
     }
 }

@@ -1,8 +1,10 @@
-//! Requests the actual usage of nodes from `metrics.k8s.io`, if a profile has the plugin [`real_use`].
+//! Requests the actual usage of nodes from `metrics.k8s.io`, if a profile has the plugin
+//! [`real_use`].
 //!
-//! This is not a part of kube-scheduler, but real clusters have such plugins (Trimaran of scheduler-plugins also
-//! collects metrics every 30 s). As in a real cluster, the scheduler's account needs an additional permission for
-//! `nodes.metrics.k8s.io`. Without metrics, all nodes count as not measured.
+//! This is not a part of kube-scheduler, but real clusters have such plugins (Trimaran of
+//! scheduler-plugins also collects metrics every 30 s). As in a real cluster, the scheduler's
+//! account needs an additional permission for `nodes.metrics.k8s.io`. Without metrics, all nodes
+//! count as not measured.
 
 use std::collections::BTreeMap;
 

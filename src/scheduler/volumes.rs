@@ -93,9 +93,12 @@ impl Volumes {
         self.limits.values().any(|limits| !limits.is_empty())
     }
 
-    /// The volumes that a claim could be bound to: available ones, and those that are reserved for it. Ordered by
-    /// name.
-    pub fn open_to<'a>(&'a self, claim: &'a PersistentVolumeClaim) -> impl Iterator<Item = &'a Arc<PersistentVolume>> {
+    /// The volumes that a claim could be bound to: available ones, and those that are reserved for
+    /// it. Ordered by name.
+    pub fn open_to<'a>(
+        &'a self,
+        claim: &'a PersistentVolumeClaim,
+    ) -> impl Iterator<Item = &'a Arc<PersistentVolume>> {
         self.volumes.values().filter(move |volume| {
             let assumed = self.assumed.get(volume.metadata.name());
             let assumed_for_other = assumed.is_some_and(|(namespace, name)| {
@@ -129,7 +132,8 @@ fn claim_of(volume: &PersistentVolume) -> Option<&ObjectReference> {
 }
 
 fn is_for(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
-    let same_uid = reference.uid.as_deref().is_none_or(|uid| uid.is_empty() || uid == claim.metadata.uid());
+    let same_uid =
+        reference.uid.as_deref().is_none_or(|uid| uid.is_empty() || uid == claim.metadata.uid());
     reference.name.as_deref() == Some(claim.metadata.name())
         && reference.namespace.as_deref() == Some(claim.metadata.namespace())
         && same_uid

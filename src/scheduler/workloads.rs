@@ -1,4 +1,5 @@
-//! Selectors of Services and controllers, to spread Pods that belong together and have no constraints of their own.
+//! Selectors of Services and controllers, to spread Pods that belong together and have no
+//! constraints of their own.
 //!
 //! Models `pkg/scheduler/framework/plugins/helper/spread.go`, `DefaultSelector`.
 
@@ -32,7 +33,8 @@ impl Workloads {
             }
             _ => match owner_selector(object) {
                 Some(selector) => {
-                    self.owners.insert((object.kind(), name), selector.clone()).as_ref() != Some(&selector)
+                    self.owners.insert((object.kind(), name), selector.clone()).as_ref()
+                        != Some(&selector)
                 }
                 None => false,
             },
@@ -49,8 +51,8 @@ impl Workloads {
         self.epoch += 1;
     }
 
-    /// The selector for all Pods that belong together with this one, according to its Services and its controller.
-    /// Empty if there are none.
+    /// The selector for all Pods that belong together with this one, according to its Services and
+    /// its controller. Empty if there are none.
     #[must_use]
     pub fn selector_of(&self, pod: &Pod) -> Selector {
         let namespace: Arc<str> = pod.metadata.namespace().into();
@@ -59,12 +61,14 @@ impl Workloads {
         let from = (Arc::clone(&namespace), Arc::from(""));
         let services = self.services.range(from..).take_while(|((one, _), _)| *one == namespace);
         for (_, selector) in services {
-            let matches = !selector.is_empty() && selector.iter().all(|(key, value)| labels.get(key) == Some(value));
+            let matches = !selector.is_empty()
+                && selector.iter().all(|(key, value)| labels.get(key) == Some(value));
             if matches {
                 merged.extend(selector.iter().map(|(key, value)| (key.clone(), value.clone())));
             }
         }
-        let mut requirements: Vec<Requirement> = merged.iter().filter_map(|(key, value)| equals(key, value)).collect();
+        let mut requirements: Vec<Requirement> =
+            merged.iter().filter_map(|(key, value)| equals(key, value)).collect();
         let owner = pod.metadata.controller().and_then(|owner| {
             let kind = match (&*owner.api_version, &*owner.kind) {
                 ("v1", "ReplicationController") => Kind::ReplicationController,
@@ -74,7 +78,8 @@ impl Workloads {
             };
             self.owners.get(&(kind, (namespace, owner.name.as_str().into())))
         });
-        requirements.extend(owner.into_iter().flat_map(|selector| selector.requirements().iter().cloned()));
+        requirements
+            .extend(owner.into_iter().flat_map(|selector| selector.requirements().iter().cloned()));
         Selector::from_requirements(requirements)
     }
 }

@@ -1,4 +1,5 @@
-//! A cluster for benchmarks, with any number of nodes and Pods, in the shape of Kubernetes' `scheduler_perf`.
+//! A cluster for benchmarks, with any number of nodes and Pods, in the shape of Kubernetes'
+//! `scheduler_perf`.
 
 use std::sync::Arc;
 
@@ -37,17 +38,21 @@ impl Bench {
     /// # Errors
     /// When no such cluster can be built.
     pub fn new(nodes: u32, control_planes: u32) -> Result<Self, SpecError> {
-        let allocatable = [("cpu", "4"), ("memory", "32Gi"), ("pods", "110"), ("ephemeral-storage", "100Gi")];
+        let allocatable =
+            [("cpu", "4"), ("memory", "32Gi"), ("pods", "110"), ("ephemeral-storage", "100Gi")];
         let pool = NodePool {
             count: nodes,
-            allocatable: allocatable.map(|(name, amount)| (name.to_owned(), amount.to_owned())).into(),
+            allocatable: allocatable
+                .map(|(name, amount)| (name.to_owned(), amount.to_owned()))
+                .into(),
             ..NodePool::default()
         };
         let spec = ClusterSpec {
             control_planes,
             control_plane_nodes: false,
             nodes: vec![pool],
-            // A hundred thousand Pods with their Events exceed the default quota. 8Gi is the largest that etcd recommends.
+            // A hundred thousand Pods with their Events exceed the default quota. 8Gi is the
+            // largest that etcd recommends.
             etcd_quota: "8Gi".into(),
             ..ClusterSpec::default()
         };
@@ -62,10 +67,16 @@ impl Bench {
         self.pods += pods;
         let manifests = deployments(pods).map(|text| text + "---\n").collect();
         let line = "apply -f -".to_owned();
-        self.cluster.submit(Input::Kubectl { invocation: 1, line, files: Arc::default(), stdin: Some(manifests) });
+        self.cluster.submit(Input::Kubectl {
+            invocation: 1,
+            line,
+            files: Arc::default(),
+            stdin: Some(manifests),
+        });
     }
 
-    /// Runs until every Pod is Running; returns how much simulated time that took, or `None` after [`TIMEOUT`].
+    /// Runs until every Pod is Running; returns how much simulated time that took, or `None` after
+    /// [`TIMEOUT`].
     pub fn run(&mut self) -> Option<SimDuration> {
         let started_at = self.cluster.now();
         while !self.all_run() {
@@ -100,8 +111,9 @@ impl Bench {
 /// # Errors
 /// When no such cluster can be built.
 pub fn scenario(nodes: u32, control_planes: u32, pods: u32) -> Result<Scenario, LoadError> {
-    let manifests: String =
-        deployments(pods).map(|text| format!("\n  - {}", text.trim_end().replace('\n', "\n    "))).collect();
+    let manifests: String = deployments(pods)
+        .map(|text| format!("\n  - {}", text.trim_end().replace('\n', "\n    ")))
+        .collect();
     let manifests = if pods == 0 { " []" } else { &manifests };
     let settle = START_SECONDS + pods / PODS_PER_SECOND;
     let text = format!(
@@ -129,7 +141,10 @@ spec:
 }
 
 fn deployments(pods: u32) -> impl Iterator<Item = String> {
-    (1..=pods).rev().step_by(REPLICAS_MAX as usize).map(|left| deployment(left, left.min(REPLICAS_MAX)))
+    (1..=pods)
+        .rev()
+        .step_by(REPLICAS_MAX as usize)
+        .map(|left| deployment(left, left.min(REPLICAS_MAX)))
 }
 
 fn deployment(number: u32, replicas: u32) -> String {

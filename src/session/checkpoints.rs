@@ -1,4 +1,5 @@
-//! Copies of the whole session from time to time, so that a rewind replays seconds and not the whole run.
+//! Copies of the whole session from time to time, so that a rewind replays seconds and not the
+//! whole run.
 
 use std::sync::Arc;
 
@@ -11,9 +12,11 @@ use podlab_scenario::Lesson;
 const INTERVAL: SimDuration = SimDuration::from_secs(5);
 /// The largest number of checkpoints. Then every second one is dropped and the interval doubles.
 const COUNT_MAX: usize = 96;
-/// The Pods in all checkpoints together, at some 10 KB each. A large cluster has fewer checkpoints, further apart.
+/// The Pods in all checkpoints together, at some 10 KB each. A large cluster has fewer checkpoints,
+/// further apart.
 const OBJECTS_MAX: usize = 20_000;
-/// A node counts as so many Pods, because a checkpoint keeps the revisions of its Lease and status that etcd had then.
+/// A node counts as so many Pods, because a checkpoint keeps the revisions of its Lease and status
+/// that etcd had then.
 const NODE_WEIGHT: usize = 5;
 const BYTES_PER_OBJECT: u64 = 10 << 10;
 /// The arrival and a recent one.
@@ -46,8 +49,8 @@ impl Checkpoints {
         self.all.last().is_none_or(|last| now.since(last.at) >= self.interval)
     }
 
-    /// Makes no more checkpoints and keeps only the first. A rewind then replays the whole run, and memory of compacted revisions
-    /// of etcd is freed.
+    /// Makes no more checkpoints and keeps only the first. A rewind then replays the whole run, and
+    /// memory of compacted revisions of etcd is freed.
     pub fn disable(&mut self) {
         self.all.truncate(1);
         self.interval = SimDuration::from_micros(u64::MAX);
@@ -72,7 +75,8 @@ impl Checkpoints {
         self.all.push(Arc::new(checkpoint));
     }
 
-    /// The last checkpoint that is not later than `at`, which must not be before the learner's arrival.
+    /// The last checkpoint that is not later than `at`, which must not be before the learner's
+    /// arrival.
     #[must_use]
     pub fn latest_until(&self, at: SimTime) -> &Checkpoint {
         let found = self.all.iter().rev().find(|checkpoint| checkpoint.at <= at);

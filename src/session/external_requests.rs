@@ -9,7 +9,8 @@ use podlab_cluster::external::ExternalMessage;
 use super::session::Session;
 
 impl Session {
-    /// Submits an HTTP request from outside the simulation; returns its number. The answer comes out of [`Session::take_external_messages`].
+    /// Submits an HTTP request from outside the simulation; returns its number. The answer comes
+    /// out of [`Session::take_external_messages`].
     pub fn send_request(&mut self, request: Request) -> u64 {
         self.next_call += 1;
         self.submit(Input::Api { call: self.next_call, request: Box::new(request) });
@@ -24,7 +25,9 @@ impl Session {
     /// Ends the watches and streams of a replayed session, whose clients are gone.
     pub fn cancel_all_requests(&mut self) {
         let is_lasting = |request: &Request| {
-            request.verb == Verb::Watch || request.subresource == Subresource::Log || request.subresource.is_upgraded()
+            request.verb == Verb::Watch
+                || request.subresource == Subresource::Log
+                || request.subresource.is_upgraded()
         };
         let mut open = BTreeSet::new();
         for entry in self.journal.entries() {

@@ -78,7 +78,8 @@ impl Grade {
         while replay.advance() {}
         let (session, diverged) = (replay.session(), replay.diverged_after());
         let (lesson, seconds) = (session.lesson(), diverged.map(SimDuration::as_secs));
-        let unreached = if diverged.is_some() { GoalResult::Unknown } else { GoalResult::NotReached };
+        let unreached =
+            if diverged.is_some() { GoalResult::Unknown } else { GoalResult::NotReached };
         let mut goals = goal_grades(session, &class, unreached, language);
         add_actions(&mut goals, session);
         let divergence = seconds.map(|seconds| {
@@ -88,15 +89,17 @@ impl Grade {
             )
         });
         let limits = session.cluster().exceeded_limits().iter();
-        let limits =
-            limits.map(|exceeded| format!("after {} s: {exceeded}", exceeded.at.since(lesson.arrived_at()).as_secs()));
+        let limits = limits.map(|exceeded| {
+            format!("after {} s: {exceeded}", exceeded.at.since(lesson.arrived_at()).as_secs())
+        });
         let score = lesson.score();
         Ok(Self {
             person: class.person,
             lesson: session.scenario().name().to_owned(),
             sha256: scenario_hash(&session.scenario().text),
             seed: header.seed,
-            solved: !goals.is_empty() && goals.iter().all(|goal| goal.result == GoalResult::Reached),
+            solved: !goals.is_empty()
+                && goals.iter().all(|goal| goal.result == GoalResult::Reached),
             finished: lesson.is_finished(),
             points: score.points,
             points_max: score.points_max,
@@ -115,7 +118,12 @@ impl Grade {
     }
 }
 
-fn goal_grades(session: &Session, class: &ClassRecord, unreached: GoalResult, language: Language) -> Vec<GoalGrade> {
+fn goal_grades(
+    session: &Session,
+    class: &ClassRecord,
+    unreached: GoalResult,
+    language: Language,
+) -> Vec<GoalGrade> {
     let lesson = session.lesson();
     let mut goals = Vec::new();
     for (index, goal, state) in lesson.goals() {
@@ -132,11 +140,17 @@ fn goal_grades(session: &Session, class: &ClassRecord, unreached: GoalResult, la
             commands: Vec::new(),
         });
     }
-    for (index, (step, progress)) in lesson.scenario().spec().steps.iter().zip(lesson.steps()).enumerate() {
+    for (index, (step, progress)) in
+        lesson.scenario().spec().steps.iter().zip(lesson.steps()).enumerate()
+    {
         let Some(goal) = goal_of_step(&mut goals, index) else { break };
-        goal.hints += progress.hints.len().max(class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len()));
+        goal.hints += progress
+            .hints
+            .len()
+            .max(class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len()));
         if let Some(question) = &step.predict {
-            let chosen = class.answers.get(&index).copied().or(progress.answer.map(|answer| answer.option));
+            let chosen =
+                class.answers.get(&index).copied().or(progress.answer.map(|answer| answer.option));
             goal.questions += 1;
             goal.questions_right += usize::from(chosen == Some(question.answer));
         }
@@ -146,16 +160,20 @@ fn goal_grades(session: &Session, class: &ClassRecord, unreached: GoalResult, la
 
 /// Steps after the last goal count for that one.
 fn goal_of_step(goals: &mut [GoalGrade], index: usize) -> Option<&mut GoalGrade> {
-    let position = goals.partition_point(|goal| goal.step <= index).min(goals.len().checked_sub(1)?);
+    let position =
+        goals.partition_point(|goal| goal.step <= index).min(goals.len().checked_sub(1)?);
     Some(&mut goals[position])
 }
 
-/// A command or a wrong answer belongs to the goal that was reached next, or else to the first one that never was.
+/// A command or a wrong answer belongs to the goal that was reached next, or else to the first one
+/// that never was.
 fn add_actions(goals: &mut [GoalGrade], session: &Session) {
     let lesson = session.lesson();
     let step_at = |at: SimTime| {
         let ends = lesson.goals().filter_map(|(index, _, state)| match state {
-            GoalState::Reached { at: reached } => (at < *reached).then_some((reached.as_micros(), index)),
+            GoalState::Reached { at: reached } => {
+                (at < *reached).then_some((reached.as_micros(), index))
+            }
             _ => Some((u64::MAX, index)),
         });
         ends.min().map_or(lesson.steps().len(), |(_, index)| index)
@@ -180,8 +198,12 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
             typed.clear();
             vec![format!("kubectl {}", line.trim().trim_start_matches("kubectl "))]
         }
-        Input::Fault(fault) => vec![format!("fault {} {}", fault.name(), fault.target()).trim_end().to_owned()],
-        Input::Api { request, .. } if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) => {
+        Input::Fault(fault) => {
+            vec![format!("fault {} {}", fault.name(), fault.target()).trim_end().to_owned()]
+        }
+        Input::Api { request, .. }
+            if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) =>
+        {
             vec![
                 format!("api {} {} {}", request.verb.as_str(), request.kind.plural(), request.name)
                     .trim_end()
@@ -192,7 +214,9 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
             let mut lines = Vec::new();
             for byte in bytes {
                 match byte {
-                    b'\r' => lines.push(format!("$ {}", String::from_utf8_lossy(&std::mem::take(typed)))),
+                    b'\r' => {
+                        lines.push(format!("$ {}", String::from_utf8_lossy(&std::mem::take(typed))))
+                    }
                     0x7f => drop(typed.pop()),
                     b' '.. => typed.push(*byte),
                     _ => {}
@@ -204,7 +228,8 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
     }
 }
 
-/// One row for each person and goal. It begins with a byte order mark, without which Excel does not read it as UTF-8.
+/// One row for each person and goal. It begins with a byte order mark, without which Excel does not
+/// read it as UTF-8.
 #[must_use]
 pub fn to_csv(grades: &[Grade]) -> String {
     const COLUMNS: &str = "person,lesson,solved,points,points_max,step,goal,result,reached_seconds,hints,questions,questions_right,wrong_answers,commands,notes,file";
@@ -212,13 +237,19 @@ pub fn to_csv(grades: &[Grade]) -> String {
     for grade in grades {
         let before: [&dyn ToString; 5] =
             [&grade.person, &grade.lesson, &grade.solved, &grade.points, &grade.points_max];
-        for cells in grade.goals.iter().map(goal_cells).chain(grade.goals.is_empty().then(Default::default)) {
-            let row =
-                before.map(ToString::to_string).into_iter().chain(cells).chain([grade.remarks(), grade.file.clone()]);
+        for cells in
+            grade.goals.iter().map(goal_cells).chain(grade.goals.is_empty().then(Default::default))
+        {
+            let row = before
+                .map(ToString::to_string)
+                .into_iter()
+                .chain(cells)
+                .chain([grade.remarks(), grade.file.clone()]);
             writer.write_record(row.map(without_formula)).expect("all rows have the same length");
         }
     }
-    String::from_utf8(writer.into_inner().expect("memory takes every write")).expect("all cells are text")
+    String::from_utf8(writer.into_inner().expect("memory takes every write"))
+        .expect("all cells are text")
 }
 
 fn goal_cells(goal: &GoalGrade) -> [String; 9] {
@@ -235,7 +266,8 @@ fn goal_cells(goal: &GoalGrade) -> [String; 9] {
     ]
 }
 
-/// A spreadsheet would run a cell that begins like a formula, and a terminal would obey control characters.
+/// A spreadsheet would run a cell that begins like a formula, and a terminal would obey control
+/// characters.
 fn without_formula(cell: String) -> String {
     let cell = cell.replace(|sign: char| sign.is_control() && sign != '\n', " ");
     if cell.trim_start().starts_with(['=', '+', '-', '@']) { format!("'{cell}") } else { cell }

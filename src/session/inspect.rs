@@ -57,15 +57,20 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
     let node = match node {
         Some(node) => cluster.node(&node)?,
         // A Pod whose object is gone may still run on a node.
-        None => cluster.nodes().iter().find(|node| sandboxes_of(&node.machine, pod).next().is_some())?,
+        None => {
+            cluster.nodes().iter().find(|node| sandboxes_of(&node.machine, pod).next().is_some())?
+        }
     };
     let sandboxes: Vec<&Sandbox> = sandboxes_of(&node.machine, pod).collect();
     let ip = sandboxes.last()?.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
-    let mut containers: Vec<&Container> = sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
+    let mut containers: Vec<&Container> =
+        sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
     containers.sort_by_key(|container| container.id);
     // Only the newest instance of each container.
     let newest = |container: &&Container| {
-        !containers.iter().any(|other| other.config.name == container.config.name && other.id > container.id)
+        !containers
+            .iter()
+            .any(|other| other.config.name == container.config.name && other.id > container.id)
     };
     let shown = containers.iter().copied().filter(newest);
     let containers = shown.map(|container| inspect_container(&node.machine, container)).collect();
@@ -73,14 +78,15 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
 }
 
 fn sandboxes_of<'m>(machine: &'m Machine, pod: &'m ObjectKey) -> impl Iterator<Item = &'m Sandbox> {
-    machine
-        .sandboxes()
-        .filter(|sandbox| *sandbox.config.namespace == *pod.namespace && *sandbox.config.name == *pod.name)
+    machine.sandboxes().filter(|sandbox| {
+        *sandbox.config.namespace == *pod.namespace && *sandbox.config.name == *pod.name
+    })
 }
 
 fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspection {
     let own = machine.processes(container.sandbox).into_iter();
-    let processes: Vec<ProcessInfo> = own.filter(|process| process.container == Some(container.id)).collect();
+    let processes: Vec<ProcessInfo> =
+        own.filter(|process| process.container == Some(container.id)).collect();
     let sandbox = machine.sandboxes().find(|sandbox| sandbox.id == container.sandbox);
     let listeners = sandbox.into_iter().flat_map(|sandbox| {
         let listeners = sandbox.listeners.iter();
@@ -102,7 +108,12 @@ fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspe
         processes: process_tree(&processes),
         signals: container.signal_records.clone(),
         files,
-        mounts: container.config.mounts.iter().map(|mount| (mount.path.clone(), mount.read_only)).collect(),
+        mounts: container
+            .config
+            .mounts
+            .iter()
+            .map(|mount| (mount.path.clone(), mount.read_only))
+            .collect(),
         ports,
         log: container.log.lines().skip(skip).cloned().collect(),
         cpu: (usage.cpu_milli, container.config.cpu_limit_milli),
@@ -113,21 +124,33 @@ fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspe
 
 /// Processes with their depth, each followed by its children.
 fn process_tree(processes: &[ProcessInfo]) -> Vec<(usize, ProcessInfo)> {
-    fn add_children(parent: u32, depth: usize, all: &[ProcessInfo], out: &mut Vec<(usize, ProcessInfo)>) {
+    fn add_children(
+        parent: u32,
+        depth: usize,
+        all: &[ProcessInfo],
+        out: &mut Vec<(usize, ProcessInfo)>,
+    ) {
         for child in all.iter().filter(|one| one.parent == parent && one.pid != parent) {
             out.push((depth, child.clone()));
             add_children(child.pid, depth + 1, all, out);
         }
     }
     let mut out = Vec::new();
-    for root in processes.iter().filter(|one| !processes.iter().any(|other| other.pid == one.parent)) {
+    for root in
+        processes.iter().filter(|one| !processes.iter().any(|other| other.pid == one.parent))
+    {
         out.push((0, root.clone()));
         add_children(root.pid, 1, processes, &mut out);
     }
     out
 }
 
-fn add_changed_files(path: &str, folder: &Directory, image: Option<&Directory>, out: &mut Vec<(String, u64)>) {
+fn add_changed_files(
+    path: &str,
+    folder: &Directory,
+    image: Option<&Directory>,
+    out: &mut Vec<(String, u64)>,
+) {
     if image.is_some_and(|image| image.is_same_as(folder)) {
         return;
     }
@@ -137,7 +160,9 @@ fn add_changed_files(path: &str, folder: &Directory, image: Option<&Directory>, 
         match node {
             _ if out.len() >= FILES_MAX => return,
             Node::Directory(inner) => {
-                let before = before.and_then(|node| if let Node::Directory(inner) = node { Some(inner) } else { None });
+                let before = before.and_then(|node| {
+                    if let Node::Directory(inner) = node { Some(inner) } else { None }
+                });
                 add_changed_files(&full, inner, before, out);
             }
             node if before == Some(node) => {}

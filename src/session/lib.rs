@@ -1,14 +1,16 @@
-//! One learner, one cluster, one journal: the interface that the terminal app, the API server and the command line use.
+//! One learner, one cluster, one journal: the interface that the terminal app, the API server and
+//! the command line use.
 //!
-//! In go inputs (kubectl lines, faults, edits) and the passing of wall time. Out come the [`Cluster`], the state of the
-//! [`Lesson`], and explanations of why an object is as it is.
+//! In go inputs (kubectl lines, faults, edits) and the passing of wall time. Out come the
+//! [`Cluster`], the state of the [`Lesson`], and explanations of why an object is as it is.
 //!
-//! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the same history. Viewing
-//! the past changes nothing; rewinding truncates the journal.
+//! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the
+//! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
 //! Reading order: [`session`], `time_travel`, [`checkpoints`], [`pace`], [`attempt`], [`grade`];
-//! explanations of the cluster: [`why`], `status_summary`,
-//! [`refusal`], [`pod_termination`], [`inspect`], [`service_backends`](mod@service_backends); measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
+//! explanations of the cluster: [`why`], `status_summary`, [`refusal`], [`pod_termination`],
+//! [`inspect`], [`service_backends`](mod@service_backends); measurements: [`time_series`],
+//! [`usage`], [`releases`]; then [`progress`].
 
 pub mod attempt;
 pub mod bench;
@@ -57,7 +59,8 @@ pub use podlab_cluster::trace::{
 };
 pub use podlab_cluster::view::ComponentState;
 pub use podlab_cluster::{
-    Cluster, ComponentName, ControlPlaneNode, ExceededLimit, Fault, Input, MachineNetwork, NameServerState,
+    Cluster, ComponentName, ControlPlaneNode, ExceededLimit, Fault, Input, MachineNetwork,
+    NameServerState,
 };
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
 pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};
@@ -69,13 +72,15 @@ pub use podlab_kubectl::words::{commands, quoted};
 pub use podlab_kubectl::workspace;
 pub use podlab_machine::cri::{DnsData, DnsOutcome};
 pub use podlab_machine::program::prometheus::{AlertInstance, Monitor};
-pub use podlab_machine::{ContainerState, LogLine, ProcessInfo, SignalOutcome, SignalRecord, SignalSender};
+pub use podlab_machine::{
+    ContainerState, LogLine, ProcessInfo, SignalOutcome, SignalRecord, SignalSender,
+};
 pub use podlab_network::proxy::cost::{Cost as ProxyCost, compare as compare_proxies};
 pub use podlab_network::{Load, LoadStats, Outcome};
 pub use podlab_scenario::{Language, Lesson, Scenario};
 pub use podlab_scheduler::{
-    AlternativeNode, Attempt, AttemptOutcome, Counterfactual, FilterRejection, PreemptionCriterion, PreemptionInfo,
-    Verdict,
+    AlternativeNode, Attempt, AttemptOutcome, Counterfactual, FilterRejection, PreemptionCriterion,
+    PreemptionInfo, Verdict,
 };
 
 #[deprecated(note = "renamed to `RolloutStatus`")]

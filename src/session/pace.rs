@@ -3,7 +3,8 @@
 use podlab_engine::SimDuration;
 
 /// The speeds that the keys `+` and `-` step through, in thousandths of real time.
-const SPEEDS: [u64; 11] = [100, 250, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 100_000, 300_000, 1_000_000];
+const SPEEDS: [u64; 11] =
+    [100, 250, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 100_000, 300_000, 1_000_000];
 
 /// Whether simulated time is paused, and how fast it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +50,8 @@ impl Pace {
     }
 
     pub fn slower(&mut self) {
-        self.speed = SPEEDS.into_iter().rev().find(|speed| *speed < self.speed).unwrap_or(self.speed);
+        self.speed =
+            SPEEDS.into_iter().rev().find(|speed| *speed < self.speed).unwrap_or(self.speed);
     }
 
     /// Sets the speed, in thousandths of real time, within 0.1× to 1000×.

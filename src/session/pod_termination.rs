@@ -1,5 +1,5 @@
-//! How a Pod was terminated, event by event: deletion, endpoint removal, preStop hook, signals, exits, lost requests. Read from
-//! the causal trace, the nodes and the network.
+//! How a Pod was terminated, event by event: deletion, endpoint removal, preStop hook, signals,
+//! exits, lost requests. Read from the causal trace, the nodes and the network.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -78,7 +78,8 @@ pub enum TerminationEvent {
 }
 
 impl TerminationEvent {
-    /// Whether two events can be shown as one: a shell loop with `sleep` has many children that end in the same way.
+    /// Whether two events can be shown as one: a shell loop with `sleep` has many children that end
+    /// in the same way.
     #[must_use]
     pub fn is_repeat_of(&self, other: &Self) -> bool {
         let ended = |what: &Self| match what {
@@ -88,8 +89,8 @@ impl TerminationEvent {
         ended(self).is_some_and(|this| ended(other) == Some(this))
     }
 
-    /// The order of events at the same instant, causes first: a signal, the end of a child that the shell waited for, the output
-    /// of the shell, its exit.
+    /// The order of events at the same instant, causes first: a signal, the end of a child that the
+    /// shell waited for, the output of the shell, its exit.
     fn rank(&self) -> u8 {
         match self {
             Self::Deleted { .. } | Self::EndedByKubelet(_) => 0,
@@ -153,7 +154,9 @@ impl TimedEvent<TerminationEvent> {
         let TerminationEvent::Signalled(_, record) = &self.what else { return false };
         matches!(
             record.outcome,
-            SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored | SignalOutcome::WaitsForCommand { .. }
+            SignalOutcome::IgnoredByPidOne
+                | SignalOutcome::Ignored
+                | SignalOutcome::WaitsForCommand { .. }
         )
     }
 }
@@ -174,7 +177,8 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
 
 /// The terminations in the causal trace, without the events of processes and of the network.
 fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
-    let causes: Vec<&Cause> = cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
+    let causes: Vec<&Cause> =
+        cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
     let mut done = Vec::new();
     let mut open: BTreeMap<String, PodTermination> = BTreeMap::new();
     for cause in causes.into_iter().rev() {
@@ -182,24 +186,34 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
         let Some(what) = termination_event(cause, container) else { continue };
         let begins = matches!(
             what,
-            TerminationEvent::Deleted { .. } | TerminationEvent::EndedByKubelet(_) | TerminationEvent::Stopping { .. }
+            TerminationEvent::Deleted { .. }
+                | TerminationEvent::EndedByKubelet(_)
+                | TerminationEvent::Stopping { .. }
         );
         let is_last = what == TerminationEvent::RemovedFromApi;
         let mut termination = match open.remove(path) {
             Some(termination) => termination,
             None => {
                 let Some(pod) = ObjectKey::from_path(path).filter(|_| begins) else { continue };
-                PodTermination { pod, node: Arc::default(), started_at: cause.at, ended_at: None, moments: Vec::new() }
+                PodTermination {
+                    pod,
+                    node: Arc::default(),
+                    started_at: cause.at,
+                    ended_at: None,
+                    moments: Vec::new(),
+                }
             }
         };
         if let Some(node) = cause.actor.strip_prefix("kubelet ") {
             termination.node = node.into();
         }
         termination.moments.push(TimedEvent { at: cause.at, what });
-        let is_restart = !termination
-            .moments
-            .iter()
-            .any(|event| matches!(event.what, TerminationEvent::Deleted { .. } | TerminationEvent::EndedByKubelet(_)));
+        let is_restart = !termination.moments.iter().any(|event| {
+            matches!(
+                event.what,
+                TerminationEvent::Deleted { .. } | TerminationEvent::EndedByKubelet(_)
+            )
+        });
         let is_over = is_last || is_restart && cause.verb == "container exited";
         if is_over {
             termination.ended_at = Some(cause.at);
@@ -223,11 +237,16 @@ fn split_pod_path(object: &str) -> Option<(&str, &str)> {
 fn termination_event(cause: &Cause, container: &str) -> Option<TerminationEvent> {
     let container: Arc<str> = container.into();
     Some(match cause.verb {
-        "delete" if !cause.actor.starts_with("kubelet") => TerminationEvent::Deleted { by: Arc::clone(&cause.actor) },
+        "delete" if !cause.actor.starts_with("kubelet") => {
+            TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
+        }
         "end pod" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
         "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
         "stop container" => {
-            let grace = cause.text.rsplit_once("(grace ").and_then(|(_, rest)| rest.strip_suffix("s)")?.parse().ok());
+            let grace = cause
+                .text
+                .rsplit_once("(grace ")
+                .and_then(|(_, rest)| rest.strip_suffix("s)")?.parse().ok());
             let deadline = grace.map(|grace| cause.at + SimDuration::from_secs(grace));
             TerminationEvent::Stopping { container, message: Arc::clone(&cause.text), deadline }
         }
@@ -255,7 +274,8 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
     let within = |at: SimTime| at >= termination.started_at && at <= until;
     let Some(node) = cluster.node(&termination.node) else { return };
     let mut moments = Vec::new();
-    for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name) {
+    for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name)
+    {
         let name = &known.container;
         let exit = known.exit.as_ref().filter(|exit| within(exit.at));
         let touched = known.signal_records.iter().any(|record| within(record.at)) || exit.is_some();
@@ -285,11 +305,17 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         }
         if let Some(exit) = exit {
             let exited = |event: &&mut TimedEvent<TerminationEvent>| matches!(&event.what, TerminationEvent::Exited { container, .. } if container.is_empty());
-            if let Some(event) = termination.moments.iter_mut().filter(|event| event.at >= exit.at).find(exited) {
+            if let Some(event) =
+                termination.moments.iter_mut().filter(|event| event.at >= exit.at).find(exited)
+            {
                 let reason = exit.reason.as_str();
                 *event = TimedEvent {
                     at: exit.at,
-                    what: TerminationEvent::Exited { container: Arc::clone(name), code: exit.code, reason },
+                    what: TerminationEvent::Exited {
+                        container: Arc::clone(name),
+                        code: exit.code,
+                        reason,
+                    },
                 };
             }
         }
@@ -305,53 +331,71 @@ fn log_line(container: &Arc<str>, line: &LogLine) -> TerminationEvent {
 fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
     let until = termination.ended_at.unwrap_or(SimTime::MAX);
     let network = cluster.network();
-    let clients: Vec<Arc<str>> = cluster.loads().iter().filter_map(|load| cluster.node_of(&load.spec)).collect();
-    for removed in network
-        .removed_endpoints()
-        .filter(|removed| *removed.pod == *termination.pod.name && *removed.service.0 == *termination.pod.namespace)
-    {
+    let clients: Vec<Arc<str>> =
+        cluster.loads().iter().filter_map(|load| cluster.node_of(&load.spec)).collect();
+    for removed in network.removed_endpoints().filter(|removed| {
+        *removed.pod == *termination.pod.name && *removed.service.0 == *termination.pod.namespace
+    }) {
         if removed.at < termination.started_at || removed.at > until {
             continue;
         }
         let service = &removed.service.1;
-        let endpoint_removed =
-            |at, by| TimedEvent { at, what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by } };
+        let endpoint_removed = |at, by| TimedEvent {
+            at,
+            what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by },
+        };
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
         let nodes = cluster.nodes().iter().filter(|node| node.is_on);
-        let mut learnt: Vec<_> =
-            nodes.filter_map(|node| Some((network.removal_programmed_at(&node.name, removed)?, &node.name))).collect();
+        let mut learnt: Vec<_> = nodes
+            .filter_map(|node| {
+                Some((network.removal_programmed_at(&node.name, removed)?, &node.name))
+            })
+            .collect();
         learnt.sort();
         let count = learnt.len();
         let shown = learnt.into_iter().enumerate().filter(|(index, (_, name))| {
             count <= NODES_SHOWN_MAX || *index == 0 || index + 1 == count || clients.contains(*name)
         });
-        termination.moments.extend(shown.map(|(_, (at, name))| endpoint_removed(at, Arc::clone(name))));
+        termination
+            .moments
+            .extend(shown.map(|(_, (at, name))| endpoint_removed(at, Arc::clone(name))));
     }
     let from = termination.started_at.as_secs();
-    let to = termination.ended_at.map_or(u64::MAX, |ended_at| (ended_at + LOST_REQUEST_WINDOW).as_secs());
+    let to = termination
+        .ended_at
+        .map_or(u64::MAX, |ended_at| (ended_at + LOST_REQUEST_WINDOW).as_secs());
     for load in cluster.loads() {
-        for (second, stats) in load.seconds().filter(|(second, stats)| (from..=to).contains(second) && stats.lost() > 0)
+        for (second, stats) in load
+            .seconds()
+            .filter(|(second, stats)| (from..=to).contains(second) && stats.lost() > 0)
         {
             let at = SimTime::from_secs(second).max(termination.started_at);
             termination.moments.push(TimedEvent {
                 at,
-                what: TerminationEvent::RequestsLost { client: Arc::clone(&load.spec.name), count: stats.lost() },
+                what: TerminationEvent::RequestsLost {
+                    client: Arc::clone(&load.spec.name),
+                    count: stats.lost(),
+                },
             });
         }
     }
 }
 
-/// The termination to compare with that of `pod`: of the same Pod, else of a Pod of the same workload (by its name), else the
-/// newest.
+/// The termination to compare with that of `pod`: of the same Pod, else of a Pod of the same
+/// workload (by its name), else the newest.
 #[must_use]
-pub fn counterpart<'a>(terminations: &'a [PodTermination], pod: &ObjectKey) -> Option<&'a PodTermination> {
-    let family =
-        |key: &ObjectKey| key.name.rsplit_once('-').map_or(key.name.to_string(), |(family, _)| family.to_owned());
+pub fn counterpart<'a>(
+    terminations: &'a [PodTermination],
+    pod: &ObjectKey,
+) -> Option<&'a PodTermination> {
+    let family = |key: &ObjectKey| {
+        key.name.rsplit_once('-').map_or(key.name.to_string(), |(family, _)| family.to_owned())
+    };
     let same = terminations.iter().find(|termination| termination.pod == *pod);
     let related = || {
-        terminations
-            .iter()
-            .find(|termination| termination.pod.kind == Kind::Pod && family(&termination.pod) == family(pod))
+        terminations.iter().find(|termination| {
+            termination.pod.kind == Kind::Pod && family(&termination.pod) == family(pod)
+        })
     };
     same.or_else(related).or_else(|| terminations.first())
 }

@@ -47,7 +47,8 @@ impl Progress {
         serde_json::to_string_pretty(self).expect("all keys are strings")
     }
 
-    /// The text of a file of progress with this progress merged in. Fields that only a newer podlab knows stay.
+    /// The text of a file of progress with this progress merged in. Fields that only a newer podlab
+    /// knows stay.
     ///
     /// # Errors
     /// When `stored` is no file of progress.
@@ -57,8 +58,8 @@ impl Progress {
         merged.language = self.language.clone().or(merged.language);
         merged.last = self.last.clone().or(merged.last);
 
-        let mut file: Value =
-            serde_json::from_str(stored.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
+        let mut file: Value = serde_json::from_str(stored.trim_start_matches('\u{feff}'))
+            .map_err(|error| error.to_string())?;
         overlay(&mut file, serde_json::to_value(merged).expect("all keys are strings"));
         Ok(serde_json::to_string_pretty(&file).expect("all keys are strings"))
     }
@@ -66,18 +67,32 @@ impl Progress {
     /// Takes the better result of each scenario.
     pub fn merge(&mut self, other: &Self) {
         for (name, record) in &other.scenarios {
-            self.record(name, record.steps_done, record.is_solved, record.hints, record.best_seconds.unwrap_or(0));
+            self.record(
+                name,
+                record.steps_done,
+                record.is_solved,
+                record.hints,
+                record.best_seconds.unwrap_or(0),
+            );
         }
     }
 
     /// Records the state of an attempt.
-    pub fn record(&mut self, name: &str, steps_done: usize, is_solved: bool, hints: usize, seconds: u64) {
+    pub fn record(
+        &mut self,
+        name: &str,
+        steps_done: usize,
+        is_solved: bool,
+        hints: usize,
+        seconds: u64,
+    ) {
         let record = self.scenarios.entry(name.to_owned()).or_default();
         record.steps_done = record.steps_done.max(steps_done);
         if is_solved {
             record.hints = if record.is_solved { record.hints.min(hints) } else { hints };
             record.is_solved = true;
-            record.best_seconds = Some(record.best_seconds.map_or(seconds, |best| best.min(seconds)));
+            record.best_seconds =
+                Some(record.best_seconds.map_or(seconds, |best| best.min(seconds)));
         }
     }
 }

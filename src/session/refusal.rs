@@ -1,13 +1,13 @@
-//! Finds the rule behind an error message of the API server: which quota, LimitRange, policy, webhook or namespace label denied a
-//! request.
+//! Finds the rule behind an error message of the API server: which quota, LimitRange, policy,
+//! webhook or namespace label denied a request.
 //!
-//! The messages are those of Kubernetes. What they leave out (the name of the LimitRange, the label of the namespace) is looked
-//! up.
+//! The messages are those of Kubernetes. What they leave out (the name of the LimitRange, the label
+//! of the namespace) is looked up.
 
 use podlab_cluster::Cluster;
 use podlab_model::admissionregistration::{
-    MutatingAdmissionPolicy, MutatingWebhookConfiguration, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
-    ValidatingWebhookConfiguration, WebhookClientConfig,
+    MutatingAdmissionPolicy, MutatingWebhookConfiguration, ValidatingAdmissionPolicy,
+    ValidatingAdmissionPolicyBinding, ValidatingWebhookConfiguration, WebhookClientConfig,
 };
 use podlab_model::core::{LimitRange, Namespace, ResourceQuota};
 use podlab_model::discovery::EndpointSlice;
@@ -29,7 +29,8 @@ impl Refusal {
     }
 }
 
-/// The rules that an error message of the API server refers to; `namespace` is that of the rejected object.
+/// The rules that an error message of the API server refers to; `namespace` is that of the rejected
+/// object.
 #[must_use]
 pub fn refusals(cluster: &Cluster, namespace: &str, message: &str) -> Vec<Refusal> {
     let mut found = Vec::new();
@@ -49,21 +50,26 @@ fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
 }
 
 fn all<R: Resource>(cluster: &Cluster, namespace: &str) -> Vec<std::sync::Arc<R>> {
-    let objects = cluster.objects(R::KIND).into_iter().filter(|object| *object.namespace() == *namespace);
+    let objects =
+        cluster.objects(R::KIND).into_iter().filter(|object| *object.namespace() == *namespace);
     objects.filter_map(|object| R::of(&object).cloned()).collect()
 }
 
 fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
     let (name, resources) = match between(message, "exceeded quota: ", ",") {
         Some(name) => (name, between(message, "requested: ", ", used:")?),
-        None => (between(message, "failed quota: ", ":")?, between(message, "must specify ", "\n")?),
+        None => {
+            (between(message, "failed quota: ", ":")?, between(message, "must specify ", "\n")?)
+        }
     };
     let object = ObjectKey::new(Kind::ResourceQuota, namespace, name);
     let found = cluster.object(&object)?;
     let status = ResourceQuota::of(&found)?.status.clone().unwrap_or_default();
     let (hard, used) = (status.hard.unwrap_or_default(), status.used.unwrap_or_default());
     let named = |resource: &&String| {
-        resources.split([',', ';', ' ']).any(|part| part.split('=').next() == Some(resource.as_str()))
+        resources
+            .split([',', ';', ' '])
+            .any(|part| part.split('=').next() == Some(resource.as_str()))
     };
     let amounts = hard.keys().filter(named).map(|resource| {
         let used = used.get(resource).map_or("0", |amount| amount.0.as_str());
@@ -81,14 +87,23 @@ fn limit_ranges(cluster: &Cluster, namespace: &str, message: &str) -> Vec<Refusa
             let bounds = [
                 ("min", "minimum {} usage per", &item.min),
                 ("max", "maximum {} usage per", &item.max),
-                ("maxLimitRequestRatio", "{} max limit to request ratio per", &item.max_limit_request_ratio),
+                (
+                    "maxLimitRequestRatio",
+                    "{} max limit to request ratio per",
+                    &item.max_limit_request_ratio,
+                ),
             ];
             for (field, text, amounts) in bounds {
                 for (resource, amount) in amounts.iter().flatten() {
-                    let expected = format!("{} {} is {}", text.replace("{}", resource), item.type_, amount.0);
+                    let expected =
+                        format!("{} {} is {}", text.replace("{}", resource), item.type_, amount.0);
                     if message.contains(&expected) {
-                        let object = ObjectKey::new(Kind::LimitRange, namespace, range.metadata.name());
-                        found.push(Refusal { object, rule: format!("{} {field} {resource}={}", item.type_, amount.0) });
+                        let object =
+                            ObjectKey::new(Kind::LimitRange, namespace, range.metadata.name());
+                        found.push(Refusal {
+                            object,
+                            rule: format!("{} {field} {resource}={}", item.type_, amount.0),
+                        });
                     }
                 }
             }
@@ -102,24 +117,31 @@ fn pod_security(cluster: &Cluster, namespace: &str, message: &str) -> Option<Ref
     let object = ObjectKey::new(Kind::Namespace, "", namespace);
     let found = cluster.object(&object)?;
     let labels = Namespace::of(&found)?.metadata.label_map().clone();
-    let mut labels = labels.into_iter().filter(|(key, _)| key.starts_with("pod-security.kubernetes.io/enforce"));
-    let rule = labels.by_ref().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ");
+    let mut labels =
+        labels.into_iter().filter(|(key, _)| key.starts_with("pod-security.kubernetes.io/enforce"));
+    let rule =
+        labels.by_ref().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ");
     let rule = if rule.is_empty() { format!("PodSecurity {level}") } else { rule };
     Some(Refusal { object, rule })
 }
 
 fn webhooks(cluster: &Cluster, message: &str) -> Vec<Refusal> {
-    let name = between(message, "admission webhook \"", "\"").or(between(message, "calling webhook \"", "\""));
+    let name = between(message, "admission webhook \"", "\"").or(between(
+        message,
+        "calling webhook \"",
+        "\"",
+    ));
     let Some(name) = name else { return Vec::new() };
     let mut found = Vec::new();
-    let mut add = |kind: Kind, configuration: &str, client: &WebhookClientConfig, policy: Option<&str>| {
-        let rule = format!(
-            "webhook {name}, failurePolicy {}, {}",
-            policy.unwrap_or("Fail"),
-            webhook_location(cluster, client)
-        );
-        found.push(Refusal { object: ObjectKey::new(kind, "", configuration), rule });
-    };
+    let mut add =
+        |kind: Kind, configuration: &str, client: &WebhookClientConfig, policy: Option<&str>| {
+            let rule = format!(
+                "webhook {name}, failurePolicy {}, {}",
+                policy.unwrap_or("Fail"),
+                webhook_location(cluster, client)
+            );
+            found.push(Refusal { object: ObjectKey::new(kind, "", configuration), rule });
+        };
     for one in all::<ValidatingWebhookConfiguration>(cluster, "") {
         for hook in one.webhooks.iter().flatten().filter(|hook| hook.name == name) {
             let kind = Kind::ValidatingWebhookConfiguration;
@@ -140,34 +162,50 @@ fn webhook_location(cluster: &Cluster, client: &WebhookClientConfig) -> String {
     let Some(service) = &client.service else { return client.url.clone().unwrap_or_default() };
     let slices = all::<EndpointSlice>(cluster, &service.namespace);
     let own = slices.iter().filter(|slice| {
-        slice.metadata.label_map().get("kubernetes.io/service-name").is_some_and(|name| *name == service.name)
+        slice
+            .metadata
+            .label_map()
+            .get("kubernetes.io/service-name")
+            .is_some_and(|name| *name == service.name)
     });
     let endpoints = own.flat_map(|slice| slice.endpoints.iter().flatten());
-    let ready = endpoints.filter(|one| one.conditions.as_ref().is_none_or(|it| it.ready != Some(false))).count();
+    let ready = endpoints
+        .filter(|one| one.conditions.as_ref().is_none_or(|it| it.ready != Some(false)))
+        .count();
     format!("served by services/{}/{}, {ready} ready endpoints", service.namespace, service.name)
 }
 
 fn policy(cluster: &Cluster, message: &str) -> Vec<Refusal> {
-    let Some(name) = between(message, "ValidatingAdmissionPolicy '", "'") else { return Vec::new() };
+    let Some(name) = between(message, "ValidatingAdmissionPolicy '", "'") else {
+        return Vec::new();
+    };
     let mut found = Vec::new();
     let object = ObjectKey::new(Kind::ValidatingAdmissionPolicy, "", name);
     if let Some(policy) = cluster.object(&object) {
-        let spec = ValidatingAdmissionPolicy::of(&policy).and_then(|policy| policy.spec.clone()).unwrap_or_default();
-        let expressions = spec.validations.iter().flatten().map(|one| one.expression.trim().to_owned());
+        let spec = ValidatingAdmissionPolicy::of(&policy)
+            .and_then(|policy| policy.spec.clone())
+            .unwrap_or_default();
+        let expressions =
+            spec.validations.iter().flatten().map(|one| one.expression.trim().to_owned());
         found.push(Refusal { object, rule: expressions.collect::<Vec<_>>().join(" and ") });
     }
     let binding = between(message, "with binding '", "'").unwrap_or_default();
     let object = ObjectKey::new(Kind::ValidatingAdmissionPolicyBinding, "", binding);
     if let Some(binding) = cluster.object(&object) {
-        let actions = ValidatingAdmissionPolicyBinding::of(&binding).map(|one| one.spec.validation_actions.join(", "));
-        found.push(Refusal { object, rule: format!("validationActions {}", actions.unwrap_or_default()) });
+        let actions = ValidatingAdmissionPolicyBinding::of(&binding)
+            .map(|one| one.spec.validation_actions.join(", "));
+        found.push(Refusal {
+            object,
+            rule: format!("validationActions {}", actions.unwrap_or_default()),
+        });
     }
     found
 }
 
 /// A MutatingAdmissionPolicy that failed, with `failurePolicy: Fail`.
 fn mutating_policy(cluster: &Cluster, message: &str) -> Option<Refusal> {
-    let name = between(message, "policy '", "' with binding '").filter(|_| message.contains("denied request"))?;
+    let name = between(message, "policy '", "' with binding '")
+        .filter(|_| message.contains("denied request"))?;
     let object = ObjectKey::new(Kind::MutatingAdmissionPolicy, "", name);
     let found = cluster.object(&object)?;
     let spec = MutatingAdmissionPolicy::of(&found)?.spec.clone().unwrap_or_default();
@@ -175,7 +213,8 @@ fn mutating_policy(cluster: &Cluster, message: &str) -> Option<Refusal> {
         let applied = one.apply_configuration.as_ref().and_then(|it| it.expression.clone());
         applied.or_else(|| one.json_patch.as_ref().and_then(|it| it.expression.clone()))
     });
-    let expressions = expressions.map(|one| one.trim().to_owned()).collect::<Vec<_>>().join(" and ");
+    let expressions =
+        expressions.map(|one| one.trim().to_owned()).collect::<Vec<_>>().join(" and ");
     let policy = spec.failure_policy.as_deref().unwrap_or("Fail");
     Some(Refusal { object, rule: format!("failurePolicy {policy}, {expressions}") })
 }

@@ -1,5 +1,5 @@
-//! The versions behind each Service, at present and over the last minutes. Works for Deployments and for versions that a user
-//! scales by hand.
+//! The versions behind each Service, at present and over the last minutes. Works for Deployments
+//! and for versions that a user scales by hand.
 
 use std::sync::Arc;
 
@@ -15,7 +15,8 @@ const SAMPLES_KEPT: u64 = 180;
 const SAMPLE_VALIDITY: SimDuration = SimDuration::from_secs(2);
 /// Larger clusters are not sampled, since it would take too long.
 const PODS_MAX: usize = 400;
-/// Even counting the Pods takes time. So the interval grows by [`SAMPLE_INTERVAL`] for every so many of them.
+/// Even counting the Pods takes time. So the interval grows by [`SAMPLE_INTERVAL`] for every so
+/// many of them.
 const PODS_PER_SKIPPED_SAMPLE: usize = 1_000;
 
 /// The versions of an application behind one Service.
@@ -55,7 +56,8 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
     let mut services = cluster.all::<Service>();
     // In the order of creation. The resource version decides between Services of the same second.
     services.sort_by_key(|service| {
-        let revision = service.metadata.resource_version.as_deref().and_then(|text| text.parse::<u64>().ok());
+        let revision =
+            service.metadata.resource_version.as_deref().and_then(|text| text.parse::<u64>().ok());
         (service.metadata.created_at(), revision)
     });
     let own = services.iter().filter(|service| service.metadata.namespace() != "kube-system");
@@ -63,7 +65,8 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
 }
 
 fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Release> {
-    let selector = service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
+    let selector =
+        service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
     let is_meant = |pod: &&Arc<Pod>| {
         pod.metadata.namespace() == service.metadata.namespace()
             && !pod.is_terminal()
@@ -85,13 +88,16 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
             workloads.push(workload);
         }
     }
-    let service = ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name());
+    let service =
+        ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name());
     (!versions.is_empty()).then_some(Release { service, versions, workloads })
 }
 
 /// Pods with the same fingerprint belong to the same version.
 fn fingerprint(containers: &[Container]) -> String {
-    let each = containers.iter().map(|one| format!("{:?}{:?}{:?}{:?}", one.image, one.command, one.args, one.env));
+    let each = containers
+        .iter()
+        .map(|one| format!("{:?}{:?}{:?}{:?}", one.image, one.command, one.args, one.env));
     each.collect()
 }
 
@@ -101,7 +107,11 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     let key = ObjectKey::new(kind, pod.metadata.namespace(), owner.name.as_str());
     let above = cluster.object(&key).and_then(|object| {
         let owner = object.controller()?.clone();
-        Some(ObjectKey::new(Kind::from_gvk(&owner.api_version, &owner.kind)?, &*key.namespace, owner.name.as_str()))
+        Some(ObjectKey::new(
+            Kind::from_gvk(&owner.api_version, &owner.kind)?,
+            &*key.namespace,
+            owner.name.as_str(),
+        ))
     });
     Some(above.unwrap_or(key))
 }
@@ -124,7 +134,9 @@ impl ReleaseHistory {
         }
         self.0.sample(cluster.now(), || {
             let of = |release: Release| {
-                let of = move |version: &Version| ((release.service.clone(), Arc::clone(&version.id)), version.ready());
+                let of = move |version: &Version| {
+                    ((release.service.clone(), Arc::clone(&version.id)), version.ready())
+                };
                 release.versions.iter().map(of).collect::<Vec<_>>()
             };
             releases(cluster).into_iter().flat_map(of).collect()
@@ -136,9 +148,16 @@ impl ReleaseHistory {
         self.0.truncate_after(at);
     }
 
-    /// How many Pods of a version were ready in each of the last `count` seconds, the present one last.
+    /// How many Pods of a version were ready in each of the last `count` seconds, the present one
+    /// last.
     #[must_use]
-    pub fn ready(&self, service: &ObjectKey, version: &Arc<str>, now: SimTime, count: usize) -> Vec<u64> {
+    pub fn ready(
+        &self,
+        service: &ObjectKey,
+        version: &Arc<str>,
+        now: SimTime,
+        count: usize,
+    ) -> Vec<u64> {
         let mut ready = vec![0; count];
         for (at, number) in self.0.values(&(service.clone(), Arc::clone(version)), now) {
             // A sample counts until the next one, which may be missing while time runs fast.

@@ -15,19 +15,25 @@ impl Session {
     pub fn reloaded(&self, edited: &Scenario) -> Result<Self, String> {
         let mut text = String::new();
         for (index, line) in self.attempt_text().lines().enumerate() {
-            let mut line: Value = serde_json::from_str(line).expect("an attempt consists of JSON lines");
+            let mut line: Value =
+                serde_json::from_str(line).expect("an attempt consists of JSON lines");
             if index == 0 {
                 (line["scenario"], line["sha256"]) = (json!(edited.text), Value::Null);
             } else if let Some(Value::Object(files)) = line.get_mut("files") {
                 // Files that the learner has not touched follow the scenario.
-                files.retain(|name, text| self.scenario.files().get(name).is_none_or(|original| text != original));
+                files.retain(|name, text| {
+                    self.scenario.files().get(name).is_none_or(|original| text != original)
+                });
                 for (name, text) in edited.files() {
                     files.entry(name).or_insert_with(|| json!(text));
                 }
             }
             text += &format!("{line}\n");
         }
-        let mut session = Attempt::parse(&edited.source, &text)?.replay().map_err(|error| error.to_string())?.finish();
+        let mut session = Attempt::parse(&edited.source, &text)?
+            .replay()
+            .map_err(|error| error.to_string())?
+            .finish();
         session.pace = self.pace;
         session.look_at(session.arrived_at() + self.now().since(self.arrived_at()));
         Ok(session)

@@ -1,7 +1,7 @@
 //! Runs one shell script in one simulated container: its output, signals, exit code and times.
 //!
-//! The container is started as the kubelet would do it: the script is PID 1 of its own namespace, with a log and without a
-//! terminal.
+//! The container is started as the kubelet would do it: the script is PID 1 of its own namespace,
+//! with a log and without a terminal.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -12,8 +12,8 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    Catalogue, ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig, MachineEventKind, Mount,
-    MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
+    Catalogue, ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig,
+    MachineEventKind, Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
 /// Where the script is mounted in the container.
@@ -52,11 +52,13 @@ pub enum ScriptEvent {
 impl Script {
     #[must_use]
     pub fn dialect(&self) -> Dialect {
-        let first = self.text.lines().next().filter(|line| line.starts_with("#!")).unwrap_or_default();
+        let first =
+            self.text.lines().next().filter(|line| line.starts_with("#!")).unwrap_or_default();
         self.dialect.unwrap_or(if first.ends_with("bash") { Dialect::Bash } else { Dialect::Dash })
     }
 
-    /// Runs it and returns the events, oldest first. The last one is the exit, unless the timeout came first.
+    /// Runs it and returns the events, oldest first. The last one is the exit, unless the timeout
+    /// came first.
     ///
     /// # Errors
     /// When the container cannot be started.
@@ -69,7 +71,9 @@ impl Script {
         signals.sort_by_key(|(at, _)| *at);
         let mut signals = signals.into_iter().peekable();
         let (mut events, end) = (Vec::new(), SimTime::ZERO + self.timeout);
-        let has_exited = |machine: &Machine| machine.container_status(id).is_none_or(|status| status.exit.is_some());
+        let has_exited = |machine: &Machine| {
+            machine.container_status(id).is_none_or(|status| status.exit.is_some())
+        };
         let mut ledger = Ledger::default();
         let mut exceeded = BTreeSet::new();
         while !has_exited(&machine) {
@@ -86,8 +90,14 @@ impl Script {
                 _ => None,
             }));
             if ledger.is_due(&machine) {
-                let news = ledger.measure(&mut machine, now).into_iter().filter(|limit| exceeded.insert(*limit));
-                events.extend(news.map(|limit| TimedEvent { at: now, what: ScriptEvent::Note(limit.message(0)) }));
+                let news = ledger
+                    .measure(&mut machine, now)
+                    .into_iter()
+                    .filter(|limit| exceeded.insert(*limit));
+                events.extend(news.map(|limit| TimedEvent {
+                    at: now,
+                    what: ScriptEvent::Note(limit.message(0)),
+                }));
             }
             if let Some((at, signal)) = signals.next_if(|(at, _)| *at <= now)
                 && !has_exited(&machine)
@@ -116,7 +126,12 @@ impl Script {
                 let files = Directory::from_files([(name.as_str(), self.text.as_bytes())], 0o755);
                 machine.attach_volume(handle.clone(), files, VolumeOptions::default());
                 let source = MountSource::Volume(handle);
-                mounts.push(Mount { path: FOLDER.into(), source, sub_path: String::new(), read_only: false });
+                mounts.push(Mount {
+                    path: FOLDER.into(),
+                    source,
+                    sub_path: String::new(),
+                    read_only: false,
+                });
                 command.push(format!("{FOLDER}/{name}"));
             }
             None => {
@@ -127,9 +142,13 @@ impl Script {
         }
         command.extend(self.arguments.iter().cloned());
         let none = CauseId::NONE;
-        let config =
-            SandboxConfig { hostname: "podlab".into(), ip: Some([10, 244, 1, 2].into()), ..SandboxConfig::default() };
-        let sandbox = machine.run_sandbox(SimTime::ZERO, config, none).map_err(|error| error.to_string())?;
+        let config = SandboxConfig {
+            hostname: "podlab".into(),
+            ip: Some([10, 244, 1, 2].into()),
+            ..SandboxConfig::default()
+        };
+        let sandbox =
+            machine.run_sandbox(SimTime::ZERO, config, none).map_err(|error| error.to_string())?;
         let config = ContainerConfig {
             name: "script".into(),
             image: image.into(),
@@ -137,7 +156,9 @@ impl Script {
             mounts,
             ..ContainerConfig::default()
         };
-        let id = machine.create_container(SimTime::ZERO, sandbox, config, none).map_err(|error| error.to_string())?;
+        let id = machine
+            .create_container(SimTime::ZERO, sandbox, config, none)
+            .map_err(|error| error.to_string())?;
         machine.start_container(SimTime::ZERO, id, none).map_err(|error| error.to_string())?;
         Ok(id)
     }
@@ -155,13 +176,21 @@ fn rotation_note(machine: &Machine, id: ContainerId) -> Option<TimedScriptEvent>
 fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent> {
     let line = |line: &podlab_machine::LogLine| {
         let text = Arc::clone(&line.text);
-        let what = if line.stream == LogStream::Stderr { ScriptEvent::Error(text) } else { ScriptEvent::Output(text) };
+        let what = if line.stream == LogStream::Stderr {
+            ScriptEvent::Error(text)
+        } else {
+            ScriptEvent::Output(text)
+        };
         TimedEvent { at: line.at, what }
     };
     let records = machine.signal_records(id).iter();
-    let signals = records.map(|record| TimedEvent { at: record.at, what: ScriptEvent::Signal(record.describe()) });
+    let signals = records
+        .map(|record| TimedEvent { at: record.at, what: ScriptEvent::Signal(record.describe()) });
     let exit = machine.container_status(id).and_then(|status| status.exit);
-    let exit = exit.map(|exit| TimedEvent { at: exit.at, what: ScriptEvent::Exit(exit.code, exit.reason.as_str()) });
+    let exit = exit.map(|exit| TimedEvent {
+        at: exit.at,
+        what: ScriptEvent::Exit(exit.code, exit.reason.as_str()),
+    });
     // At the same instant the signal comes before the output of its trap.
     signals.chain(machine.logs(id).map(line)).chain(exit).collect()
 }

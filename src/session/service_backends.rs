@@ -17,7 +17,8 @@ pub struct ServiceBackends {
     pub ports: Vec<String>,
     /// The selected Pods.
     pub pods: Vec<Backend>,
-    /// Without a selected Pod: one that has the key of the selector with another value, and that label.
+    /// Without a selected Pod: one that has the key of the selector with another value, and that
+    /// label.
     pub nearest: Option<(ObjectKey, String)>,
 }
 
@@ -66,13 +67,18 @@ pub fn service_backends(cluster: &Cluster, service: &Service, pods: &[Object]) -
     let selector: BTreeMap<String, String> = spec.selector.unwrap_or_default();
     let ports = spec.ports.unwrap_or_default();
     let namespace = service.metadata.namespace();
-    let pods_in_namespace = || pods.iter().filter_map(Pod::of).filter(|pod| pod.metadata.namespace() == namespace);
-    let matches_selector = |pod: &Pod| selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value));
-    let selected =
-        pods_in_namespace().filter(|pod| !selector.is_empty() && !pod.is_terminal() && matches_selector(pod));
+    let pods_in_namespace =
+        || pods.iter().filter_map(Pod::of).filter(|pod| pod.metadata.namespace() == namespace);
+    let matches_selector =
+        |pod: &Pod| selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value));
+    let selected = pods_in_namespace()
+        .filter(|pod| !selector.is_empty() && !pod.is_terminal() && matches_selector(pod));
     let backends: Vec<Backend> = selected.map(|pod| backend(cluster, pod, &ports)).collect();
-    let nearest =
-        if backends.is_empty() { pods_in_namespace().find_map(|pod| near_miss(pod, &selector)) } else { None };
+    let nearest = if backends.is_empty() {
+        pods_in_namespace().find_map(|pod| near_miss(pod, &selector))
+    } else {
+        None
+    };
     ServiceBackends {
         selector: selector.into_iter().collect(),
         ports: ports.iter().map(port_text).collect(),
@@ -101,15 +107,19 @@ fn port_text(port: &ServicePort) -> String {
         Some(IntOrString::String(name)) => name.clone(),
         None => port.port.to_string(),
     };
-    let node_port = port.node_port.map_or_else(String::new, |number| format!(" (node port {number})"));
+    let node_port =
+        port.node_port.map_or_else(String::new, |number| format!(" (node port {number})"));
     format!("{name}{} -> {target}{node_port}", port.port)
 }
 
 fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
     let is_own = |one: &&Sandbox| {
-        one.is_ready && *one.config.namespace == *pod.metadata.namespace() && *one.config.name == *pod.metadata.name()
+        one.is_ready
+            && *one.config.namespace == *pod.metadata.namespace()
+            && *one.config.name == *pod.metadata.name()
     };
-    let sandbox = cluster.node(pod.node_name()).and_then(|node| node.machine.sandboxes().find(is_own));
+    let sandbox =
+        cluster.node(pod.node_name()).and_then(|node| node.machine.sandboxes().find(is_own));
     Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),
@@ -122,8 +132,13 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
 fn port_state(pod: &Pod, port: &ServicePort, sandbox: Option<&Sandbox>) -> PortState {
     let number = match &port.target_port {
         Some(IntOrString::String(name)) => {
-            let named = pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
-            match named.filter(|one| one.name.as_ref() == Some(name)).map(|one| one.container_port).next() {
+            let named =
+                pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
+            match named
+                .filter(|one| one.name.as_ref() == Some(name))
+                .map(|one| one.container_port)
+                .next()
+            {
                 Some(number) => number,
                 None => return PortState::UnknownPortName(name.clone()),
             }

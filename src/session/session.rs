@@ -16,15 +16,20 @@ use super::usage::UsageHistory;
 
 /// While time is paused, a command still runs for up to this long, so that it can answer.
 const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
-/// While time is paused, a key typed into a shell of a container is followed by this much simulated time.
+/// While time is paused, a key typed into a shell of a container is followed by this much simulated
+/// time.
 const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
 /// The note in the journal for an evaluation of the lesson outside of [`observation_instants`].
 const OBSERVE_NOTE: &str = "lesson: evaluate";
 
-/// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on the length of frames, so
-/// that a replay reaches every goal at the same instant.
-pub(super) fn observation_instants(arrived_at: SimTime, now: SimTime, until: SimTime) -> impl Iterator<Item = SimTime> {
+/// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on
+/// the length of frames, so that a replay reaches every goal at the same instant.
+pub(super) fn observation_instants(
+    arrived_at: SimTime,
+    now: SimTime,
+    until: SimTime,
+) -> impl Iterator<Item = SimTime> {
     let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
     (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
 }
@@ -33,7 +38,8 @@ pub(super) fn is_observe_note(input: &Input) -> bool {
     matches!(input, Input::Note(note) if note == OBSERVE_NOTE)
 }
 
-/// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only grows.
+/// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only
+/// grows.
 #[derive(Clone, Default)]
 pub(super) struct Branch(Arc<()>);
 
@@ -130,7 +136,8 @@ impl Session {
         self.past.as_ref().map_or(&self.cluster, |past| &past.cluster)
     }
 
-    /// The last of podlab's own limits that was met up to the present, even while the past is viewed.
+    /// The last of podlab's own limits that was met up to the present, even while the past is
+    /// viewed.
     #[must_use]
     pub fn exceeded_limit(&self) -> Option<ExceededLimit> {
         self.cluster.exceeded_limit()
@@ -232,21 +239,31 @@ impl Session {
         &mut self.pace
     }
 
-    /// Runs a kubectl line; returns the number of the invocation, under which the cluster has its output. If time is paused, it
-    /// runs on until the command has answered.
+    /// Runs a kubectl line; returns the number of the invocation, under which the cluster has its
+    /// output. If time is paused, it runs on until the command has answered.
     pub fn kubectl(&mut self, line: &str) -> u64 {
         self.kubectl_with(line, None)
     }
 
     /// [`Session::kubectl`] with a standard input.
     pub fn kubectl_with(&mut self, line: &str, stdin: Option<String>) -> u64 {
-        self.start(|invocation, files| Input::Kubectl { invocation, line: line.to_owned(), files, stdin })
+        self.start(|invocation, files| Input::Kubectl {
+            invocation,
+            line: line.to_owned(),
+            files,
+            stdin,
+        })
     }
 
     /// [`Session::kubectl`] with a terminal, so that `exec -it` can read keys.
     pub fn kubectl_at_terminal(&mut self, line: &str) -> u64 {
-        let number = self.start(|invocation, files| Input::AtTerminal { invocation, line: line.to_owned(), files });
-        let has_terminal = self.cluster.invocation(number).is_some_and(|running| running.has_terminal());
+        let number = self.start(|invocation, files| Input::AtTerminal {
+            invocation,
+            line: line.to_owned(),
+            files,
+        });
+        let has_terminal =
+            self.cluster.invocation(number).is_some_and(|running| running.has_terminal());
         if has_terminal && self.pace.is_paused() {
             self.run_for(PAUSED_KEY_TIME);
         }
@@ -300,7 +317,8 @@ impl Session {
     /// When there is no such thing to break.
     pub fn fault(&mut self, fault: Fault) -> Result<(), FaultError> {
         match self.cluster.preview(&fault) {
-            // The power button of a server without power can be pressed. The trace says why nothing happens.
+            // The power button of a server without power can be pressed. The trace says why nothing
+            // happens.
             Err(FaultError::Hall(_)) if matches!(fault, Fault::NodeUp { .. }) => {}
             checked => _ = checked?,
         }
@@ -327,10 +345,15 @@ impl Session {
 
     /// Runs until a command ends or `time_limit` has passed; returns whether it has ended.
     pub fn run_until_done(&mut self, invocation: u64, time_limit: SimDuration) -> bool {
-        // Handles the input first, so that kubectl no longer waits for an editor that was just closed.
+        // Handles the input first, so that kubectl no longer waits for an editor that was just
+        // closed.
         self.advance(self.cluster.now());
         let end = self.cluster.now() + time_limit;
-        while !self.cluster.invocation(invocation).is_some_and(|running| running.is_waiting_or_finished()) {
+        while !self
+            .cluster
+            .invocation(invocation)
+            .is_some_and(|running| running.is_waiting_or_finished())
+        {
             let Some(at) = self.cluster.next_at().filter(|at| *at <= end) else {
                 self.observe_if_paused();
                 return false;
@@ -348,7 +371,8 @@ impl Session {
         }
     }
 
-    /// Advances by `wall_micros` of wall time at the session's pace; returns whether anything happened.
+    /// Advances by `wall_micros` of wall time at the session's pace; returns whether anything
+    /// happened.
     pub fn tick(&mut self, wall_micros: u64) -> bool {
         let span = self.pace.advance(wall_micros);
         let before = self.cluster.steps();
@@ -411,6 +435,11 @@ impl Session {
 
     fn checkpoint(&mut self) {
         let (cluster, lesson) = (self.cluster.clone(), self.lesson.clone());
-        self.checkpoints.push(Checkpoint { at: cluster.now(), cluster, lesson, journal_len: self.journal.len() });
+        self.checkpoints.push(Checkpoint {
+            at: cluster.now(),
+            cluster,
+            lesson,
+            journal_len: self.journal.len(),
+        });
     }
 }

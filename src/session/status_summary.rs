@@ -1,12 +1,14 @@
-//! The status of an object in one sentence, in the words of Kubernetes: from its conditions, its containers, or the last Event
-//! about it.
+//! The status of an object in one sentence, in the words of Kubernetes: from its conditions, its
+//! containers, or the last Event about it.
 
 use std::sync::Arc;
 
 use podlab_cluster::view::ComponentState;
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_model::autoscaling::HorizontalPodAutoscaler;
-use podlab_model::core::{ContainerState, ContainerStatus, Event, Namespace, Node, PersistentVolumeClaim};
+use podlab_model::core::{
+    ContainerState, ContainerStatus, Event, Namespace, Node, PersistentVolumeClaim,
+};
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
@@ -36,18 +38,29 @@ const MANAGED: [Kind; 9] = [
 /// The component that an object waits for, if that does not run.
 pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<AbsentComponent> {
     let components = cluster.components();
-    let leads = |wanted| components.iter().any(|state: &ComponentState| state.component == wanted && state.is_leader);
+    let leads = |wanted| {
+        components.iter().any(|state: &ComponentState| state.component == wanted && state.is_leader)
+    };
     let missing = |wanted| (!leads(wanted)).then_some(AbsentComponent::Component(wanted));
     let Some(pod) = Pod::of(object) else {
-        return MANAGED.contains(&object.kind()).then(|| missing(ComponentName::KubeControllerManager)).flatten();
+        return MANAGED
+            .contains(&object.kind())
+            .then(|| missing(ComponentName::KubeControllerManager))
+            .flatten();
     };
     let node = pod.node_name();
     if !node.is_empty() {
-        let kubelet = components.iter().find(|state| state.component == ComponentName::Kubelet && *state.node == *node);
-        return kubelet.filter(|state| !state.is_up).map(|state| AbsentComponent::Kubelet(Arc::clone(&state.node)));
+        let kubelet = components
+            .iter()
+            .find(|state| state.component == ComponentName::Kubelet && *state.node == *node);
+        return kubelet
+            .filter(|state| !state.is_up)
+            .map(|state| AbsentComponent::Kubelet(Arc::clone(&state.node)));
     }
     let name = pod.spec.scheduler_name.as_deref().unwrap_or_default();
-    let is_served = |name: &str| cluster.leading_scheduler().is_none_or(|it| it.profiles().named(name).is_some());
+    let is_served = |name: &str| {
+        cluster.leading_scheduler().is_none_or(|it| it.profiles().named(name).is_some())
+    };
     if name.is_empty() || is_served(name) {
         missing(ComponentName::KubeScheduler)
     } else {
@@ -70,23 +83,34 @@ pub(super) fn status_summary(cluster: &Cluster, key: &ObjectKey, object: &Object
 }
 
 fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
-    if let Some(condition) = pod.condition("PodScheduled").filter(|condition| condition.status == "False") {
+    if let Some(condition) =
+        pod.condition("PodScheduled").filter(|condition| condition.status == "False")
+    {
         return condition.message.clone().unwrap_or_default();
     }
     if let Some(message) = pod.status.message.as_ref().filter(|_| pod.is_terminal()) {
-        return format!("{}: {message}", pod.status.reason.as_deref().unwrap_or_else(|| pod.phase()));
+        return format!(
+            "{}: {message}",
+            pod.status.reason.as_deref().unwrap_or_else(|| pod.phase())
+        );
     }
-    if let Some(condition) = pod.condition("DisruptionTarget").filter(|condition| condition.status == "True") {
+    if let Some(condition) =
+        pod.condition("DisruptionTarget").filter(|condition| condition.status == "True")
+    {
         let (reason, message) = (condition.reason.as_deref(), condition.message.as_deref());
         return format!("{}: {}", reason.unwrap_or_default(), message.unwrap_or_default());
     }
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", pod.node_name()));
-    if let Some(lost) =
-        node.as_ref().and_then(Node::of).and_then(|node| node_summary(node)).filter(|_| !pod.is_terminal())
+    if let Some(lost) = node
+        .as_ref()
+        .and_then(Node::of)
+        .and_then(|node| node_summary(node))
+        .filter(|_| !pod.is_terminal())
     {
         return format!("{}: {lost}", pod.node_name());
     }
-    let all = || pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let all =
+        || pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
     let waiting = |status: &ContainerStatus| {
         let waiting = status.state.as_ref()?.waiting.as_ref()?;
         // `PodInitializing` says only that the init containers are not done.
@@ -96,10 +120,14 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
     let ended = |status: &ContainerStatus, state: &Option<ContainerState>| {
         let ended = state.as_ref()?.terminated.as_ref()?;
         let reason = ended.reason.as_deref().unwrap_or("ended");
-        Some(format!("container {} last ended with exit code {} ({reason})", status.name, ended.exit_code))
+        Some(format!(
+            "container {} last ended with exit code {} ({reason})",
+            status.name, ended.exit_code
+        ))
     };
     let waits = all().find_map(waiting).map(|summary| summary.trim_end_matches(": ").to_owned());
-    let failed = all().filter(|_| pod.phase() == "Failed").find_map(|status| ended(status, &status.state));
+    let failed =
+        all().filter(|_| pod.phase() == "Failed").find_map(|status| ended(status, &status.state));
     let not_ready = pod.condition("Ready").filter(|condition| condition.status != "True");
     let not_ready = not_ready.and_then(|condition| condition.message.clone());
     let before = || all().find_map(|status| ended(status, &status.last_state));
@@ -115,23 +143,31 @@ fn node_summary(node: &Node) -> Option<String> {
 fn namespace_summary(namespace: &Namespace) -> Option<String> {
     let conditions = namespace.status.as_ref()?.conditions.as_ref()?;
     let holding = conditions.iter().filter(|condition| condition.status == "True");
-    let messages: Vec<&str> = holding.filter_map(|condition| condition.message.as_deref()).collect();
+    let messages: Vec<&str> =
+        holding.filter_map(|condition| condition.message.as_deref()).collect();
     (!messages.is_empty()).then(|| messages.join(" "))
 }
 
 /// The condition that keeps it from scaling, or else its last action.
 fn autoscaler_summary(autoscaler: &HorizontalPodAutoscaler) -> Option<String> {
     let conditions = autoscaler.status.as_ref()?.conditions.as_ref()?;
-    let wanted =
-        [("AbleToScale", "False"), ("ScalingActive", "False"), ("ScalingLimited", "True"), ("AbleToScale", "True")];
+    let wanted = [
+        ("AbleToScale", "False"),
+        ("ScalingActive", "False"),
+        ("ScalingLimited", "True"),
+        ("AbleToScale", "True"),
+    ];
     let holds = |(type_, status): &(&str, &str)| {
-        let condition = conditions.iter().find(|condition| condition.type_ == *type_ && condition.status == *status)?;
+        let condition = conditions
+            .iter()
+            .find(|condition| condition.type_ == *type_ && condition.status == *status)?;
         condition.message.clone()
     };
     wanted.iter().find_map(holds)
 }
 
-/// The error message of a refused eviction. Source: `pkg/registry/core/pod/storage/eviction.go`, `checkAndDecrement`.
+/// The error message of a refused eviction. Source: `pkg/registry/core/pod/storage/eviction.go`,
+/// `checkAndDecrement`.
 fn budget_summary(budget: &PodDisruptionBudget) -> Option<String> {
     let status = budget.status.as_ref()?;
     Some(format!(
@@ -142,8 +178,13 @@ fn budget_summary(budget: &PodDisruptionBudget) -> Option<String> {
     ))
 }
 
-fn claim_summary(cluster: &Cluster, key: &ObjectKey, claim: &PersistentVolumeClaim) -> Option<String> {
-    let is_bound = claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Bound");
+fn claim_summary(
+    cluster: &Cluster,
+    key: &ObjectKey,
+    claim: &PersistentVolumeClaim,
+) -> Option<String> {
+    let is_bound =
+        claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Bound");
     if is_bound { None } else { events(cluster, key).pop().and_then(|event| event.message.clone()) }
 }
 
@@ -157,7 +198,10 @@ fn events(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Event>> {
 /// The message of the last `FailedCreate` Event, unless something was created since.
 fn last_refusal(cluster: &Cluster, key: &ObjectKey) -> Option<String> {
     let is_creation = |event: &Arc<Event>| {
-        event.reason.as_deref().is_some_and(|reason| matches!(reason, "FailedCreate" | "SuccessfulCreate"))
+        event
+            .reason
+            .as_deref()
+            .is_some_and(|reason| matches!(reason, "FailedCreate" | "SuccessfulCreate"))
     };
     let last = events(cluster, key).into_iter().rev().find(is_creation)?;
     last.message.clone().filter(|_| last.reason.as_deref() == Some("FailedCreate"))

@@ -19,7 +19,12 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
     /// Keeps the last `count` samples of each key.
     #[must_use]
     pub fn new(interval: SimDuration, count: u64) -> Self {
-        Self { interval, retention: interval * count.saturating_sub(1), next_at: SimTime::ZERO, series: Arc::default() }
+        Self {
+            interval,
+            retention: interval * count.saturating_sub(1),
+            next_at: SimTime::ZERO,
+            series: Arc::default(),
+        }
     }
 
     #[must_use]
@@ -83,7 +88,9 @@ mod tests {
         let mut values = TimeSeries::new(SimDuration::from_secs(5), 3);
         let second = |second| SimTime::ZERO + SimDuration::from_secs(second);
         for now in 0..=22 {
-            values.sample(second(now), || if now < 12 { vec![("old", now), ("new", now)] } else { vec![("new", now)] });
+            values.sample(second(now), || {
+                if now < 12 { vec![("old", now), ("new", now)] } else { vec![("new", now)] }
+            });
         }
         let seen = |values: &TimeSeries<&str, u64>, key, now| {
             values.values(&key, second(now)).map(|(_, seen)| *seen).collect::<Vec<_>>()

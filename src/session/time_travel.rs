@@ -53,14 +53,14 @@ impl Session {
         self.bookmarks.retain(|(marked, _)| *marked <= at);
     }
 
-    /// Makes no more checkpoints, for sessions that are hardly ever rewound. A rewind still works, by a replay from the
-    /// beginning.
+    /// Makes no more checkpoints, for sessions that are hardly ever rewound. A rewind still works,
+    /// by a replay from the beginning.
     pub fn disable_checkpoints(&mut self) {
         self.checkpoints.disable();
     }
 
-    /// Keeps neither checkpoints nor later inputs, for a session that is never rewound or saved. Its memory then does not grow
-    /// with what clients send.
+    /// Keeps neither checkpoints nor later inputs, for a session that is never rewound or saved.
+    /// Its memory then does not grow with what clients send.
     pub fn disable_history(&mut self) {
         self.disable_checkpoints();
         self.keeps_journal = false;
@@ -119,8 +119,8 @@ impl Session {
     }
 }
 
-/// Runs to `until`, evaluating the lesson at the same instants as the original run. The inputs of its timeline are in the
-/// journal, so they are not submitted again.
+/// Runs to `until`, evaluating the lesson at the same instants as the original run. The inputs of
+/// its timeline are in the journal, so they are not submitted again.
 fn replay_until(cluster: &mut Cluster, lesson: &mut Lesson, until: SimTime) {
     for at in observation_instants(lesson.arrived_at(), cluster.now(), until) {
         cluster.run_until(at);

@@ -11,7 +11,8 @@ const SAMPLE_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const SAMPLES_KEPT: u64 = 72;
 /// With more containers than this only nodes are sampled, since it would take too long.
 const CONTAINERS_MAX: usize = 400;
-/// The sample of a node reads all its processes. So the interval grows by [`SAMPLE_INTERVAL`] for every so many Pods.
+/// The sample of a node reads all its processes. So the interval grows by [`SAMPLE_INTERVAL`] for
+/// every so many Pods.
 const PODS_PER_SKIPPED_SAMPLE: usize = 2_000;
 /// Leaves one sample a minute.
 const SKIPPED_MAX: usize = 11;
@@ -39,7 +40,12 @@ impl Default for UsageHistory {
 
 fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
     let (at, mut samples) = (cluster.now(), Vec::new());
-    let count = cluster.nodes().iter().flat_map(|node| node.machine.containers()).take(CONTAINERS_MAX + 1).count();
+    let count = cluster
+        .nodes()
+        .iter()
+        .flat_map(|node| node.machine.containers())
+        .take(CONTAINERS_MAX + 1)
+        .count();
     for node in cluster.nodes().iter().filter(|node| node.is_on) {
         let machine = &node.machine;
         let sample = Sample { at, cpu: machine.usage().cpu_milli, memory: machine.memory_used() };
@@ -49,7 +55,8 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
                 let usage = machine.container_usage(container.id);
                 let (config, name) = (&sandbox.config, Arc::clone(&container.config.name));
                 let key = (Arc::clone(&config.namespace), Arc::clone(&config.name), name);
-                samples.push((key, Sample { at, cpu: usage.cpu_milli, memory: usage.memory_bytes }));
+                samples
+                    .push((key, Sample { at, cpu: usage.cpu_milli, memory: usage.memory_bytes }));
             }
         }
     }
@@ -69,7 +76,13 @@ impl UsageHistory {
         self.0.truncate_after(at);
     }
 
-    pub fn of_container(&self, namespace: &str, pod: &str, container: &str, now: SimTime) -> Vec<Sample> {
+    pub fn of_container(
+        &self,
+        namespace: &str,
+        pod: &str,
+        container: &str,
+        now: SimTime,
+    ) -> Vec<Sample> {
         let key: Key = (namespace.into(), pod.into(), container.into());
         self.0.values(&key, now).map(|(_, sample)| *sample).collect()
     }

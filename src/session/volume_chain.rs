@@ -1,4 +1,5 @@
-//! The way from a Pod to its data: Pod, claim, volume, disk and node, and the link at which the Pod waits.
+//! The way from a Pod to its data: Pod, claim, volume, disk and node, and the link at which the Pod
+//! waits.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -53,25 +54,29 @@ pub struct VolumeChain<'a> {
     pub(crate) spec: Option<VolumeSpec>,
 }
 
-/// The volumes of Pods, then the unused claims and volumes. It leaves out the token of every Pod, and what the system's Pods
-/// take from their nodes.
+/// The volumes of Pods, then the unused claims and volumes. It leaves out the token of every Pod,
+/// and what the system's Pods take from their nodes.
 #[must_use]
 pub fn chain_starts(pods: &[Object], claims: &[Object], volumes: &[Object]) -> Vec<ChainStart> {
     let (mut starts, mut used) = (Vec::new(), BTreeSet::new());
     for pod in pods.iter().filter_map(Pod::of).filter(|pod| !pod.is_terminal()) {
         for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
             let (claim, namespace) = (claim::name_for(pod, volume), pod.metadata.namespace());
-            let is_routine =
-                namespace.starts_with("kube-") || pod.volume_name(&volume.name).starts_with("kube-api-access");
+            let is_routine = namespace.starts_with("kube-")
+                || pod.volume_name(&volume.name).starts_with("kube-api-access");
             if claim.is_some() || !is_routine {
                 starts.push(ChainStart::Pod(Arc::clone(pod), index));
             }
             used.extend(claim.map(|name| (namespace, name)));
         }
     }
-    let unused = claims.iter().filter(|claim| !used.contains(&(claim.namespace(), claim.name().to_owned())));
+    let unused =
+        claims.iter().filter(|claim| !used.contains(&(claim.namespace(), claim.name().to_owned())));
     starts.extend(unused.filter_map(PersistentVolumeClaim::of).cloned().map(ChainStart::Claim));
-    let unbound = volumes.iter().filter_map(PersistentVolume::of).filter(|volume| phase_of(volume) != Some("Bound"));
+    let unbound = volumes
+        .iter()
+        .filter_map(PersistentVolume::of)
+        .filter(|volume| phase_of(volume) != Some("Bound"));
     starts.extend(unbound.cloned().map(ChainStart::Volume));
     starts
 }
@@ -88,20 +93,32 @@ impl<'a> VolumeChain<'a> {
     /// `nodes` are all Nodes of the cluster.
     #[must_use]
     pub fn new(start: &'a ChainStart, cluster: &'a Cluster, nodes: &'a [Object]) -> Self {
-        let mut chain =
-            Self { cluster, nodes, user: None, claim_name: None, claim: None, persistent: None, spec: None };
+        let mut chain = Self {
+            cluster,
+            nodes,
+            user: None,
+            claim_name: None,
+            claim: None,
+            persistent: None,
+            spec: None,
+        };
         match start {
             ChainStart::Pod(pod, index) => {
                 let volume = &pod.spec.volumes.as_deref().unwrap_or_default()[*index];
                 chain.user = Some((pod, volume));
                 chain.spec = VolumeSpec::inline(volume);
                 chain.claim_name = claim::name_for(pod, volume);
-                chain.claim = chain.claim_name.as_ref().and_then(|name| read(cluster, pod.metadata.namespace(), name));
+                chain.claim = chain
+                    .claim_name
+                    .as_ref()
+                    .and_then(|name| read(cluster, pod.metadata.namespace(), name));
             }
             ChainStart::Claim(claim) => chain.claim = Some(Arc::clone(claim)),
             ChainStart::Volume(volume) => chain.persistent = Some(Arc::clone(volume)),
         }
-        if let Some(name) = chain.claim.as_ref().and_then(|claim| claim.spec.as_ref()?.volume_name.as_ref()) {
+        if let Some(name) =
+            chain.claim.as_ref().and_then(|claim| claim.spec.as_ref()?.volume_name.as_ref())
+        {
             chain.persistent = read(cluster, "", name);
         }
         chain.spec = chain.persistent.as_deref().map(VolumeSpec::persistent).or(chain.spec);
@@ -138,7 +155,8 @@ impl<'a> VolumeChain<'a> {
     /// The node to which the disk is attached; that of the Pod if there are several.
     pub(crate) fn holder(&self) -> Option<Arc<Node>> {
         let device = self.spec.as_ref()?.device()?;
-        let holds = |node: &Arc<Node>| listed_volumes(node).iter().any(|volume| volume.name == device);
+        let holds =
+            |node: &Arc<Node>| listed_volumes(node).iter().any(|volume| volume.name == device);
         self.pod_node()
             .filter(holds)
             .or_else(|| self.nodes.iter().filter_map(Node::of).find(|node| holds(node)).cloned())
@@ -146,26 +164,43 @@ impl<'a> VolumeChain<'a> {
 
     fn pod_link(&self) -> Option<Link> {
         let (pod, volume) = self.user?;
-        let mut mounts = pod.spec.containers.iter().flat_map(|container| container.volume_mounts.iter().flatten());
-        let path = mounts.find(|mount| mount.name == volume.name).map(|mount| mount.mount_path.as_str());
+        let mut mounts = pod
+            .spec
+            .containers
+            .iter()
+            .flat_map(|container| container.volume_mounts.iter().flatten());
+        let path =
+            mounts.find(|mount| mount.name == volume.name).map(|mount| mount.mount_path.as_str());
         let phase = if pod.metadata.is_terminating() { "Terminating" } else { pod.phase() };
         Some(object_link(pod, [Some(phase), path, Some(pod.node_name())]))
     }
 
     fn claim_link(&self) -> Option<Link> {
         let claim = self.claim.as_deref()?;
-        let (spec, phase) = (claim.spec.as_ref()?, claim.status.as_ref().and_then(|status| status.phase.as_deref()));
-        let size =
-            spec.resources.as_ref().and_then(|resources| Some(resources.requests.as_ref()?.get("storage")?.0.as_str()));
+        let (spec, phase) = (
+            claim.spec.as_ref()?,
+            claim.status.as_ref().and_then(|status| status.phase.as_deref()),
+        );
+        let size = spec
+            .resources
+            .as_ref()
+            .and_then(|resources| Some(resources.requests.as_ref()?.get("storage")?.0.as_str()));
         let modes = spec.access_modes.as_ref().map(|modes| modes.join(","));
-        Some(object_link(claim, [phase, size, modes.as_deref(), spec.storage_class_name.as_deref()]))
+        Some(object_link(
+            claim,
+            [phase, size, modes.as_deref(), spec.storage_class_name.as_deref()],
+        ))
     }
 
     fn persistent_link(&self) -> Option<Link> {
         let volume = self.persistent.as_deref()?;
         let spec = volume.spec.as_ref()?;
-        let size = spec.capacity.as_ref().and_then(|capacity| Some(capacity.get("storage")?.0.as_str()));
-        Some(object_link(volume, [phase_of(volume), size, spec.persistent_volume_reclaim_policy.as_deref()]))
+        let size =
+            spec.capacity.as_ref().and_then(|capacity| Some(capacity.get("storage")?.0.as_str()));
+        Some(object_link(
+            volume,
+            [phase_of(volume), size, spec.persistent_volume_reclaim_policy.as_deref()],
+        ))
     }
 
     fn inline_link(&self) -> Option<Link> {
@@ -176,23 +211,40 @@ impl<'a> VolumeChain<'a> {
     }
 
     fn disk_link(&self) -> Option<Link> {
-        let Some(volume) = &self.spec else { return Some(link(&self.user?.1.host_path.as_ref()?.path, [])) };
+        let Some(volume) = &self.spec else {
+            return Some(link(&self.user?.1.host_path.as_ref()?.path, []));
+        };
         let (spec, id) = (&volume.spec, volume.disk());
-        let path =
-            spec.host_path.as_ref().map(|source| &*source.path).or(spec.local.as_ref().map(|source| &*source.path));
-        let name = id.as_ref().map(|id| &*id.name).or(spec.csi.as_ref().map(|csi| &*csi.volume_handle)).or(path)?;
-        Some(link(name, [self.disk().and_then(|disk| disk.zone.as_deref()), spec.csi.as_ref().map(|csi| &*csi.driver)]))
+        let path = spec
+            .host_path
+            .as_ref()
+            .map(|source| &*source.path)
+            .or(spec.local.as_ref().map(|source| &*source.path));
+        let name = id
+            .as_ref()
+            .map(|id| &*id.name)
+            .or(spec.csi.as_ref().map(|csi| &*csi.volume_handle))
+            .or(path)?;
+        Some(link(
+            name,
+            [
+                self.disk().and_then(|disk| disk.zone.as_deref()),
+                spec.csi.as_ref().map(|csi| &*csi.driver),
+            ],
+        ))
     }
 
     fn node_link(&self) -> Option<Link> {
         let node = self.holder().or_else(|| self.pod_node())?;
-        let state = if podlab_storage::attach_detach::is_ready(&node) { "Ready" } else { "NotReady" };
+        let state =
+            if podlab_storage::attach_detach::is_ready(&node) { "Ready" } else { "NotReady" };
         Some(object_link(&*node, [node.metadata.label(ZONE_LABEL), Some(state)]))
     }
 }
 
 fn link<const N: usize>(name: &str, facts: [Option<&str>; N]) -> Link {
-    let facts = facts.into_iter().flatten().filter(|fact| !fact.is_empty()).map(str::to_owned).collect();
+    let facts =
+        facts.into_iter().flatten().filter(|fact| !fact.is_empty()).map(str::to_owned).collect();
     Link { name: name.to_owned(), facts, object: None }
 }
 

@@ -42,10 +42,17 @@ impl VolumeProblem {
     pub fn stage(&self) -> Stage {
         match self {
             Self::Unscheduled => Stage::Pod,
-            Self::ClaimMissing | Self::ClaimTerminating | Self::ClassMissing(_) | Self::AwaitsConsumer => Stage::Claim,
-            Self::NoVolume | Self::Provisioning(_) | Self::Released | Self::Removed(_) => Stage::Volume,
+            Self::ClaimMissing
+            | Self::ClaimTerminating
+            | Self::ClassMissing(_)
+            | Self::AwaitsConsumer => Stage::Claim,
+            Self::NoVolume | Self::Provisioning(_) | Self::Released | Self::Removed(_) => {
+                Stage::Volume
+            }
             Self::DriverMissing(_) | Self::DiskMissing | Self::Full | Self::Resizing => Stage::Disk,
-            Self::Pinned(_) | Self::OtherZone(_) | Self::HeldBy(_) | Self::HeldByUnhealthy(_) => Stage::Node,
+            Self::Pinned(_) | Self::OtherZone(_) | Self::HeldBy(_) | Self::HeldByUnhealthy(_) => {
+                Stage::Node
+            }
             Self::Attaching | Self::Mounting => Stage::Node,
         }
     }
@@ -53,27 +60,41 @@ impl VolumeProblem {
     /// Whether it is a normal step on the way to a mounted volume.
     #[must_use]
     pub fn is_progress(&self) -> bool {
-        matches!(self, Self::AwaitsConsumer | Self::Provisioning(_) | Self::Resizing | Self::Attaching | Self::Mounting)
+        matches!(
+            self,
+            Self::AwaitsConsumer
+                | Self::Provisioning(_)
+                | Self::Resizing
+                | Self::Attaching
+                | Self::Mounting
+        )
     }
 }
 
 impl VolumeChain<'_> {
     #[must_use]
     pub fn problem(&self) -> Option<VolumeProblem> {
-        let waiting_pod = self.user.map(|(pod, _)| pod).filter(|pod| pod.has_phase(PodPhase::Pending));
+        let waiting_pod =
+            self.user.map(|(pod, _)| pod).filter(|pod| pod.has_phase(PodPhase::Pending));
         self.claim_problem()
             .or_else(|| self.volume_problem())
             .or_else(|| self.node_problem(waiting_pod?))
             .or_else(|| self.space_problem())
     }
 
-    /// What Kubernetes itself last said about the unbound claim or the waiting Pod; `events` are all Events.
+    /// What Kubernetes itself last said about the unbound claim or the waiting Pod; `events` are
+    /// all Events.
     #[must_use]
     pub fn last_event(&self, events: &[Object]) -> Option<String> {
-        let claim = self.claim.as_ref().filter(|claim| !is_bound(claim)).map(|claim| &claim.metadata);
-        let pod = self.user.filter(|(pod, _)| pod.has_phase(PodPhase::Pending)).map(|(pod, _)| &*pod.metadata);
+        let claim =
+            self.claim.as_ref().filter(|claim| !is_bound(claim)).map(|claim| &claim.metadata);
+        let pod = self
+            .user
+            .filter(|(pod, _)| pod.has_phase(PodPhase::Pending))
+            .map(|(pod, _)| &*pod.metadata);
         let uid = &claim.or(pod)?.uid;
-        let own = events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
+        let own =
+            events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
         let is_warning = |event: &Event| event.type_.as_deref() == Some("Warning");
         let relevant = own.filter(|event| claim.is_some() || is_warning(event));
         let last = relevant.max_by_key(|event| (is_warning(event), event.metadata.revision()))?;
@@ -81,12 +102,17 @@ impl VolumeChain<'_> {
     }
 
     fn claim_problem(&self) -> Option<VolumeProblem> {
-        let Some(claim) = &self.claim else { return self.claim_name.as_ref().map(|_| VolumeProblem::ClaimMissing) };
+        let Some(claim) = &self.claim else {
+            return self.claim_name.as_ref().map(|_| VolumeProblem::ClaimMissing);
+        };
         if claim.metadata.is_terminating() {
             return Some(VolumeProblem::ClaimTerminating);
         }
         let spec = claim.spec.as_ref().filter(|_| !is_bound(claim))?;
-        let name = spec.storage_class_name.as_ref().filter(|name| !name.is_empty() && spec.volume_name.is_none());
+        let name = spec
+            .storage_class_name
+            .as_ref()
+            .filter(|name| !name.is_empty() && spec.volume_name.is_none());
         let Some(name) = name else { return Some(VolumeProblem::NoVolume) };
         let Some(class) = read::<StorageClass>(self.cluster, "", name) else {
             return Some(VolumeProblem::ClassMissing(name.clone()));
@@ -97,58 +123,88 @@ impl VolumeChain<'_> {
             _ if is_delayed && self.user.is_none() => Some(VolumeProblem::AwaitsConsumer),
             "kubernetes.io/no-provisioner" => Some(VolumeProblem::NoVolume),
             _ if is_delayed => Some(VolumeProblem::Unscheduled),
-            driver => self.missing_driver(driver).or_else(|| Some(VolumeProblem::Provisioning(driver.to_owned()))),
+            driver => self
+                .missing_driver(driver)
+                .or_else(|| Some(VolumeProblem::Provisioning(driver.to_owned()))),
         }
     }
 
     fn missing_driver(&self, name: &str) -> Option<VolumeProblem> {
-        let is_installed = |driver| driver == Driver::BuiltIn || read::<CSIDriver>(self.cluster, "", name).is_some();
-        (!Driver::named(name).is_some_and(is_installed)).then(|| VolumeProblem::DriverMissing(name.to_owned()))
+        let is_installed = |driver| {
+            driver == Driver::BuiltIn || read::<CSIDriver>(self.cluster, "", name).is_some()
+        };
+        (!Driver::named(name).is_some_and(is_installed))
+            .then(|| VolumeProblem::DriverMissing(name.to_owned()))
     }
 
     fn volume_problem(&self) -> Option<VolumeProblem> {
-        let Some(volume) = &self.spec else { return RemovedType::of_inline(self.user?.1).map(VolumeProblem::Removed) };
+        let Some(volume) = &self.spec else {
+            return RemovedType::of_inline(self.user?.1).map(VolumeProblem::Removed);
+        };
         if matches!(self.persistent.as_deref().and_then(phase_of), Some("Released" | "Failed")) {
             return Some(VolumeProblem::Released);
         }
         RemovedType::of_persistent(&volume.spec)
             .map(VolumeProblem::Removed)
             .or_else(|| self.missing_driver(&volume.spec.csi.as_ref()?.driver))
-            .or_else(|| (!self.cluster.disks().is_available(&volume.disk()?)).then_some(VolumeProblem::DiskMissing))
+            .or_else(|| {
+                (!self.cluster.disks().is_available(&volume.disk()?))
+                    .then_some(VolumeProblem::DiskMissing)
+            })
     }
 
     fn node_problem(&self, pod: &Pod) -> Option<VolumeProblem> {
-        let Some(node) = self.pod_node() else { return self.pinned().or(Some(VolumeProblem::Unscheduled)) };
+        let Some(node) = self.pod_node() else {
+            return self.pinned().or(Some(VolumeProblem::Unscheduled));
+        };
         let holder = self.holder();
-        let is_attached = holder.as_ref().is_some_and(|holder| holder.metadata.name == node.metadata.name);
-        let Some(volume) = self.spec.as_ref().filter(|volume| volume.device().is_some() && !is_attached) else {
+        let is_attached =
+            holder.as_ref().is_some_and(|holder| holder.metadata.name == node.metadata.name);
+        let Some(volume) =
+            self.spec.as_ref().filter(|volume| volume.device().is_some() && !is_attached)
+        else {
             return self.awaits_mount(pod).then_some(VolumeProblem::Mounting);
         };
-        let zone =
-            self.disk().and_then(|disk| disk.zone.as_deref()).filter(|_| volume.driver() != Some(Driver::BuiltIn));
+        let zone = self
+            .disk()
+            .and_then(|disk| disk.zone.as_deref())
+            .filter(|_| volume.driver() != Some(Driver::BuiltIn));
         if let Some(zone) = zone.filter(|zone| node.metadata.label(ZONE_LABEL) != Some(zone)) {
             return Some(VolumeProblem::OtherZone(zone.to_owned()));
         }
         Some(match holder.filter(|_| !volume.allows_multi_attach()) {
-            Some(holder) if is_ready(&holder) => VolumeProblem::HeldBy(holder.metadata.name().to_owned()),
+            Some(holder) if is_ready(&holder) => {
+                VolumeProblem::HeldBy(holder.metadata.name().to_owned())
+            }
             Some(holder) => VolumeProblem::HeldByUnhealthy(holder.metadata.name().to_owned()),
             None => VolumeProblem::Attaching,
         })
     }
 
     fn pinned(&self) -> Option<VolumeProblem> {
-        let terms =
-            NodeTerms::new(&self.spec.as_ref()?.spec.node_affinity.as_ref()?.required.as_ref()?.node_selector_terms);
-        let nodes = self.nodes.iter().filter(|node| terms.matches(node.name(), node.meta().label_map()));
+        let terms = NodeTerms::new(
+            &self
+                .spec
+                .as_ref()?
+                .spec
+                .node_affinity
+                .as_ref()?
+                .required
+                .as_ref()?
+                .node_selector_terms,
+        );
+        let nodes =
+            self.nodes.iter().filter(|node| terms.matches(node.name(), node.meta().label_map()));
         Some(VolumeProblem::Pinned(nodes.map(|node| node.name().to_owned()).collect()))
     }
 
     fn awaits_mount(&self, pod: &Pod) -> bool {
-        let mut workers = self.cluster.node(pod.node_name()).into_iter().flat_map(|node| node.kubelet.workers());
+        let mut workers =
+            self.cluster.node(pod.node_name()).into_iter().flat_map(|node| node.kubelet.workers());
         let worker = workers.find(|worker| worker.pod.metadata.has_same_uid(&pod.metadata));
-        worker
-            .zip(self.user)
-            .is_none_or(|(worker, (_, volume))| !worker.volumes.mounted.contains_key(volume.name.as_str()))
+        worker.zip(self.user).is_none_or(|(worker, (_, volume))| {
+            !worker.volumes.mounted.contains_key(volume.name.as_str())
+        })
     }
 
     fn space_problem(&self) -> Option<VolumeProblem> {

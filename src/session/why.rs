@@ -1,5 +1,5 @@
-//! Explains the present state of an object: the causes of its last change, what it waits for, and what would have to be
-//! different.
+//! Explains the present state of an object: the causes of its last change, what it waits for, and
+//! what would have to be different.
 
 use std::sync::Arc;
 
@@ -14,8 +14,8 @@ use podlab_scheduler::{Counterfactual, PreemptionInfo};
 use super::refusal::{Refusal, refusals};
 use super::status_summary::{AbsentComponent, absent_component, status_summary};
 
-/// Why an object is in its present state. Messages of Kubernetes are strings; everything else is data, which the screens
-/// translate.
+/// Why an object is in its present state. Messages of Kubernetes are strings; everything else is
+/// data, which the screens translate.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Why {
     /// The status of the object in one sentence, in the words of Kubernetes.
@@ -30,8 +30,8 @@ pub struct Why {
     pub counterfactuals: Vec<Counterfactual>,
     /// The preemption for this Pod, or in which it was a victim, and the Pod that it was made for.
     pub room: Option<(String, Arc<PreemptionInfo>)>,
-    /// The Pods of the same owner in the order in which a scale-down deletes them, each with the reason why it comes before the
-    /// next one.
+    /// The Pods of the same owner in the order in which a scale-down deletes them, each with the
+    /// reason why it comes before the next one.
     pub order: Vec<(String, Option<DeletionCriterion>)>,
     /// The rules that denied a request for this object.
     pub refusals: Vec<Refusal>,
@@ -81,7 +81,8 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         if pod.node_name().is_empty() {
             why.counterfactuals = cluster.counterfactuals(pod);
         }
-        let is_about_room = pod.condition("DisruptionTarget").is_some() || pod.status.nominated_node_name.is_some();
+        let is_about_room =
+            pod.condition("DisruptionTarget").is_some() || pod.status.nominated_node_name.is_some();
         why.room = if is_about_room { cluster.recent_preemption(key) } else { None };
         why.signals = signals(cluster, key);
     }
@@ -97,9 +98,9 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
 fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
     let mut signals = Vec::new();
     for machine in cluster.nodes().iter().map(|node| &node.machine) {
-        let own = machine
-            .sandboxes()
-            .filter(|sandbox| *sandbox.config.namespace == *key.namespace && *sandbox.config.name == *key.name);
+        let own = machine.sandboxes().filter(|sandbox| {
+            *sandbox.config.namespace == *key.namespace && *sandbox.config.name == *key.name
+        });
         for sandbox in own.map(|sandbox| sandbox.id) {
             let containers = machine.containers().filter(|container| container.sandbox == sandbox);
             let records = containers.flat_map(|container| machine.signal_records(container.id));

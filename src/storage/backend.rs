@@ -3,8 +3,8 @@
 //! Models `pkg/volume/plugins.go`.
 
 use podlab_machine::{
-    ContainerId, Machine, MountedVolume, VolumeCleanup, VolumeError, VolumeHandle, VolumeObjects, VolumeOptions,
-    VolumePlugins, VolumeRequest,
+    ContainerId, Machine, MountedVolume, VolumeCleanup, VolumeError, VolumeHandle, VolumeObjects,
+    VolumeOptions, VolumePlugins, VolumeRequest,
 };
 use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolumeClaim, Volume};
@@ -74,7 +74,11 @@ impl VolumePlugins for VolumeBackend {
         Err(unsupported_volume_error(volume))
     }
 
-    fn advice(&self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects) -> Option<String> {
+    fn advice(
+        &self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+    ) -> Option<String> {
         if let Some(removed) = RemovedType::of_inline(request.volume) {
             return Some(removed.advice());
         }
@@ -82,7 +86,9 @@ impl VolumePlugins for VolumeBackend {
             Some(name) => claim::resolve(request, &name, objects).ok()?.1,
             None => VolumeSpec::inline(request.volume)?,
         };
-        RemovedType::of_persistent(&volume.spec).map(RemovedType::advice).or_else(|| remote::advice(&volume, objects))
+        RemovedType::of_persistent(&volume.spec)
+            .map(RemovedType::advice)
+            .or_else(|| remote::advice(&volume, objects))
     }
 
     fn expand(
@@ -91,24 +97,40 @@ impl VolumePlugins for VolumeBackend {
         objects: &mut dyn VolumeObjects,
         machine: &mut Machine,
     ) -> Option<PersistentVolumeClaim> {
-        let (claim, volume) = claim::resolve(request, &name_for(request.pod, request.volume)?, objects).ok()?;
+        let (claim, volume) =
+            claim::resolve(request, &name_for(request.pod, request.volume)?, objects).ok()?;
         let expanded = finish_on_node(&claim, &volume, &mut self.disks)?;
         self.disks.sync(machine);
         Some(expanded)
     }
 
-    fn node_plugin(&self, container: ContainerId, zone: Option<&str>, machine: &Machine) -> Option<CSINodeDriver> {
-        Some(Driver::in_container(container, Service::Node, machine)?.node_info(&machine.config().name, zone))
+    fn node_plugin(
+        &self,
+        container: ContainerId,
+        zone: Option<&str>,
+        machine: &Machine,
+    ) -> Option<CSINodeDriver> {
+        Some(
+            Driver::in_container(container, Service::Node, machine)?
+                .node_info(&machine.config().name, zone),
+        )
     }
 
-    fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) {
+    fn refresh(
+        &mut self,
+        request: &VolumeRequest<'_>,
+        objects: &mut dyn VolumeObjects,
+        machine: &mut Machine,
+    ) {
         // If the source object was deleted, keep the files, as the kubelet does.
-        if let Ok(payload) = payload::build(request, objects, &mut self.contents, &self.signing_key) {
+        if let Ok(payload) = payload::build(request, objects, &mut self.contents, &self.signing_key)
+        {
             let handle = empty_dir::handle(request);
             let mut fresh = atomic_writer::directory(payload, request.now);
             fs_group::apply(request, &mut fresh, true);
-            let is_same =
-                machine.volume(&handle).is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));
+            let is_same = machine
+                .volume(&handle)
+                .is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));
             if !is_same {
                 machine.update_volume(&handle, fresh);
             }
@@ -123,8 +145,9 @@ impl VolumePlugins for VolumeBackend {
         machine: &mut Machine,
     ) -> bool {
         let VolumeCleanup::Pod(handle) = &mounted.cleanup else { return false };
-        let Some(contents) =
-            machine.volume(handle).and_then(|volume| atomic_writer::copy_sub_path(&volume.directory, path))
+        let Some(contents) = machine
+            .volume(handle)
+            .and_then(|volume| atomic_writer::copy_sub_path(&volume.directory, path))
         else {
             return false;
         };
@@ -151,5 +174,7 @@ fn unsupported_volume_error(volume: &Volume) -> VolumeError {
     if let Some(removed) = RemovedType::of_inline(volume) {
         return removed.error(name);
     }
-    VolumeError::NotModelled(format!("volume \"{name}\" is of a type that is not modelled; the Pod waits for it"))
+    VolumeError::NotModelled(format!(
+        "volume \"{name}\" is of a type that is not modelled; the Pod waits for it"
+    ))
 }

@@ -1,4 +1,5 @@
-//! The storage outside the nodes: cloud disks, iSCSI LUNs, NFS exports and snapshots. It outlives containers, Pods and nodes.
+//! The storage outside the nodes: cloud disks, iSCSI LUNs, NFS exports and snapshots. It outlives
+//! containers, Pods and nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,7 +16,9 @@ use podlab_model::metav1::WireQuantity;
 const DEFAULT_SIZE: u64 = 10 << 30;
 
 /// The system that provides a disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "camelCase")]
 pub enum DiskType {
     /// A disk of the CSI driver `podlab.dev/disk`.
@@ -64,7 +67,9 @@ impl Disk {
             return Self { contents: Directory::with_mode(0o777), capacity: size, zone: None };
         }
         let mut contents = Directory::with_mode(0o755);
-        contents.put(&["lost+found"], Node::Directory(Directory::with_mode(0o700))).expect("the root is a directory");
+        contents
+            .put(&["lost+found"], Node::Directory(Directory::with_mode(0o700)))
+            .expect("the root is a directory");
         Self { contents, capacity: size.or(Some(DEFAULT_SIZE)), zone: zone.map(str::to_owned) }
     }
 }
@@ -96,7 +101,8 @@ struct Mount {
 #[derive(Clone, Debug, Default)]
 pub struct Disks {
     disks: BTreeMap<DiskId, Disk>,
-    /// Of the other types, a disk exists as soon as it is named, so that manifests from elsewhere work unchanged.
+    /// Of the other types, a disk exists as soon as it is named, so that manifests from elsewhere
+    /// work unchanged.
     declared_types: BTreeSet<DiskType>,
     destroyed: BTreeSet<DiskId>,
     /// By the name of their VolumeAttachment.
@@ -108,7 +114,8 @@ pub struct Disks {
 }
 
 impl Disks {
-    /// Adds a disk of the scenario. From now on, no other disk of its type exists unless it is declared or provisioned.
+    /// Adds a disk of the scenario. From now on, no other disk of its type exists unless it is
+    /// declared or provisioned.
     pub fn declare(&mut self, id: DiskId, disk: Disk) {
         self.declared_types.insert(id.type_);
         self.create(id, disk);
@@ -122,11 +129,17 @@ impl Disks {
     /// Whether the disk exists, or will as soon as it is used.
     #[must_use]
     pub fn is_available(&self, id: &DiskId) -> bool {
-        self.disks.contains_key(id) || !(self.declared_types.contains(&id.type_) || self.destroyed.contains(id))
+        self.disks.contains_key(id)
+            || !(self.declared_types.contains(&id.type_) || self.destroyed.contains(id))
     }
 
     /// Creates an available disk at its first use.
-    pub(crate) fn open(&mut self, id: &DiskId, size: Option<u64>, zone: Option<&str>) -> Option<&Disk> {
+    pub(crate) fn open(
+        &mut self,
+        id: &DiskId,
+        size: Option<u64>,
+        zone: Option<&str>,
+    ) -> Option<&Disk> {
         if self.is_available(id) {
             self.create(id.clone(), Disk::formatted(id.type_, size, zone));
         }
@@ -154,19 +167,28 @@ impl Disks {
         }
     }
 
-    pub(crate) fn attachments_of<'a>(&'a self, id: &'a DiskId) -> impl Iterator<Item = &'a Attachment> {
+    pub(crate) fn attachments_of<'a>(
+        &'a self,
+        id: &'a DiskId,
+    ) -> impl Iterator<Item = &'a Attachment> {
         self.attachments.values().filter(move |attachment| attachment.disk == *id)
     }
 
     /// `zone` is that of the node. podlab's own disks leave zones and access modes to Kubernetes.
-    pub(crate) fn attach(&mut self, name: &str, new: Attachment, zone: Option<&str>) -> Result<(), AttachError> {
+    pub(crate) fn attach(
+        &mut self,
+        name: &str,
+        new: Attachment,
+        zone: Option<&str>,
+    ) -> Result<(), AttachError> {
         let disk = self.disk(&new.disk).ok_or(AttachError::NotFound)?;
         if new.disk.type_ != DiskType::Disk {
             if let Some(own) = disk.zone.as_deref().filter(|own| Some(*own) != zone) {
                 return Err(AttachError::OtherZone(own.to_owned()));
             }
             let can_share = new.disk.type_ == DiskType::GcePersistentDisk && new.is_read_only;
-            let conflicts = |other: &&Attachment| other.node != new.node && !(can_share && other.is_read_only);
+            let conflicts =
+                |other: &&Attachment| other.node != new.node && !(can_share && other.is_read_only);
             if let Some(other) = self.attachments_of(&new.disk).find(conflicts) {
                 return Err(AttachError::InUse(other.node.clone()));
             }
@@ -188,8 +210,10 @@ impl Disks {
     /// What the snapshots, and the disks that no machine has mounted, take of the host's memory.
     #[must_use]
     pub fn detached_bytes(&self) -> u64 {
-        let mounted: BTreeSet<&DiskId> = self.mounts.values().flat_map(BTreeMap::values).map(|it| &it.disk).collect();
-        let detached = self.disks.iter().filter(|(id, _)| !mounted.contains(id)).map(|(_, disk)| disk);
+        let mounted: BTreeSet<&DiskId> =
+            self.mounts.values().flat_map(BTreeMap::values).map(|it| &it.disk).collect();
+        let detached =
+            self.disks.iter().filter(|(id, _)| !mounted.contains(id)).map(|(_, disk)| disk);
 
         let mut census = Census::default();
         for disk in detached.chain(self.snapshots.values()) {
@@ -199,7 +223,12 @@ impl Disks {
     }
 
     /// Adds a user on this machine. The first one copies the disk's contents to the machine.
-    pub(crate) fn connect(&mut self, id: &DiskId, user: &Arc<str>, machine: &mut Machine) -> Option<VolumeHandle> {
+    pub(crate) fn connect(
+        &mut self,
+        id: &DiskId,
+        user: &Arc<str>,
+        machine: &mut Machine,
+    ) -> Option<VolumeHandle> {
         self.sync(machine);
         let disk = self.disks.get(id)?;
         let handle = VolumeHandle::new(&format!("{:?}/{}", id.type_, id.name));
@@ -213,7 +242,12 @@ impl Disks {
     }
 
     /// Removes a user on this machine. The last one takes the volume off the machine.
-    pub(crate) fn disconnect(&mut self, handle: &VolumeHandle, user: &Arc<str>, machine: &mut Machine) {
+    pub(crate) fn disconnect(
+        &mut self,
+        handle: &VolumeHandle,
+        user: &Arc<str>,
+        machine: &mut Machine,
+    ) {
         self.sync(machine);
         let Some(mounts) = self.mounts.get_mut(&machine.config().name) else { return };
         if let Some(mount) = mounts.get_mut(handle) {
@@ -226,15 +260,20 @@ impl Disks {
         machine.detach_volume(handle);
     }
 
-    /// Copies a machine's writes to its disks, and other machines' writes on shared disks to it. Call it before and after the
-    /// machine runs, so that it never writes to an outdated copy.
+    /// Copies a machine's writes to its disks, and other machines' writes on shared disks to it.
+    /// Call it before and after the machine runs, so that it never writes to an outdated copy.
     pub fn sync(&mut self, machine: &mut Machine) {
         for (handle, mount) in self.mounts.get_mut(&machine.config().name).into_iter().flatten() {
-            let Some((disk, volume)) = self.disks.get_mut(&mount.disk).zip(machine.volume(handle)) else { continue };
+            let Some((disk, volume)) = self.disks.get_mut(&mount.disk).zip(machine.volume(handle))
+            else {
+                continue;
+            };
             if !volume.directory.is_same_as(&mount.last_synced) {
                 disk.contents = volume.directory.clone();
             }
-            if !volume.directory.is_same_as(&disk.contents) || volume.options.size_limit != disk.capacity {
+            if !volume.directory.is_same_as(&disk.contents)
+                || volume.options.size_limit != disk.capacity
+            {
                 copy_to(machine, handle, disk);
             }
             mount.last_synced = disk.contents.clone();

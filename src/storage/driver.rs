@@ -1,6 +1,8 @@
-//! The CSI drivers and what differs between them: names, identifiers, limits, latencies and error texts.
+//! The CSI drivers and what differs between them: names, identifiers, limits, latencies and error
+//! texts.
 //!
-//! Sources: `kubernetes-sigs/gcp-compute-persistent-disk-csi-driver` and `kubernetes-sigs/aws-ebs-csi-driver`.
+//! Sources:
+//! `kubernetes-sigs/gcp-compute-persistent-disk-csi-driver` and `kubernetes-sigs/aws-ebs-csi-driver`.
 
 use sha2::{Digest, Sha256};
 
@@ -57,9 +59,14 @@ impl Driver {
         }
     }
 
-    /// The driver that a running container serves as. Its image names it as its component; its arguments choose the service.
+    /// The driver that a running container serves as. Its image names it as its component; its
+    /// arguments choose the service.
     #[must_use]
-    pub fn in_container(container: ContainerId, service: Service, machine: &Machine) -> Option<Self> {
+    pub fn in_container(
+        container: ContainerId,
+        service: Service,
+        machine: &Machine,
+    ) -> Option<Self> {
         let driver = Self::named(machine.component_of(container)?)?;
         let disabling = match service {
             Service::Controller => ["node", "--run-controller-service=false"],
@@ -71,7 +78,9 @@ impl Driver {
 
     pub(crate) fn runs_on(self, machine: &Machine) -> bool {
         let mut containers = machine.sandboxes().flat_map(|sandbox| sandbox.containers.values());
-        self == Self::BuiltIn || containers.any(|one| Self::in_container(one.id, Service::Node, machine) == Some(self))
+        self == Self::BuiltIn
+            || containers
+                .any(|one| Self::in_container(one.id, Service::Node, machine) == Some(self))
     }
 
     pub(crate) fn disk(self, handle: &str) -> DiskId {
@@ -106,12 +115,17 @@ impl Driver {
         }
     }
 
-    /// The answer to `NodeGetInfo`. The limits are those of a GCE machine with dedicated cores and of an EC2 Nitro instance.
+    /// The answer to `NodeGetInfo`. The limits are those of a GCE machine with dedicated cores and
+    /// of an EC2 Nitro instance.
     pub(crate) fn node_info(self, node: &str, zone: Option<&str>) -> CSINodeDriver {
         let (node_id, count, keys) = match self {
             Self::BuiltIn => (node.to_owned(), None, vec![ZONE_LABEL]),
-            Self::GcePd => (gce_resource(zone, "instances", node), Some(127), vec![self.topology_key()]),
-            Self::AwsEbs => (aws_id("i", node), Some(26), vec!["topology.ebs.csi.aws.com/zone", ZONE_LABEL]),
+            Self::GcePd => {
+                (gce_resource(zone, "instances", node), Some(127), vec![self.topology_key()])
+            }
+            Self::AwsEbs => {
+                (aws_id("i", node), Some(26), vec!["topology.ebs.csi.aws.com/zone", ZONE_LABEL])
+            }
         };
         CSINodeDriver {
             name: self.name().to_owned(),
@@ -127,16 +141,24 @@ impl Driver {
 
     /// Cloud disks come in whole GiB.
     pub(crate) fn round_up(self, size: &WireQuantity) -> WireQuantity {
-        if self == Self::BuiltIn { size.clone() } else { WireQuantity(format!("{}Gi", bytes(size).div_ceil(1 << 30))) }
+        if self == Self::BuiltIn {
+            size.clone()
+        } else {
+            WireQuantity(format!("{}Gi", bytes(size).div_ceil(1 << 30)))
+        }
     }
 
     /// Why `CreateVolume` refuses an access mode.
     pub(crate) fn access_mode_error(self, mode: &str) -> Option<String> {
-        let aws =
-            |name| format!("Volume capabilities {name} not supported. Only AccessModes[ReadWriteOnce] supported.");
+        let aws = |name| {
+            format!(
+                "Volume capabilities {name} not supported. Only AccessModes[ReadWriteOnce] supported."
+            )
+        };
         let text = match (self, mode) {
             (Self::GcePd, "ReadWriteMany") => {
-                "VolumeCapabilities is invalid: specified multi writer with mount access type".to_owned()
+                "VolumeCapabilities is invalid: specified multi writer with mount access type"
+                    .to_owned()
             }
             (Self::AwsEbs, "ReadWriteMany") => aws("MULTI_NODE_MULTI_WRITER"),
             (Self::AwsEbs, "ReadOnlyMany") => aws("MULTI_NODE_READER_ONLY"),
@@ -146,7 +168,13 @@ impl Driver {
     }
 
     /// How `ControllerPublishVolume` words a refusal. `zone` is that of `node`.
-    pub(crate) fn attach_error(self, error: &AttachError, handle: &str, node: &str, zone: Option<&str>) -> String {
+    pub(crate) fn attach_error(
+        self,
+        error: &AttachError,
+        handle: &str,
+        node: &str,
+        zone: Option<&str>,
+    ) -> String {
         match self {
             Self::BuiltIn => not_found(handle),
             Self::GcePd => gce_attach_error(error, handle, zone),
@@ -174,17 +202,23 @@ fn gce_attach_error(error: &AttachError, handle: &str, zone: Option<&str>) -> St
             gce_resource(zone, "instances", holder)
         ),
     };
-    let text = format!("Failed to Attach: failed cloud service attach disk call: googleapi: Error 400: {detail}");
+    let text = format!(
+        "Failed to Attach: failed cloud service attach disk call: googleapi: Error 400: {detail}"
+    );
     rpc_error("InvalidArgument", &text)
 }
 
 fn aws_attach_error(error: &AttachError, volume: &str, instance: &str) -> String {
     let detail = match error {
-        AttachError::NotFound => format!("InvalidVolume.NotFound: The volume '{volume}' does not exist."),
+        AttachError::NotFound => {
+            format!("InvalidVolume.NotFound: The volume '{volume}' does not exist.")
+        }
         AttachError::OtherZone(_) => format!(
             "InvalidVolume.ZoneMismatch: The volume '{volume}' is not in the same availability zone as instance '{instance}'"
         ),
-        AttachError::InUse(_) => format!("VolumeInUse: {volume} is already attached to an instance"),
+        AttachError::InUse(_) => {
+            format!("VolumeInUse: {volume} is already attached to an instance")
+        }
     };
     let action = format!("attach volume \"{volume}\" to node \"{instance}\"");
     rpc_error("Internal", &format!("Could not {action}: could not {action}: {detail}"))

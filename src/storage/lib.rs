@@ -1,16 +1,18 @@
 //! Storage: provisioning, attaching, mounting, expanding and snapshotting volumes.
 //!
-//! Inputs: the kubelet's volume requests (to [`VolumeBackend`], through [`VolumePlugins`](podlab_machine::VolumePlugins)), and
-//! watches (by each [`ControllerProcess`] and by the attach/detach controller in kube-controller-manager). Outputs: mounts,
+//! Inputs: the kubelet's volume requests (to [`VolumeBackend`], through
+//! [`VolumePlugins`](podlab_machine::VolumePlugins)), and watches (by each [`ControllerProcess`]
+//! and by the attach/detach controller in kube-controller-manager). Outputs: mounts,
 //! `PersistentVolume`s, `VolumeAttachment`s, snapshots, `node.status.volumesAttached`, events.
 //!
-//! **Invariants.** Data on the [`Disks`] outlives containers, Pods and nodes. A disk with a single-node access mode is attached
-//! to at most one node at a time, and a node's writes no longer reach a CSI disk that was detached from it.
+//! **Invariants.** Data on the [`Disks`] outlives containers, Pods and nodes. A disk with a
+//! single-node access mode is attached to at most one node at a time, and a node's writes no longer
+//! reach a CSI disk that was detached from it.
 //!
 //! **Not modelled.** Block volumes, fibre channel, I/O errors, slow or failing file servers.
 //!
-//! Reading order: [`disks`], [`disk_spec`], [`volume_spec`], [`backend`], [`plugin`], [`attach_detach`], [`driver`], [`process`],
-//! `sidecar`, `snapshot`.
+//! Reading order: [`disks`], [`disk_spec`], [`volume_spec`], [`backend`], [`plugin`],
+//! [`attach_detach`], [`driver`], [`process`], `sidecar`, `snapshot`.
 
 pub mod attach_detach;
 pub mod backend;

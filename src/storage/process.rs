@@ -1,4 +1,5 @@
-//! A process that runs one storage controller: that of a CSI driver with its sidecars, or the snapshot controller.
+//! A process that runs one storage controller: that of a CSI driver with its sidecars, or the
+//! snapshot controller.
 
 use podlab_client::{Caches, Ctx, Delta, Incoming, Informer, Runner};
 use podlab_model::Kind;
@@ -21,10 +22,16 @@ pub struct ControllerProcess {
 }
 
 impl ControllerProcess {
-    /// The driver of every cluster. It watches attachments and snapshots only once there is a volume.
+    /// The driver of every cluster. It watches attachments and snapshots only once there is a
+    /// volume.
     #[must_use]
     pub fn built_in() -> Self {
-        let caches = Caches::of([Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::StorageClass, Kind::Node]);
+        let caches = Caches::of([
+            Kind::PersistentVolumeClaim,
+            Kind::PersistentVolume,
+            Kind::StorageClass,
+            Kind::Node,
+        ]);
         let process = Self::driver(Driver::BuiltIn);
         Self { caches, runner: process.runner.with_account(), ..process }
     }
@@ -57,7 +64,8 @@ impl ControllerProcess {
         }
     }
 
-    /// Custom kinds count too: a snapshot that is not listed yet must not be taken for a missing one.
+    /// Custom kinds count too: a snapshot that is not listed yet must not be taken for a missing
+    /// one.
     fn synced_informers(&mut self) -> usize {
         self.caches.informers_mut().filter(|informer| informer.has_synced()).count()
     }
@@ -101,7 +109,9 @@ impl ControllerProcess {
             is_served.then(|| kinds_of(definition).into_iter().next())?
         };
         let (old, new) = (snapshot_kind(&delta.old), snapshot_kind(&delta.new));
-        if let Some(mut informer) = old.filter(|_| old != new).and_then(|kind| self.caches.take(kind)) {
+        if let Some(mut informer) =
+            old.filter(|_| old != new).and_then(|kind| self.caches.take(kind))
+        {
             informer.stop(ctx);
         }
         if let Some(kind) = new {

@@ -1,9 +1,12 @@
-//! A volume as the plugins see it, whether a Pod names it directly or through a claim, and after CSI migration.
+//! A volume as the plugins see it, whether a Pod names it directly or through a claim, and after
+//! CSI migration.
 //!
 //! Models `Spec` in `pkg/volume/plugins.go`.
 
 use podlab_model::Meta;
-use podlab_model::core::{ISCSIPersistentVolumeSource, PersistentVolume, PersistentVolumeSpec, Volume};
+use podlab_model::core::{
+    ISCSIPersistentVolumeSource, PersistentVolume, PersistentVolumeSpec, Volume,
+};
 use podlab_model::csi_migration::{self, GCE_PD_DRIVER, disk_name};
 use podlab_model::storage::VolumeAttachment;
 
@@ -37,12 +40,19 @@ impl VolumeSpec {
             read_only: source.read_only,
             ..ISCSIPersistentVolumeSource::default()
         });
-        let name = csi.as_ref().map(|csi| format!("{}-{}", csi.driver, disk_name(&csi.volume_handle)));
+        let name =
+            csi.as_ref().map(|csi| format!("{}-{}", csi.driver, disk_name(&csi.volume_handle)));
         let access_modes = csi.as_ref().map(|csi| {
             let is_shared = csi.driver == GCE_PD_DRIVER && csi.read_only == Some(true);
             vec![if is_shared { "ReadOnlyMany" } else { "ReadWriteOnce" }.to_owned()]
         });
-        let spec = PersistentVolumeSpec { csi, iscsi, nfs: volume.nfs.clone(), access_modes, ..Default::default() };
+        let spec = PersistentVolumeSpec {
+            csi,
+            iscsi,
+            nfs: volume.nfs.clone(),
+            access_modes,
+            ..Default::default()
+        };
         Some(Self { name: name.unwrap_or_else(|| volume.name.clone()), spec, is_inline: true })
     }
 
@@ -56,12 +66,14 @@ impl VolumeSpec {
     pub(crate) fn of_attachment(attachment: &VolumeAttachment, caches: &Caches) -> Option<Self> {
         let source = &attachment.spec.source;
         match &source.inline_volume_spec {
-            Some(spec) => {
-                Some(Self { name: attachment.metadata.name().to_owned(), spec: spec.clone(), is_inline: true })
-            }
-            None => {
-                Some(Self::persistent(caches.get::<PersistentVolume>("", source.persistent_volume_name.as_ref()?)?))
-            }
+            Some(spec) => Some(Self {
+                name: attachment.metadata.name().to_owned(),
+                spec: spec.clone(),
+                is_inline: true,
+            }),
+            None => Some(Self::persistent(
+                caches.get::<PersistentVolume>("", source.persistent_volume_name.as_ref()?)?,
+            )),
         }
     }
 
@@ -82,19 +94,29 @@ impl VolumeSpec {
         Driver::named(&self.spec.csi.as_ref()?.driver)
     }
 
-    /// The name in `node.status.volumesAttached`; `None` for a type that is never attached. Source: `GetUniqueVolumeName`.
+    /// The name in `node.status.volumesAttached`; `None` for a type that is never attached. Source:
+    /// `GetUniqueVolumeName`.
     #[must_use]
     pub fn device(&self) -> Option<String> {
         if let Some(iscsi) = &self.spec.iscsi {
-            return Some(format!("kubernetes.io/iscsi/{}:{}:{}", iscsi.target_portal, iscsi.iqn, iscsi.lun));
+            return Some(format!(
+                "kubernetes.io/iscsi/{}:{}:{}",
+                iscsi.target_portal, iscsi.iqn, iscsi.lun
+            ));
         }
-        self.spec.csi.as_ref().map(|csi| format!("{CSI_PREFIX}{}^{}", csi.driver, csi.volume_handle))
+        self.spec
+            .csi
+            .as_ref()
+            .map(|csi| format!("{CSI_PREFIX}{}^{}", csi.driver, csi.volume_handle))
     }
 
     /// Source: `IsMultiAttachAllowed` in `pkg/volume/util`.
     #[must_use]
     pub fn allows_multi_attach(&self) -> bool {
-        self.spec.access_modes.as_ref().is_none_or(|modes| modes.iter().any(|mode| mode.ends_with("Many")))
+        self.spec
+            .access_modes
+            .as_ref()
+            .is_none_or(|modes| modes.iter().any(|mode| mode.ends_with("Many")))
     }
 
     pub(crate) fn is_read_only(&self) -> bool {
@@ -109,7 +131,8 @@ impl VolumeSpec {
     }
 }
 
-/// The name of the VolumeAttachment of a CSI device. Source: `getAttachmentName` in `pkg/volume/csi`.
+/// The name of the VolumeAttachment of a CSI device. Source: `getAttachmentName` in
+/// `pkg/volume/csi`.
 #[must_use]
 pub fn attachment_name(device: &str, node: &str) -> Option<String> {
     let (driver, handle) = device.strip_prefix(CSI_PREFIX)?.split_once('^')?;

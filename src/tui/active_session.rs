@@ -1,4 +1,5 @@
-//! The session that is being played, with its console, caches and fork; and the commands that change its time.
+//! The session that is being played, with its console, caches and fork; and the commands that
+//! change its time.
 
 use podlab_engine::SimDuration;
 use podlab_session::Session;
@@ -44,7 +45,8 @@ impl ActiveSession {
         active
     }
 
-    /// Takes a later state of a session that is played elsewhere. An instant of the past stays in view.
+    /// Takes a later state of a session that is played elsewhere. An instant of the past stays in
+    /// view.
     pub fn replace(&mut self, mut session: Session) {
         session.look_as(&self.session);
         (self.console, self.session) = (Console::of(&session), session);
@@ -64,7 +66,9 @@ impl ActiveSession {
     /// Advances both copies with wall time; returns whether anything happened.
     pub fn tick(&mut self, wall_micros: u64) -> bool {
         let happened = self.session.tick(wall_micros);
-        if let Some(other) = self.other.as_mut().filter(|other| other.present() < self.session.present()) {
+        if let Some(other) =
+            self.other.as_mut().filter(|other| other.present() < self.session.present())
+        {
             other.run_until(self.session.present());
         }
         happened

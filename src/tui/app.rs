@@ -32,7 +32,8 @@ pub struct App {
     pub(super) sessions_opened: u64,
     pub(super) attempts: Attempts,
     pub(super) class: Option<ClassLink>,
-    /// The open screens: home, then the view of the session, then what was opened from there. The last one is in front.
+    /// The open screens: home, then the view of the session, then what was opened from there. The
+    /// last one is in front.
     pub(super) stack: Vec<Box<dyn Screen>>,
     pub(super) view: Option<View>,
     /// The message in the last line.
@@ -112,7 +113,8 @@ impl App {
         self.host.close_connections();
         self.notifier = LessonNotifier::of(session.lesson());
         self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
-        let is_persistent = !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
+        let is_persistent =
+            !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
         self.sessions_opened += 1;
         self.active = Some(ActiveSession::new(session));
         self.is_dirty = true;
@@ -169,7 +171,10 @@ impl App {
     pub fn on(&mut self, event: impl Into<Event>) {
         match event.into() {
             Event::Resize(width, height) => self.area = Rect::new(0, 0, width, height),
-            Event::Key(key) if self.attempts.loading.is_some() && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
+            Event::Key(key)
+                if self.attempts.loading.is_some()
+                    && (key.code == KeyCode::Esc || key.modifiers.ctrl) =>
+            {
                 self.cancel_loading();
             }
             _ if self.attempts.loading.is_some() => return,
@@ -191,7 +196,9 @@ impl App {
         }
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
-        let Some(active) = self.active.as_mut().filter(|active| active.is_running()) else { return };
+        let Some(active) = self.active.as_mut().filter(|active| active.is_running()) else {
+            return;
+        };
         active.tick(wall_micros);
         self.save_attempt(wall_micros);
         self.early_command.take_if(|early| early.expires_after(wall_micros));
@@ -200,13 +207,14 @@ impl App {
         self.settle();
     }
 
-    /// Has to be called after every change: updates caches, progress and notifications, opens an editor that kubectl waits for,
-    /// and starts the next queued command.
+    /// Has to be called after every change: updates caches, progress and notifications, opens an
+    /// editor that kubectl waits for, and starts the next queued command.
     pub fn settle(&mut self) {
         let Some(active) = self.active.as_mut() else { return };
         active.console.run_queued(&mut active.session);
         active.refresh();
-        let is_progress = !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
+        let is_progress =
+            !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
         self.notify_lesson_progress();
         self.notify_exceeded_limit();
         if is_progress {
@@ -218,18 +226,27 @@ impl App {
 
     /// Shows a notification when the lesson has progressed and its story is not in front.
     fn notify_lesson_progress(&mut self) {
-        let Some(active) = self.active.as_ref().filter(|active| !active.session.is_in_the_past()) else { return };
+        let Some(active) = self.active.as_ref().filter(|active| !active.session.is_in_the_past())
+        else {
+            return;
+        };
         let lesson = active.session.lesson();
         let mut notifier = self.notifier.since(lesson, &self.locale);
-        let has_more_to_read = notifier
-            .as_ref()
-            .is_some_and(|notification| notification.meaning == Meaning::Good || lesson.assessment().is_some());
+        let has_more_to_read = notifier.as_ref().is_some_and(|notification| {
+            notification.meaning == Meaning::Good || lesson.assessment().is_some()
+        });
         let front = self.front().name();
-        if has_more_to_read && lesson.is_finished() && lesson.assessment().is_none() && self.view == Some(View::Lesson)
+        if has_more_to_read
+            && lesson.is_finished()
+            && lesson.assessment().is_none()
+            && self.view == Some(View::Lesson)
         {
-            notifier = Some(Notification::persistent(self.locale.text("said-solved-here"), Meaning::Good));
+            notifier =
+                Some(Notification::persistent(self.locale.text("said-solved-here"), Meaning::Good));
         }
-        if let Some(notification) = notifier.filter(|_| !matches!(front, ScreenName::Lesson | ScreenName::Tasks)) {
+        if let Some(notification) =
+            notifier.filter(|_| !matches!(front, ScreenName::Lesson | ScreenName::Tasks))
+        {
             self.notification = Some(notification);
         }
         if has_more_to_read {
@@ -237,10 +254,13 @@ impl App {
         }
     }
 
-    /// After a goal is reached, returns from a raised speed to the usual one, so that the next step is not missed.
+    /// After a goal is reached, returns from a raised speed to the usual one, so that the next step
+    /// is not missed.
     fn restore_speed(&mut self) {
         let usual = self.start.speed;
-        if let Some(active) = self.active.as_mut().filter(|active| active.session.pace().speed() > usual) {
+        if let Some(active) =
+            self.active.as_mut().filter(|active| active.session.pace().speed() > usual)
+        {
             active.session.pace_mut().set_speed(usual);
         }
     }
@@ -253,10 +273,14 @@ impl App {
     fn open_editor(&mut self) {
         let Some(active) = self.active.as_ref() else { return };
         let Some(number) = active.console.last_invocation() else { return };
-        let wanted = active.session.cluster().invocation(number).and_then(|running| running.editing());
+        let wanted =
+            active.session.cluster().invocation(number).and_then(|running| running.editing());
         let is_open = self.stack.iter().any(|screen| screen.name() == ScreenName::Editor);
-        if let Some(wanted) = wanted.filter(|_| !is_open && (!self.attempts.is_viewing || self.is_running())) {
-            let editor = screen::editor::Editor::new(EditTarget::Invocation(number), wanted, self.theme);
+        if let Some(wanted) =
+            wanted.filter(|_| !is_open && (!self.attempts.is_viewing || self.is_running()))
+        {
+            let editor =
+                screen::editor::Editor::new(EditTarget::Invocation(number), wanted, self.theme);
             self.stack.push(Box::new(editor));
         }
     }
@@ -278,7 +302,14 @@ impl App {
         self.notification = None;
         let is_view = self.stack.len() == 2 && self.active.is_some();
         let tab = (row == 1 && is_view)
-            .then(|| top_bar::view_at(&self.context(self.front().name()), self.view, self.area.width, column))
+            .then(|| {
+                top_bar::view_at(
+                    &self.context(self.front().name()),
+                    self.view,
+                    self.area.width,
+                    column,
+                )
+            })
             .flatten();
         match tab {
             Some(view) => self.show(view),
@@ -286,7 +317,8 @@ impl App {
         }
     }
 
-    /// Gives an action to the front screen. If that does not handle it, the default of all screens applies.
+    /// Gives an action to the front screen. If that does not handle it, the default of all screens
+    /// applies.
     pub(super) fn dispatch(&mut self, action: &Action) {
         if self.session().is_some_and(|session| assessment::forbids(session, action)) {
             return self.notify(self.locale.text("exam-not-now"), Meaning::Warning);
@@ -307,7 +339,9 @@ impl App {
         match action {
             Action::Interrupt => self.interrupt(),
             Action::Quit => self.quit(name),
-            Action::Back if self.stack.len() > 2 || self.active.is_none() && self.stack.len() > 1 => {
+            Action::Back
+                if self.stack.len() > 2 || self.active.is_none() && self.stack.len() > 1 =>
+            {
                 self.stack.pop();
             }
             Action::Back => self.go_back(),
@@ -330,7 +364,8 @@ impl App {
     }
 
     pub(super) fn interrupt(&mut self) {
-        let running = self.active.as_mut().and_then(|active| active.console.running(&active.session));
+        let running =
+            self.active.as_mut().and_then(|active| active.console.running(&active.session));
         match (running, self.active.as_mut()) {
             (Some(number), Some(active)) => {
                 active.console.clear_queue();
@@ -350,7 +385,8 @@ impl App {
         self.view = Some(view);
         self.stack.truncate(1);
         let has_hall = self.session().is_some_and(|session| session.cluster().hall().is_some());
-        let is_assessment = self.session().is_some_and(|session| session.lesson().assessment().is_some());
+        let is_assessment =
+            self.session().is_some_and(|session| session.lesson().assessment().is_some());
         self.stack.push(match view {
             View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
             View::Lesson => Box::new(screen::lesson::LessonScreen::default()),

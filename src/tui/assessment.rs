@@ -42,11 +42,16 @@ pub fn time_left(context: &ScreenContext<'_>, session: &Session) -> Option<Strin
 
 /// The requests of a task's customers, from the arrival to the end of the assessment.
 fn requests(session: &Session, step: usize) -> Option<(u64, u64)> {
-    let (lesson, name) = (session.lesson(), session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?);
+    let (lesson, name) =
+        (session.lesson(), session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?);
     let load = session.cluster().loads().iter().find(|load| *load.spec.name == **name)?;
-    let seconds = lesson.arrived_at().as_secs()..lesson.ended_at().unwrap_or(session.now()).as_secs();
+    let seconds =
+        lesson.arrived_at().as_secs()..lesson.ended_at().unwrap_or(session.now()).as_secs();
     let sum = |count: fn(&LoadStats) -> u64| {
-        load.seconds().filter(|(second, _)| seconds.contains(second)).map(|(_, stats)| count(&stats)).sum()
+        load.seconds()
+            .filter(|(second, _)| seconds.contains(second))
+            .map(|(_, stats)| count(&stats))
+            .sum()
     };
     Some((sum(LoadStats::lost), sum(LoadStats::total)))
 }
@@ -73,8 +78,10 @@ pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usiz
 /// The result first, then what to repeat, then each task that has something to teach.
 #[must_use]
 pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
-    let (lesson, spec, language) = (session.lesson(), session.scenario().spec(), context.language());
-    let is_exam = lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
+    let (lesson, spec, language) =
+        (session.lesson(), session.scenario().spec(), context.language());
+    let is_exam =
+        lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
     let (mut review, mut reached, mut details) = (Vec::new(), String::new(), String::new());
     for (index, goal, state) in lesson.goals() {
         let (step, is_reached) = (&spec.steps[index], matches!(state, GoalState::Reached { .. }));
@@ -92,13 +99,23 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         details += &format!("{}\n\n", task.explanation.get(language));
         review.extend(task.review.iter().filter(|_| !is_reached));
     }
-    let lessons =
-        context.lesson_list.scenarios.iter().filter(|lesson| review.iter().any(|name| *name == lesson.name()));
-    let review: String = lessons.map(|it| format!("- {} (`{}`)\n", it.spec().title.get(language), it.name())).collect();
-    let section =
-        |id: &str, list: String| if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) };
+    let lessons = context
+        .lesson_list
+        .scenarios
+        .iter()
+        .filter(|lesson| review.iter().any(|name| *name == lesson.name()));
+    let review: String = lessons
+        .map(|it| format!("- {} (`{}`)\n", it.spec().title.get(language), it.name()))
+        .collect();
+    let section = |id: &str, list: String| {
+        if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) }
+    };
     let (review, reached) = (section("exam-review", review), section("exam-reached", reached));
-    format!("**{}**\n\n{review}{reached}{details}{}", verdict(context, session), spec.debrief.get(language))
+    format!(
+        "**{}**\n\n{review}{reached}{details}{}",
+        verdict(context, session),
+        spec.debrief.get(language)
+    )
 }
 
 fn verdict(context: &ScreenContext<'_>, session: &Session) -> String {

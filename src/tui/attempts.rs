@@ -7,7 +7,9 @@ use ratatui::buffer::Buffer;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Scenario, catalog};
 use podlab_session::Session;
-use podlab_session::attempt::{Attempt, AttemptStore, Ending, Position, Recovery, Replay, Summary, complete_lines};
+use podlab_session::attempt::{
+    Attempt, AttemptStore, Ending, Position, Recovery, Replay, Summary, complete_lines,
+};
 
 use super::app::App;
 use super::autosave::Autosave;
@@ -15,7 +17,8 @@ use super::screen_context::minutes_and_seconds;
 use super::theme::Meaning;
 use super::widget::text;
 
-/// An app that is cut off has not saved up to 0.4 s. They are replayed too, so that if they are what ended it, the store sees that.
+/// An app that is cut off has not saved up to 0.4 s. They are replayed too, so that if they are
+/// what ended it, the store sees that.
 const UNSAVED_TIME: SimDuration = SimDuration::from_millis(500);
 
 /// Where a session comes from.
@@ -50,7 +53,11 @@ impl App {
     pub fn keep_attempts_in(&mut self, store: Box<dyn AttemptStore>) {
         for lesson in store.lessons().into_iter().rev() {
             // A damaged attempt gets its message when the lesson is opened.
-            let summary = store.latest(&lesson).ok().flatten().and_then(|text| Summary::of(complete_lines(&text)));
+            let summary = store
+                .latest(&lesson)
+                .ok()
+                .flatten()
+                .and_then(|text| Summary::of(complete_lines(&text)));
             self.lesson_list.set_attempt(&lesson, summary);
         }
         self.attempts.store = Some(store);
@@ -62,20 +69,27 @@ impl App {
     /// # Errors
     /// When the scenario's cluster cannot be built.
     pub fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
-        // An author who has edited a file wants to see the change. An update of podlab must not cost a learner anything.
+        // An author who has edited a file wants to see the change. An update of podlab must not
+        // cost a learner anything.
         let is_built_in = catalog::FILES.iter().any(|(_, text)| **text == *scenario.text);
         let fits = |kept: &Attempt| {
-            kept.header.seed == self.start.seed && (is_built_in || kept.scenario.text == scenario.text)
+            kept.header.seed == self.start.seed
+                && (is_built_in || kept.scenario.text == scenario.text)
         };
         let resumed = match self.unfinished_attempt(scenario.name()) {
-            Ok(Some(kept)) if fits(&kept.attempt) => self.go_on_with(scenario.name(), kept).map(|()| true),
+            Ok(Some(kept)) if fits(&kept.attempt) => {
+                self.go_on_with(scenario.name(), kept).map(|()| true)
+            }
             other => other.map(|_| false),
         };
         if resumed != Ok(true) {
             self.open(scenario).map_err(|error| error.to_string())?;
         }
         if let Err(error) = resumed {
-            self.notify(self.locale.with("attempt-unreadable", &[("error", error.into())]), Meaning::Warning);
+            self.notify(
+                self.locale.with("attempt-unreadable", &[("error", error.into())]),
+                Meaning::Warning,
+            );
         }
         Ok(())
     }
@@ -102,7 +116,8 @@ impl App {
                 attempt.run_on(UNSAVED_TIME);
                 None
             }
-            // The attempt's own copy of the scenario does not even start. The lesson may have been mended since.
+            // The attempt's own copy of the scenario does not even start. The lesson may have been
+            // mended since.
             Ending::Crashed(crash) if crash.position == Position::default() => {
                 store.cancel_replay();
                 return Err("podlab has crashed at its very beginning".to_owned());
@@ -113,7 +128,10 @@ impl App {
             },
         };
 
-        let mut replay = attempt.replay().inspect_err(|_| store.cancel_replay()).map_err(|error| error.to_string())?;
+        let mut replay = attempt
+            .replay()
+            .inspect_err(|_| store.cancel_replay())
+            .map_err(|error| error.to_string())?;
         replay.set_witness(store.witness());
         self.begin_loading(replay, Opening::Continued, greeting);
         Ok(())
@@ -177,7 +195,9 @@ impl App {
             session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
         }
         let (id, time, meaning) = match (diverged, opening) {
-            _ if let Some(id) = self.attempts.greeting.take() => (id, session.elapsed(), Meaning::Warning),
+            _ if let Some(id) = self.attempts.greeting.take() => {
+                (id, session.elapsed(), Meaning::Warning)
+            }
             (Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
             (None, Opening::Viewed(_)) => ("attempt-viewed", session.elapsed(), Meaning::Accent),
             (None, _) => ("attempt-continued", session.elapsed(), Meaning::Accent),
@@ -185,10 +205,17 @@ impl App {
         // The file that was recorded by another version stays as it is, for grading.
         self.attach_as(
             session,
-            if diverged.is_some() && opening == Opening::Continued { Opening::New } else { opening },
+            if diverged.is_some() && opening == Opening::Continued {
+                Opening::New
+            } else {
+                opening
+            },
         );
         if opening != Opening::New {
-            self.notify(self.locale.with(id, &[("time", minutes_and_seconds(time).into())]), meaning);
+            self.notify(
+                self.locale.with(id, &[("time", minutes_and_seconds(time).into())]),
+                meaning,
+            );
         }
         self.settle();
     }
@@ -196,7 +223,13 @@ impl App {
     pub(super) fn draw_loading(&self, percent: u64, buffer: &mut Buffer) {
         let line = self.locale.with("attempt-loading", &[("percent", percent.into())]);
         let column = self.area.width.saturating_sub(text::width(&line) as u16) / 2;
-        text::put_at(buffer, self.area, (column, self.area.height / 2), &line, self.theme.style(Meaning::Accent));
+        text::put_at(
+            buffer,
+            self.area,
+            (column, self.area.height / 2),
+            &line,
+            self.theme.style(Meaning::Accent),
+        );
     }
 
     pub(super) fn begin_attempt(&mut self, session: &mut Session, opening: Opening) {
@@ -211,22 +244,34 @@ impl App {
     }
 
     pub(super) fn save_attempt(&mut self, wall_micros: u64) {
-        let Attempts { store: Some(store), autosave: Some(autosave), .. } = &mut self.attempts else { return };
-        if let Some(error) =
-            self.active.as_ref().and_then(|active| autosave.save(&active.session, &mut **store, wall_micros))
+        let Attempts { store: Some(store), autosave: Some(autosave), .. } = &mut self.attempts
+        else {
+            return;
+        };
+        if let Some(error) = self
+            .active
+            .as_ref()
+            .and_then(|active| autosave.save(&active.session, &mut **store, wall_micros))
         {
-            self.notify(self.locale.with("attempt-not-saved", &[("error", error.into())]), Meaning::Bad);
+            self.notify(
+                self.locale.with("attempt-not-saved", &[("error", error.into())]),
+                Meaning::Bad,
+            );
         }
     }
 
-    /// Writes the attempt for the last time, without its outdated lines, and progress that could not be saved so far.
+    /// Writes the attempt for the last time, without its outdated lines, and progress that could
+    /// not be saved so far.
     pub fn close_attempt(&mut self) {
         if self.lesson_list.save_error().is_some() {
             self.save_progress();
         }
-        let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else { return };
+        let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else {
+            return;
+        };
         let (session, lesson) = (&active.session, active.session.present_lesson());
-        let summary = Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
+        let summary =
+            Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
         self.lesson_list.set_attempt(session.scenario().name(), Some(summary));
         *autosave = Autosave::default();
         self.save_attempt(0);

@@ -5,7 +5,8 @@ use podlab_session::attempt::{AttemptStore, Header, Recorder};
 
 /// Inputs are written at once, the passing of time this often.
 const CLOCK_INTERVAL_MICROS: u64 = 400_000;
-/// The attempt is written anew when its outdated clock lines are longer than this and than all the rest.
+/// The attempt is written anew when its outdated clock lines are longer than this and than all the
+/// rest.
 const OUTDATED_BYTES_MIN: usize = 16 * 1024;
 
 #[derive(Default)]
@@ -20,7 +21,12 @@ pub(super) struct Autosave {
 
 impl Autosave {
     /// Returns the error if writing has begun to fail. It is tried again with every change.
-    pub(super) fn save(&mut self, session: &Session, store: &mut dyn AttemptStore, wall_micros: u64) -> Option<String> {
+    pub(super) fn save(
+        &mut self,
+        session: &Session,
+        store: &mut dyn AttemptStore,
+        wall_micros: u64,
+    ) -> Option<String> {
         self.unsaved_micros = self.unsaved_micros.saturating_add(wall_micros);
         if self.unsaved_micros < CLOCK_INTERVAL_MICROS && !self.recorder.has_news(session) {
             return None;

@@ -1,17 +1,20 @@
-//! Events that arrive together. The console of Windows, and terminals without bracketed paste, send a paste as keys.
+//! Events that arrive together. The console of Windows, and terminals without bracketed paste, send
+//! a paste as keys.
 
 use super::app::App;
 use super::event::{Event, KeyCode};
 use super::screen::PastedKeys;
 
-/// From this length on, text is inserted as a whole even if it is one line: each key costs as much as the text is long.
+/// From this length on, text is inserted as a whole even if it is one line: each key costs as much
+/// as the text is long.
 const LONG_TEXT_BYTES: usize = 64;
 
 impl App {
-    /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where that differs from typing only
-    /// in speed and in the editor's indentation.
+    /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where
+    /// that differs from typing only in speed and in the editor's indentation.
     pub fn on_burst(&mut self, events: impl IntoIterator<Item = impl Into<Event>>) {
-        let events: Vec<Event> = events.into_iter().map(Into::into).filter(|event| *event != Event::Ignored).collect();
+        let events: Vec<Event> =
+            events.into_iter().map(Into::into).filter(|event| *event != Event::Ignored).collect();
         let mut rest = events.as_slice();
 
         while let Some(first) = rest.first() {
@@ -29,8 +32,13 @@ impl App {
 
     /// The text that the first events would put into the screen in front, and how many they are.
     fn text_at_start(&self, events: &[Event]) -> (String, usize) {
-        // The letters after an early command's first one may still turn out to be meant for the prompt.
-        let taken = if self.early_command.is_some() { PastedKeys::None } else { self.front().pasted_keys() };
+        // The letters after an early command's first one may still turn out to be meant for the
+        // prompt.
+        let taken = if self.early_command.is_some() {
+            PastedKeys::None
+        } else {
+            self.front().pasted_keys()
+        };
         let mut letters = events.iter().map_while(letter).peekable();
 
         let text: String = match taken {

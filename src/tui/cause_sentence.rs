@@ -9,12 +9,15 @@ use super::locale::Locale;
 /// The longest cycle of causes that is recognised as a repetition: a restart has two.
 const CYCLE_LENGTH_MAX: usize = 3;
 
-/// A cause as a sentence: `kube-scheduler binds it to node-1`. `about` is the object that the sentence calls `it`.
+/// A cause as a sentence: `kube-scheduler binds it to node-1`. `about` is the object that the
+/// sentence calls `it`.
 #[must_use]
 pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
     let id = match &*link.actor {
         "fault" => return fault(locale, link),
-        "kubectl" if link.verb == "run" && link.text.ends_with("apply -f -") => "did-manifests".to_owned(),
+        "kubectl" if link.verb == "run" && link.text.ends_with("apply -f -") => {
+            "did-manifests".to_owned()
+        }
         _ => format!("did-{}", link.verb.replace(' ', "-")),
     };
     if !locale.has(&id) {
@@ -42,11 +45,22 @@ fn fault(locale: &Locale, link: &WhyLink) -> String {
         }
         kebab.push(letter.to_ascii_lowercase());
     }
-    let ids = [format!("fault-{kebab}"), format!("fault-{}", kebab.split('-').next().unwrap_or_default())];
-    let name = ids.iter().find(|id| locale.has(id)).map_or_else(|| link.verb.to_owned(), |id| locale.text(id));
+    let ids = [
+        format!("fault-{kebab}"),
+        format!("fault-{}", kebab.split('-').next().unwrap_or_default()),
+    ];
+    let name = ids
+        .iter()
+        .find(|id| locale.has(id))
+        .map_or_else(|| link.verb.to_owned(), |id| locale.text(id));
     let text = if *link.text == *link.object { "" } else { &link.text };
-    let sentence = locale.with("did-fault", &[("fault", name.into()), ("what", link.object.to_string().into())]);
-    if text.is_empty() { sentence } else { locale.with("did-how", &[("told", sentence.into()), ("text", text.into())]) }
+    let sentence = locale
+        .with("did-fault", &[("fault", name.into()), ("what", link.object.to_string().into())]);
+    if text.is_empty() {
+        sentence
+    } else {
+        locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
+    }
 }
 
 /// Removes spaces between Chinese characters; those beside Latin letters stay.
@@ -54,8 +68,10 @@ fn remove_spaces_in_chinese(sentence: &str) -> String {
     let is_chinese = |letter: char| ('\u{2e80}'..='\u{ffef}').contains(&letter);
     let letters: Vec<char> = sentence.chars().collect();
     let is_needless = |place: usize| {
-        let around = place.checked_sub(1).and_then(|before| letters.get(before)).zip(letters.get(place + 1));
-        letters[place] == ' ' && around.is_some_and(|(before, after)| is_chinese(*before) && is_chinese(*after))
+        let around =
+            place.checked_sub(1).and_then(|before| letters.get(before)).zip(letters.get(place + 1));
+        letters[place] == ' '
+            && around.is_some_and(|(before, after)| is_chinese(*before) && is_chinese(*after))
     };
     (0..letters.len()).filter(|place| !is_needless(*place)).map(|place| letters[place]).collect()
 }
@@ -78,12 +94,18 @@ fn object_text(locale: &Locale, path: &str, about: &ObjectKey) -> String {
         None => (&*key.name, None),
     };
     let is_it = key.kind == about.kind && key.namespace == about.namespace && *name == *about.name;
-    let place = if matches!(&*key.namespace, "" | "default") { String::new() } else { format!("{}/", key.namespace) };
+    let place = if matches!(&*key.namespace, "" | "default") {
+        String::new()
+    } else {
+        format!("{}/", key.namespace)
+    };
     let whole = format!("{} {place}{name}", key.kind);
     match (container, is_it) {
         (None, true) => locale.with("did-it", &[("kind", key.kind.name().into())]),
         (None, false) => whole,
-        (Some(container), true) => locale.with("did-its-container", &[("container", container.into())]),
+        (Some(container), true) => {
+            locale.with("did-its-container", &[("container", container.into())])
+        }
         (Some(container), false) => {
             locale.with("did-container", &[("container", container.into()), ("pod", whole.into())])
         }
@@ -108,11 +130,14 @@ pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
         next += 1;
         let repeats = |size: usize| {
             let sentence = |index: usize| links.get(index).map(|(_, sentence)| sentence);
-            let same = (next..links.len()).take_while(|index| sentence(*index) == sentence(*index - size)).count();
+            let same = (next..links.len())
+                .take_while(|index| sentence(*index) == sentence(*index - size))
+                .count();
             same / size
         };
-        let repeated =
-            (1..=CYCLE_LENGTH_MAX.min(next)).map(|size| (size, repeats(size))).find(|(_, repeats)| *repeats > 0);
+        let repeated = (1..=CYCLE_LENGTH_MAX.min(next))
+            .map(|size| (size, repeats(size)))
+            .find(|(_, repeats)| *repeats > 0);
         if let Some((size, repeats)) = repeated {
             next += size * repeats;
             entries.push(ChainEntry::Repeated(links[next - 1].0, repeats));
@@ -157,7 +182,8 @@ mod tests {
     fn what_is_only_said_over_and_over_is_counted() {
         let at = SimTime::from_secs;
         let links = ["reports", "ends", "starts", "ends", "starts", "ends", "starts", "created"];
-        let links: Vec<_> = (0u64..).zip(links).map(|(second, said)| (at(100 - second), said.to_owned())).collect();
+        let links: Vec<_> =
+            (0u64..).zip(links).map(|(second, said)| (at(100 - second), said.to_owned())).collect();
         let once = |second, said: &str| ChainEntry::Single(at(second), said.to_owned());
         let expected = [
             once(100, "reports"),

@@ -6,14 +6,15 @@ use unicode_width::UnicodeWidthChar;
 /// A zero-width space: neither white space nor punctuation to the parser.
 const SEPARATOR: &str = "\u{200b}";
 
-/// CommonMark does not close `**` between punctuation and a letter, where Chinese has no space: `**注意。**然後`. This puts
-/// separators around such marks, which [`without_separators`] removes again.
+/// CommonMark does not close `**` between punctuation and a letter, where Chinese has no space:
+/// `**注意。**然後`. This puts separators around such marks, which [`without_separators`] removes again.
 pub(crate) fn with_separators(text: &str) -> String {
     let is_wide = |letter: char| letter.width() == Some(2);
     let mut parts = text.split("**");
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let separator = if out.ends_with(is_wide) || part.starts_with(is_wide) { SEPARATOR } else { "" };
+        let separator =
+            if out.ends_with(is_wide) || part.starts_with(is_wide) { SEPARATOR } else { "" };
         out.extend([separator, "**", separator, part]);
     }
     out

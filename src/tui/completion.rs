@@ -1,4 +1,5 @@
-//! Completion at the prompt: kubectl commands, the learner's files, and the commands of the prompt itself.
+//! Completion at the prompt: kubectl commands, the learner's files, and the commands of the prompt
+//! itself.
 
 use std::sync::Arc;
 
@@ -9,7 +10,8 @@ use super::screen_context::ScreenContext;
 use super::story_commands;
 
 /// Commands that the prompt answers itself, without kubectl.
-pub const OWN_WORDS: [&str; 9] = ["ssh", "scp", "dcim", "ls", "cat", "vi", "clear", "exit", "docker"];
+pub const OWN_WORDS: [&str; 9] =
+    ["ssh", "scp", "dcim", "ls", "cat", "vi", "clear", "exit", "docker"];
 
 /// The incomplete word before the cursor, and its completions.
 #[must_use]
@@ -17,31 +19,40 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
     let typed = before.rsplit(char::is_whitespace).next().unwrap_or_default().to_owned();
     let words: Vec<&str> = before[..before.len() - typed.len()].split_whitespace().collect();
     let lister = |kind: Kind, namespace: &str| {
-        let near =
-            context.objects(kind).iter().filter(|object| namespace.is_empty() || object.namespace() == namespace);
+        let near = context
+            .objects(kind)
+            .iter()
+            .filter(|object| namespace.is_empty() || object.namespace() == namespace);
         near.map(|object| object.name().to_owned()).collect()
     };
     let namespace = context.cluster().map_or("", |cluster| cluster.namespace());
     let flag = typed.split_once('=').map_or("", |(flag, _)| flag);
-    let of_flag = |values: Vec<String>| values.iter().map(|value| format!("{flag}={value}")).collect();
+    let of_flag =
+        |values: Vec<String>| values.iter().map(|value| format!("{flag}={value}")).collect();
     let mut completions = match words.as_slice() {
         _ if words.contains(&"--") => Vec::new(),
-        ["ssh"] => {
-            context.cluster().iter().flat_map(|cluster| cluster.nodes()).map(|node| node.name.to_string()).collect()
-        }
+        ["ssh"] => context
+            .cluster()
+            .iter()
+            .flat_map(|cluster| cluster.nodes())
+            .map(|node| node.name.to_string())
+            .collect(),
         ["cat" | "vi"] | [.., "-f" | "--filename"] if !words.contains(&"logs") => files(context),
         [.., "-c" | "--container"] => containers(context, &words),
         [.., "-l" | "--selector"] => labels(context, &words),
         _ if matches!(flag, "--filename" | "--from-file") => of_flag(files(context)),
         _ if flag == "--container" => of_flag(containers(context, &words)),
         _ if flag == "--image" => of_flag(images(context)),
-        ["set", "image", target @ ..] if !typed.starts_with('-') && target.join("/").contains('/') => {
+        ["set", "image", target @ ..]
+            if !typed.starts_with('-') && target.join("/").contains('/') =>
+        {
             containers(context, target).iter().map(|name| format!("{name}=")).collect()
         }
         _ => complete(before, before.len(), namespace, &lister),
     };
     if words.is_empty() {
-        completions.extend(OWN_WORDS.into_iter().filter(|word| *word != "docker").map(str::to_owned));
+        completions
+            .extend(OWN_WORDS.into_iter().filter(|word| *word != "docker").map(str::to_owned));
     }
     completions.retain(|offer| offer.starts_with(&typed));
     completions.sort();
@@ -55,7 +66,8 @@ fn files(context: &ScreenContext<'_>) -> Vec<String> {
 
 /// The objects in the namespace of the command `words`.
 fn objects<'a>(context: &ScreenContext<'a>, kind: Kind, words: &[&str]) -> Vec<&'a Object> {
-    let named = words.windows(2).find(|pair| matches!(pair[0], "-n" | "--namespace")).map(|pair| pair[1]);
+    let named =
+        words.windows(2).find(|pair| matches!(pair[0], "-n" | "--namespace")).map(|pair| pair[1]);
     let namespace = named.or_else(|| context.cluster().map(|cluster| cluster.namespace()));
     context
         .objects(kind)
@@ -68,10 +80,17 @@ fn objects<'a>(context: &ScreenContext<'a>, kind: Kind, words: &[&str]) -> Vec<&
 fn containers(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
     let names = words.iter().filter_map(|word| word.rsplit('/').next());
     let is_named = |pod: &&Arc<Pod>| {
-        names.clone().any(|name| format!("{}-", pod.metadata.name()).starts_with(&format!("{name}-")))
+        names
+            .clone()
+            .any(|name| format!("{}-", pod.metadata.name()).starts_with(&format!("{name}-")))
     };
-    let pods = objects(context, Kind::Pod, words).into_iter().filter_map(Object::get::<Pod>).filter(is_named);
-    let all = pods.flat_map(|pod| pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()));
+    let pods = objects(context, Kind::Pod, words)
+        .into_iter()
+        .filter_map(Object::get::<Pod>)
+        .filter(is_named);
+    let all = pods.flat_map(|pod| {
+        pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten())
+    });
     all.map(|container| container.name.clone()).collect()
 }
 
@@ -84,9 +103,11 @@ fn labels(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
 /// The images that the step names, and those of running Pods.
 fn images(context: &ScreenContext<'_>) -> Vec<String> {
     let commands = story_commands::all(context).join(" ");
-    let named = commands.split(' ').filter_map(|word| word.strip_prefix("--image=")).map(str::to_owned);
+    let named =
+        commands.split(' ').filter_map(|word| word.strip_prefix("--image=")).map(str::to_owned);
     let pods = objects(context, Kind::Pod, &[]).into_iter().filter_map(Object::get::<Pod>);
-    let containers = pods.filter(|pod| pod.phase() == "Running").flat_map(|pod| &pod.spec.containers);
+    let containers =
+        pods.filter(|pod| pod.phase() == "Running").flat_map(|pod| &pod.spec.containers);
     named.chain(containers.filter_map(|container| container.image.clone())).collect()
 }
 
@@ -94,8 +115,13 @@ fn images(context: &ScreenContext<'_>) -> Vec<String> {
 #[must_use]
 pub fn common_prefix(completions: &[String]) -> String {
     let Some(first) = completions.first() else { return String::new() };
-    let shared = |end: &usize| completions.iter().all(|offer| offer.get(..*end) == first.get(..*end));
-    let end = (0..=first.len()).rev().filter(|end| first.is_char_boundary(*end)).find(shared).unwrap_or(0);
+    let shared =
+        |end: &usize| completions.iter().all(|offer| offer.get(..*end) == first.get(..*end));
+    let end = (0..=first.len())
+        .rev()
+        .filter(|end| first.is_char_boundary(*end))
+        .find(shared)
+        .unwrap_or(0);
     first[..end].to_owned()
 }
 

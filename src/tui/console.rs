@@ -1,4 +1,5 @@
-//! The lines typed at the kubectl prompt, and where their output is. It outlives the prompt's screen.
+//! The lines typed at the kubectl prompt, and where their output is. It outlives the prompt's
+//! screen.
 
 use std::collections::VecDeque;
 
@@ -53,7 +54,11 @@ impl Console {
         let mut console = Self::default();
         for entry in session.learner_inputs() {
             if let Input::AtTerminal { invocation, line, .. } = &entry.input {
-                console.push(line, ConsoleOutput::Invocation(*invocation), session.lesson().shown());
+                console.push(
+                    line,
+                    ConsoleOutput::Invocation(*invocation),
+                    session.lesson().shown(),
+                );
             }
         }
         console
@@ -88,14 +93,21 @@ impl Console {
         }
     }
 
-    /// Whether the next line has to wait. It does not wait for a command that never ends, such as `get pods -w`.
+    /// Whether the next line has to wait. It does not wait for a command that never ends, such as
+    /// `get pods -w`.
     #[must_use]
     pub fn is_busy(&self, session: &Session) -> bool {
-        let Some(running) = self.running(session).map(ConsoleOutput::Invocation) else { return false };
-        self.entries.iter().rfind(|entry| entry.output == running).is_some_and(|entry| !is_endless(&entry.line))
+        let Some(running) = self.running(session).map(ConsoleOutput::Invocation) else {
+            return false;
+        };
+        self.entries
+            .iter()
+            .rfind(|entry| entry.output == running)
+            .is_some_and(|entry| !is_endless(&entry.line))
     }
 
-    /// An interrupt cancels the lines that were pasted with the command. Who typed another line meanwhile wants that one to run.
+    /// An interrupt cancels the lines that were pasted with the command. Who typed another line
+    /// meanwhile wants that one to run.
     pub fn clear_queue(&mut self) {
         while self.queued.pop_front_if(|(_, origin)| *origin == Origin::Pasted).is_some() {}
     }
@@ -130,7 +142,9 @@ impl Console {
     /// Whether a line was run and not undone by a rewind.
     #[must_use]
     pub fn has_run(&self, line: &str) -> bool {
-        self.entries.iter().any(|entry| entry.line == line && !matches!(entry.output, ConsoleOutput::Undone(_)))
+        self.entries
+            .iter()
+            .any(|entry| entry.line == line && !matches!(entry.output, ConsoleOutput::Undone(_)))
     }
 
     /// The last line that was run and not undone by a rewind.
@@ -143,8 +157,11 @@ impl Console {
     /// Whether a shell in a container has the terminal.
     #[must_use]
     pub fn is_in_shell(&self, session: &Session) -> bool {
-        let command = self.last_run().and_then(|line| line.split_once(" -- ")).map(|(_, command)| command);
-        let is_shell = command.is_none_or(|command| command.split(' ').next().is_some_and(|word| word.ends_with("sh")));
+        let command =
+            self.last_run().and_then(|line| line.split_once(" -- ")).map(|(_, command)| command);
+        let is_shell = command.is_none_or(|command| {
+            command.split(' ').next().is_some_and(|word| word.ends_with("sh"))
+        });
         is_shell && self.at_terminal(session).is_some()
     }
 
@@ -166,7 +183,8 @@ impl Console {
     #[must_use]
     pub fn at_terminal(&self, session: &Session) -> Option<u64> {
         let invocation = self.last_invocation()?;
-        let has_terminal = session.cluster().invocation(invocation).is_some_and(|running| running.has_terminal());
+        let has_terminal =
+            session.cluster().invocation(invocation).is_some_and(|running| running.has_terminal());
         has_terminal.then_some(invocation)
     }
 
@@ -192,7 +210,9 @@ impl Console {
 }
 
 fn is_endless(line: &str) -> bool {
-    let has = |words: &[&str]| line.split_whitespace().any(|word| words.contains(&word.trim_end_matches("=true")));
+    let has = |words: &[&str]| {
+        line.split_whitespace().any(|word| words.contains(&word.trim_end_matches("=true")))
+    };
     has(&["get", "events"]) && has(&["-w", "--watch", "--watch-only"])
         || has(&["logs"]) && has(&["-f", "--follow"])
         || has(&["port-forward"])

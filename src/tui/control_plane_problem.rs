@@ -21,7 +21,11 @@ fn sentence(locale: &Locale, problem: &Problem) -> String {
     let (id, details) = match problem {
         Problem::NoQuorum { connected, voters, quorum } => (
             "etcd-no-quorum",
-            vec![("up", connected.to_string()), ("all", voters.to_string()), ("quorum", quorum.to_string())],
+            vec![
+                ("up", connected.to_string()),
+                ("all", voters.to_string()),
+                ("quorum", quorum.to_string()),
+            ],
         ),
         Problem::SeparateEtcd { .. } => ("problem-separate", Vec::new()),
         Problem::UnstartedMember { id, address } => {
@@ -31,8 +35,12 @@ fn sentence(locale: &Locale, problem: &Problem) -> String {
             ("problem-no-space", vec![("used", megabytes(*in_use)), ("quota", megabytes(*quota))])
         }
         Problem::SlowDisk { fsync, .. } => ("problem-slow-disk", vec![("time", fsync.to_string())]),
-        Problem::CannotStart { error, .. } => ("problem-cannot-start", vec![("error", error.clone())]),
-        Problem::ExpiredCertificate { is_renewed: true, .. } => ("problem-not-reloaded", Vec::new()),
+        Problem::CannotStart { error, .. } => {
+            ("problem-cannot-start", vec![("error", error.clone())])
+        }
+        Problem::ExpiredCertificate { is_renewed: true, .. } => {
+            ("problem-not-reloaded", Vec::new())
+        }
         Problem::ExpiredCertificate { .. } => ("problem-expired", Vec::new()),
         Problem::ExpiredKubeconfig => ("problem-kubeconfig", Vec::new()),
         Problem::VersionSkew { version, server, .. } => {

@@ -1,5 +1,5 @@
-//! A command that is typed before the prompt is open. Its first letter acts as a key; when the next ones show that it began a
-//! command, that is undone and the prompt opens.
+//! A command that is typed before the prompt is open. Its first letter acts as a key; when the next
+//! ones show that it began a command, that is undone and the prompt opens.
 
 use super::action::{Action, View};
 use super::app::App;
@@ -40,12 +40,15 @@ impl App {
     /// Returns whether the key has opened the prompt.
     pub(super) fn recognise_command(&mut self, key: &KeyEvent) -> bool {
         let (early, front) = (self.early_command.take(), self.front().name());
-        let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else { return false };
+        let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
+            return false;
+        };
         if let Some(mut early) = early {
             early.letters.push(letter);
             early.pause_micros = 0;
             let words = first_words(&early.letters);
-            // If the first letter has opened a screen for text, the others may be meant for it: only a whole word tells.
+            // If the first letter has opened a screen for text, the others may be meant for it:
+            // only a whole word tells.
             if words.iter().any(|word| !front.takes_text() || *word == early.letters) {
                 self.undo_first_letter(&early);
                 self.stack.push(Box::new(Prompt::new(&early.letters)));
@@ -55,8 +58,13 @@ impl App {
         }
         if keymap::has_prompt(front) {
             let (view, screens, invocation) = (self.view, self.stack.len(), self.last_invocation());
-            self.early_command =
-                Some(EarlyCommand { letters: letter.into(), view, screens, invocation, pause_micros: 0 });
+            self.early_command = Some(EarlyCommand {
+                letters: letter.into(),
+                view,
+                screens,
+                invocation,
+                pause_micros: 0,
+            });
         }
         false
     }

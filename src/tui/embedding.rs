@@ -20,10 +20,13 @@ impl App {
 
     /// Lists the user's own lessons at home, and tells of the first that cannot be used.
     pub fn add_lessons(&mut self, lessons: Vec<Result<Arc<Scenario>, String>>, are_selected: bool) {
-        let errors: Vec<String> =
-            lessons.into_iter().filter_map(|lesson| lesson.and_then(|it| self.lesson_list.add_own(it)).err()).collect();
+        let errors: Vec<String> = lessons
+            .into_iter()
+            .filter_map(|lesson| lesson.and_then(|it| self.lesson_list.add_own(it)).err())
+            .collect();
         if let Some(first) = errors.first() {
-            let values = [("count", errors.len().into()), ("error", first.replace("\n ", ";").into())];
+            let values =
+                [("count", errors.len().into()), ("error", first.replace("\n ", ";").into())];
             self.notify(self.locale.with("home-unusable", &values), Meaning::Warning);
         }
         self.stack[0] = self.home_screen();
@@ -51,10 +54,12 @@ impl App {
         self.is_dirty = true;
     }
 
-    /// Whether there is something that the session's journal does not hold: text in the editor, or the other half of a fork.
+    /// Whether there is something that the session's journal does not hold: text in the editor, or
+    /// the other half of a fork.
     #[must_use]
     pub fn has_unsaved_work(&self) -> bool {
-        self.edited_text().is_some() || self.active.as_ref().is_some_and(|active| active.other.is_some())
+        self.edited_text().is_some()
+            || self.active.as_ref().is_some_and(|active| active.other.is_some())
     }
 
     /// A page cannot end, so there quitting leads home.

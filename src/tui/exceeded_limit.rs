@@ -17,11 +17,16 @@ impl App {
         let known = std::mem::replace(&mut self.known_limit, latest);
 
         // After a rewind the latest is one that the user has heard of before.
-        let Some(exceeded) = latest.filter(|latest| known.is_none_or(|known| known.at < latest.at)) else { return };
+        let Some(exceeded) = latest.filter(|latest| known.is_none_or(|known| known.at < latest.at))
+        else {
+            return;
+        };
         let mut text = describe(&exceeded, &self.locale);
 
-        // The clock of an exam does not stop, nor that of somebody else's session. The limit holds all the same.
-        if !self.attempts.is_viewing && !assessment::forbids(&active.session, &Action::TogglePause) {
+        // The clock of an exam does not stop, nor that of somebody else's session. The limit holds
+        // all the same.
+        if !self.attempts.is_viewing && !assessment::forbids(&active.session, &Action::TogglePause)
+        {
             active.session.pace_mut().pause();
             text = format!("{text} {}", self.locale.text("limit-paused"));
         }
@@ -43,6 +48,10 @@ pub(super) fn plain_text(exceeded: &ExceededLimit, session: &Session, locale: &L
     }
 
     let last_action = session.learner_actions().filter(|at| *at < exceeded.at).last();
-    let seconds = session.present().since(last_action.unwrap_or(session.arrived_at())).as_secs() + 1;
-    format!("{text} {}", locale.with("limit-paused-plain", &[("seconds", seconds.to_string().into())]))
+    let seconds =
+        session.present().since(last_action.unwrap_or(session.arrived_at())).as_secs() + 1;
+    format!(
+        "{text} {}",
+        locale.with("limit-paused-plain", &[("seconds", seconds.to_string().into())])
+    )
 }

@@ -28,26 +28,35 @@ impl App {
             }
             UiCommand::SendText(text) => self.send_text(&text, 2),
             UiCommand::View(view) => self.show(view),
-            UiCommand::Play(scenario) => self.play(scenario).unwrap_or_else(|error| self.notify(error, Meaning::Bad)),
-            UiCommand::Resume(lesson) => self.resume(&lesson).unwrap_or_else(|error| self.notify(error, Meaning::Bad)),
+            UiCommand::Play(scenario) => {
+                self.play(scenario).unwrap_or_else(|error| self.notify(error, Meaning::Bad))
+            }
+            UiCommand::Resume(lesson) => {
+                self.resume(&lesson).unwrap_or_else(|error| self.notify(error, Meaning::Bad))
+            }
             UiCommand::Begin(scenario) => self.begin(scenario),
-            UiCommand::SelectTask(task) => self.active.iter_mut().for_each(|active| active.task = task),
+            UiCommand::SelectTask(task) => {
+                self.active.iter_mut().for_each(|active| active.task = task)
+            }
             UiCommand::SelectPath(path) => self.lesson_list.path = path,
             UiCommand::Class(command) => self.class_command(command),
             UiCommand::Restart => {
-                if let Some(scenario) = self.session().map(|session| Arc::clone(session.scenario())) {
+                if let Some(scenario) = self.session().map(|session| Arc::clone(session.scenario()))
+                {
                     self.begin(scenario);
                 }
             }
             UiCommand::Leave => self.leave(),
             UiCommand::Quit => self.is_over = true,
             UiCommand::Kubectl(line) => self.kubectl(&line),
-            UiCommand::TypeAtTerminal(number, bytes) => {
-                self.active.iter_mut().for_each(|active| active.session.type_at_terminal(number, bytes.clone()))
-            }
-            UiCommand::QueueKubectl(line) => {
-                self.active.iter_mut().for_each(|active| active.console.enqueue(line.clone(), Origin::Pasted))
-            }
+            UiCommand::TypeAtTerminal(number, bytes) => self
+                .active
+                .iter_mut()
+                .for_each(|active| active.session.type_at_terminal(number, bytes.clone())),
+            UiCommand::QueueKubectl(line) => self
+                .active
+                .iter_mut()
+                .for_each(|active| active.console.enqueue(line.clone(), Origin::Pasted)),
             UiCommand::InjectFault(fault) => self.fault(fault),
             UiCommand::Time(command) => self.apply_time_command(&command),
             UiCommand::Lesson(action) => self.perform_lesson_action(action),
@@ -121,18 +130,22 @@ impl App {
         }
         // kubectl answers while time is paused, but controllers do not react. The user has to know.
         if self.session().is_some_and(|session| session.pace().is_paused()) {
-            self.notification = Some(Notification::persistent(self.locale.text("said-still"), Meaning::Warning));
+            self.notification =
+                Some(Notification::persistent(self.locale.text("said-still"), Meaning::Warning));
         }
     }
 
     fn fault(&mut self, fault: Fault) {
         let Some(active) = self.active.as_mut() else { return };
-        let name = format!("{} {}", self.locale.text(screen::fault::caption(&fault)), fault.target());
+        let name =
+            format!("{} {}", self.locale.text(screen::fault::caption(&fault)), fault.target());
         let done = format!("{} {}", self.locale.text("said-fault"), name.trim_end());
         let undo = super::fault_effect::undo(&self.locale, &fault);
         active.session.look_at_present();
         match active.session.cluster().preview(&fault).and_then(|_| active.session.fault(fault)) {
-            Ok(()) if let Some(undo) = undo => self.notify(format!("{done}. {undo}"), Meaning::Warning),
+            Ok(()) if let Some(undo) = undo => {
+                self.notify(format!("{done}. {undo}"), Meaning::Warning)
+            }
             Ok(()) => self.notify(done, Meaning::Accent),
             Err(error) => self.notify(error.to_string(), Meaning::Bad),
         }
@@ -149,7 +162,8 @@ impl App {
         match (edited.target, edited.text) {
             (EditTarget::Invocation(number), text) => {
                 active.session.finish_edit(number, text);
-                // Lets kubectl handle the edit, before the app checks again whether it waits for an editor.
+                // Lets kubectl handle the edit, before the app checks again whether it waits for an
+                // editor.
                 active.session.run_for(SimDuration::from_micros(1));
             }
             (EditTarget::File(name), Some(text)) => {

@@ -3,8 +3,8 @@
 use fluent_bundle::FluentValue;
 
 use podlab_session::{
-    AbsentComponent, Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo, RollingUpdateStatus,
-    RolloutStatus,
+    AbsentComponent, Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo,
+    RollingUpdateStatus, RolloutStatus,
 };
 
 use super::locale::Locale;
@@ -17,9 +17,10 @@ const NAMED_MAX: usize = 3;
 fn join_names<T: ToString>(locale: &Locale, names: &[T]) -> String {
     let named: Vec<String> = names.iter().take(NAMED_MAX).map(ToString::to_string).collect();
     match (&named[..], names.len().saturating_sub(NAMED_MAX)) {
-        ([first, second], 0) => {
-            locale.with("list-two", &[("first", first.as_str().into()), ("second", second.as_str().into())])
-        }
+        ([first, second], 0) => locale.with(
+            "list-two",
+            &[("first", first.as_str().into()), ("second", second.as_str().into())],
+        ),
         (_, 0) => named.join(&locale.text("list-comma")),
         (_, rest) => {
             let named = named.join(&locale.text("list-comma"));
@@ -35,8 +36,12 @@ pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
         AbsentComponent::Component(component) => {
             locale.with("absent-component", &[("component", component.as_str().into())])
         }
-        AbsentComponent::Kubelet(node) => locale.with("absent-kubelet", &[("node", (**node).into())]),
-        AbsentComponent::Scheduler(name) => locale.with("absent-scheduler", &[("name", name.as_str().into())]),
+        AbsentComponent::Kubelet(node) => {
+            locale.with("absent-kubelet", &[("node", (**node).into())])
+        }
+        AbsentComponent::Scheduler(name) => {
+            locale.with("absent-scheduler", &[("name", name.as_str().into())])
+        }
     }
 }
 
@@ -50,17 +55,31 @@ pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> V
         RolloutStatus::Complete => one("standing-complete", &[]),
         RolloutStatus::Paused => one("standing-paused", &[]),
         RolloutStatus::Progressing => one("standing-moving", &[]),
-        RolloutStatus::CreateFailed(text) => one("standing-refused", &[("text", text.as_str().into())]),
-        RolloutStatus::Failed(text) => one("standing-given-up", &[("text", text.as_str().into())]),
-        RolloutStatus::WaitsForOldPods(pods) => one("standing-old-pods", &[("pods", join_names(locale, pods).into())]),
-        RolloutStatus::WaitsForDeletion(pods) => one("standing-deletion", &[("pods", join_names(locale, pods).into())]),
-        RolloutStatus::KeptByPartition(number) => one("standing-partition", &[("number", (*number).into())]),
-        RolloutStatus::SleepsUntil(at) => one("standing-sleeps", &[("at", context.clock(*at).into())]),
-        RolloutStatus::BacksOff(failures, at) => {
-            one("standing-back-off", &[("failures", (*failures).into()), ("at", context.clock(*at).into())])
+        RolloutStatus::CreateFailed(text) => {
+            one("standing-refused", &[("text", text.as_str().into())])
         }
+        RolloutStatus::Failed(text) => one("standing-given-up", &[("text", text.as_str().into())]),
+        RolloutStatus::WaitsForOldPods(pods) => {
+            one("standing-old-pods", &[("pods", join_names(locale, pods).into())])
+        }
+        RolloutStatus::WaitsForDeletion(pods) => {
+            one("standing-deletion", &[("pods", join_names(locale, pods).into())])
+        }
+        RolloutStatus::KeptByPartition(number) => {
+            one("standing-partition", &[("number", (*number).into())])
+        }
+        RolloutStatus::SleepsUntil(at) => {
+            one("standing-sleeps", &[("at", context.clock(*at).into())])
+        }
+        RolloutStatus::BacksOff(failures, at) => one(
+            "standing-back-off",
+            &[("failures", (*failures).into()), ("at", context.clock(*at).into())],
+        ),
         RolloutStatus::WaitsForPod(blocking) => {
-            let values = [("pod", blocking.pod.as_str().into()), ("reason", blocking.reason.as_str().into())];
+            let values = [
+                ("pod", blocking.pod.as_str().into()),
+                ("reason", blocking.reason.as_str().into()),
+            ];
             one("standing-pod", &values)
         }
         RolloutStatus::WaitsForNewPods(waiting) => new_pods(locale, waiting),
@@ -77,8 +96,13 @@ fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
         ("least", waiting.available.1.into()),
     ];
     let mut sentences = vec![locale.with("standing-new-pods", &values)];
-    sentences
-        .extend(waiting.pods.iter().take(NAMED_MAX).map(|blocking| format!("{}: {}", blocking.pod, blocking.reason)));
+    sentences.extend(
+        waiting
+            .pods
+            .iter()
+            .take(NAMED_MAX)
+            .map(|blocking| format!("{}: {}", blocking.pod, blocking.reason)),
+    );
     if waiting.timed_out {
         sentences.push(locale.text("standing-timed-out"));
     }
@@ -105,7 +129,8 @@ pub fn deletion_order_reason(locale: &Locale, ground: DeletionCriterion) -> Stri
 #[must_use]
 pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Vec<String> {
     let victims = |victims: &[(String, i32)]| {
-        let sentences: Vec<String> = victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
+        let sentences: Vec<String> =
+            victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
         join_names(locale, &sentences)
     };
     let values = [
@@ -124,8 +149,11 @@ pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Ve
             PreemptionCriterion::RunningTime => "measure-running-time",
             PreemptionCriterion::Order => "measure-order",
         });
-        let values =
-            [("node", (*rival.node).into()), ("victims", victims(&rival.victims).into()), ("measure", measure.into())];
+        let values = [
+            ("node", (*rival.node).into()),
+            ("victims", victims(&rival.victims).into()),
+            ("measure", measure.into()),
+        ];
         locale.with("room-rival", &values)
     }));
     sentences
@@ -144,20 +172,27 @@ pub fn counterfactual(locale: &Locale, one: &Counterfactual) -> String {
             with("if-no-gates", String::new(), &[("gates", join_names(locale, gates))])
         }
         Counterfactual::RequestAtMost { node, amounts } => {
-            let amounts: Vec<_> = amounts.iter().map(|(name, amount)| format!("{name} ≤ {amount}")).collect();
+            let amounts: Vec<_> =
+                amounts.iter().map(|(name, amount)| format!("{name} ≤ {amount}")).collect();
             with("if-smaller", node.to_string(), &[("amounts", join_names(locale, &amounts))])
         }
-        Counterfactual::Tolerating { taints, nodes } => {
-            with("if-tolerating", join_names(locale, nodes), &[("taints", join_names(locale, taints))])
-        }
+        Counterfactual::Tolerating { taints, nodes } => with(
+            "if-tolerating",
+            join_names(locale, nodes),
+            &[("taints", join_names(locale, taints))],
+        ),
         Counterfactual::Uncordoned { node } => with("if-uncordoned", node.to_string(), &[]),
         Counterfactual::Labelled { node, labels } => {
             with("if-labelled", node.to_string(), &[("labels", join_names(locale, labels))])
         }
-        Counterfactual::WithoutSelector { nodes } => with("if-no-selector", join_names(locale, nodes), &[]),
-        Counterfactual::MaxSkewAtLeast { key, skew, nodes } => {
-            with("if-skewed", join_names(locale, nodes), &[("key", key.clone()), ("skew", skew.to_string())])
+        Counterfactual::WithoutSelector { nodes } => {
+            with("if-no-selector", join_names(locale, nodes), &[])
         }
+        Counterfactual::MaxSkewAtLeast { key, skew, nodes } => with(
+            "if-skewed",
+            join_names(locale, nodes),
+            &[("key", key.clone()), ("skew", skew.to_string())],
+        ),
         Counterfactual::WithoutPodAffinity { is_anti, key, nodes } => {
             let id = if *is_anti { "if-no-anti-affinity" } else { "if-no-affinity" };
             with(id, join_names(locale, nodes), &[("key", key.clone())])
@@ -165,9 +200,12 @@ pub fn counterfactual(locale: &Locale, one: &Counterfactual) -> String {
         Counterfactual::WithoutHostPorts { ports, nodes } => {
             with("if-no-ports", join_names(locale, nodes), &[("ports", join_names(locale, ports))])
         }
-        Counterfactual::AfterDeleting { pod, node } => with("if-deleted", node.to_string(), &[("pod", pod.clone())]),
+        Counterfactual::AfterDeleting { pod, node } => {
+            with("if-deleted", node.to_string(), &[("pod", pod.clone())])
+        }
         Counterfactual::PriorityAbove { priority, node, victims } => {
-            let values = [("priority", priority.to_string()), ("victims", join_names(locale, victims))];
+            let values =
+                [("priority", priority.to_string()), ("victims", join_names(locale, victims))];
             with("if-more-important", node.to_string(), &values)
         }
         Counterfactual::WithClaimsBound { reason, nodes } => {
@@ -191,7 +229,8 @@ mod tests {
     #[test]
     fn what_would_help_is_told_in_every_language() {
         let nodes: Vec<Arc<str>> = ["node-1", "node-2", "node-3", "node-4"].map(Arc::from).into();
-        let one = Counterfactual::Tolerating { taints: vec!["dedicated=db:NoSchedule".into()], nodes };
+        let one =
+            Counterfactual::Tolerating { taints: vec!["dedicated=db:NoSchedule".into()], nodes };
         insta::assert_snapshot!(in_every_language(|locale| counterfactual(locale, &one)), @r"
         it would fit node-1, node-2, node-3 and 1 more if it tolerated dedicated=db:NoSchedule
         只要容忍 dedicated=db:NoSchedule，就放得進 node-1、node-2、node-3 和另外 1 個

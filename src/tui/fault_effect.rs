@@ -25,7 +25,9 @@ pub fn effect(context: &ScreenContext<'_>, fault: &Fault) -> Option<String> {
         Fault::Partition { nodes } => nodes.last()?,
         _ => return Some(general),
     };
-    let loss = control_plane_loss(cluster, node).map(|id| context.text(id)).or_else(|| pods_on(context, node))?;
+    let loss = control_plane_loss(cluster, node)
+        .map(|id| context.text(id))
+        .or_else(|| pods_on(context, node))?;
     Some(format!("{general}\n{loss}"))
 }
 
@@ -33,20 +35,29 @@ fn control_plane_loss(cluster: &Cluster, node: &str) -> Option<&'static str> {
     let mut members = cluster.components();
     members.retain(|state| state.component == ComponentName::Etcd);
     members.iter().find(|member| *member.node == *node)?;
-    let left = members.iter().filter(|it| it.is_up && *it.node != *node && !cluster.is_partitioned(&it.node));
+    let left = members
+        .iter()
+        .filter(|it| it.is_up && *it.node != *node && !cluster.is_partitioned(&it.node));
     Some(if left.count() > members.len() / 2 { "effect-quorum-kept" } else { "effect-quorum-lost" })
 }
 
 fn pods_on(context: &ScreenContext<'_>, node: &str) -> Option<String> {
     let pods = context.active?.object_cache.pods_on(node, context.cluster()?).iter();
-    let names: Vec<&str> =
-        pods.filter(|pod| !pod.is_terminal() && !status::is_static_pod(pod)).map(|pod| pod.metadata.name()).collect();
+    let names: Vec<&str> = pods
+        .filter(|pod| !pod.is_terminal() && !status::is_static_pod(pod))
+        .map(|pod| pod.metadata.name())
+        .collect();
     let (named, rest) = names.split_at(names.len().min(NAMED_MAX));
     let mut list = named.join(&context.text("list-comma"));
     if !rest.is_empty() {
-        list = context.locale.with("list-more", &[("named", list.into()), ("count", rest.len().into())]);
+        list = context
+            .locale
+            .with("list-more", &[("named", list.into()), ("count", rest.len().into())]);
     }
-    Some(context.locale.with(if names.is_empty() { "effect-no-pods" } else { "effect-pods" }, &[("pods", list.into())]))
+    Some(context.locale.with(
+        if names.is_empty() { "effect-no-pods" } else { "effect-pods" },
+        &[("pods", list.into())],
+    ))
 }
 
 /// How to undo a fault; `None` for a repair.
@@ -54,7 +65,10 @@ fn pods_on(context: &ScreenContext<'_>, node: &str) -> Option<String> {
 pub fn undo(locale: &Locale, fault: &Fault) -> Option<String> {
     let repair = match caption(fault) {
         "fault-node-down" | "fault-node-shutdown" => "fault-node-up",
-        "fault-partition" | "fault-slow-network" | "fault-lossy-network" | "fault-small-packets" => "fault-heal",
+        "fault-partition"
+        | "fault-slow-network"
+        | "fault-lossy-network"
+        | "fault-small-packets" => "fault-heal",
         "fault-equipment-down" | "fault-lossy-switch" => "fault-equipment-up",
         "fault-cordon" => "fault-uncordon",
         "fault-fill-disk" | "fault-fill-inodes" => "fault-free-disk",
@@ -63,7 +77,11 @@ pub fn undo(locale: &Locale, fault: &Fault) -> Option<String> {
         "fault-stop" => "fault-start",
         "fault-registry-up" => return None,
         other if other.starts_with("fault-registry-") => "fault-registry-up",
-        other => return locale.has(&other.replacen("fault", "effect", 1)).then(|| locale.text("fault-undo-rewind")),
+        other => {
+            return locale
+                .has(&other.replacen("fault", "effect", 1))
+                .then(|| locale.text("fault-undo-rewind"));
+        }
     };
     Some(locale.with("fault-undo", &[("repair", locale.text(repair).into())]))
 }

@@ -66,11 +66,15 @@ impl App {
             return None;
         }
         let context = self.context(self.front().name());
-        let is_whole = |cover| cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN;
-        let first = self.stack.iter().rposition(|screen| is_whole(screen.cover(&context))).unwrap_or(0);
+        let is_whole = |cover| {
+            cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN
+        };
+        let first =
+            self.stack.iter().rposition(|screen| is_whole(screen.cover(&context))).unwrap_or(0);
         let last = self.front().cover(&context);
         // The screen behind a bottom pane gets the rows above it, so that both are visible.
-        let taken = if matches!(last, Cover::Bottom(_)) { covered(context.body, last).height } else { 0 };
+        let taken =
+            if matches!(last, Cover::Bottom(_)) { covered(context.body, last).height } else { 0 };
         let left = Rect { height: context.body.height - taken, ..context.body };
         let mut cursor = None;
         let front = self.stack.len() - 1;
@@ -96,7 +100,8 @@ impl App {
         if let Some(session) = self.session() {
             let title = session.scenario().spec().title.get(context.language());
             let mut path = vec![
-                assessment::time_left(context, session).map_or(title.to_owned(), |left| format!("{title} ({left})")),
+                assessment::time_left(context, session)
+                    .map_or(title.to_owned(), |left| format!("{title} ({left})")),
             ];
             path.extend(self.stack.iter().skip(1).map(|screen| screen.title(context)));
             top_bar::draw(context, &path, self.view, Rect { height: 2, ..area }, buffer);
@@ -106,10 +111,15 @@ impl App {
         match &self.notification {
             Some(notification) => {
                 let head = format!(" {} ", context.theme.symbol(notification.meaning));
-                let rows =
-                    text::hanging(&head, notification.text.lines().next().unwrap_or_default(), area.width.into());
+                let rows = text::hanging(
+                    &head,
+                    notification.text.lines().next().unwrap_or_default(),
+                    area.width.into(),
+                );
                 // A long message covers the rows above.
-                for (y, row) in (area.y..area.bottom()).rev().zip(rows.iter().take(MESSAGE_ROWS_MAX).rev()) {
+                for (y, row) in
+                    (area.y..area.bottom()).rev().zip(rows.iter().take(MESSAGE_ROWS_MAX).rev())
+                {
                     let line = Rect { y, ..line };
                     Clear.render(line, buffer);
                     buffer.set_style(line, context.style(Meaning::Bar));
@@ -131,12 +141,19 @@ fn covered(body: Rect, cover: Cover) -> Rect {
         Cover::Box { width, height } => {
             let width = (body.width * width / 100).max(70.min(body.width));
             let height = (body.height * height / 100).max(12.min(body.height));
-            Rect { x: body.x + (body.width - width) / 2, y: body.y + (body.height - height) / 2, width, height }
+            Rect {
+                x: body.x + (body.width - width) / 2,
+                y: body.y + (body.height - height) / 2,
+                width,
+                height,
+            }
         }
         Cover::Bottom(rows) => {
             let height = rows.min(body.height);
             Rect { y: body.bottom() - height, height, ..body }
         }
-        Cover::Line => Rect { y: body.bottom().saturating_sub(1), height: body.height.min(1), ..body },
+        Cover::Line => {
+            Rect { y: body.bottom().saturating_sub(1), height: body.height.min(1), ..body }
+        }
     }
 }

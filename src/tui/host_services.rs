@@ -1,6 +1,7 @@
 //! The app's access to the host: the API server for the real kubectl, and the user's shell.
 //!
-//! The app itself opens no sockets and starts no processes. Its caller provides an implementation of [`HostServices`].
+//! The app itself opens no sockets and starts no processes. Its caller provides an implementation
+//! of [`HostServices`].
 
 use std::path::{Path, PathBuf};
 
@@ -20,8 +21,8 @@ pub trait HostServices {
     /// The path of the kubeconfig, once the API server runs.
     fn kubeconfig(&self) -> Option<&Path>;
 
-    /// Passes received requests to the session and sends its answers. Without a session every request is refused. Returns whether
-    /// there was a request.
+    /// Passes received requests to the session and sends its answers. Without a session every
+    /// request is refused. Returns whether there was a request.
     fn handle_requests(&mut self, session: Option<&mut Session>) -> bool;
 
     /// Ends every watch and stream, because the cluster was replaced or rewound.
@@ -83,7 +84,10 @@ impl App {
         match self.host.start_api_server() {
             Ok(path) => {
                 let path = path.display().to_string();
-                self.notify(self.locale.with("said-serving", &[("path", path.into())]), Meaning::Good);
+                self.notify(
+                    self.locale.with("said-serving", &[("path", path.into())]),
+                    Meaning::Good,
+                );
             }
             Err(error) => self.notify(error, Meaning::Bad),
         }
@@ -101,7 +105,8 @@ impl App {
         }
     }
 
-    /// Whether the user has asked for a shell. The caller then releases the terminal and calls [`App::start_shell`].
+    /// Whether the user has asked for a shell. The caller then releases the terminal and calls
+    /// [`App::start_shell`].
     pub fn take_shell_request(&mut self) -> bool {
         std::mem::take(&mut self.shell_requested)
     }

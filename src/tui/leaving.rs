@@ -11,8 +11,12 @@ impl App {
     pub(super) fn go_back(&mut self) {
         match self.session() {
             None => {}
-            Some(session) if session.is_in_the_past() => self.apply_time_command(&TimeCommand::ReturnToPresent),
-            Some(_) if self.view == Some(View::Lesson) => self.notify(self.locale.text("said-leave"), Meaning::Accent),
+            Some(session) if session.is_in_the_past() => {
+                self.apply_time_command(&TimeCommand::ReturnToPresent)
+            }
+            Some(_) if self.view == Some(View::Lesson) => {
+                self.notify(self.locale.text("said-leave"), Meaning::Accent)
+            }
             Some(_) => self.show(View::Lesson),
         }
     }
@@ -31,15 +35,20 @@ impl App {
     fn loss_on_leaving(&self) -> Option<&'static str> {
         let session = self.session()?;
         let lesson = session.lesson();
-        let is_changed = session.learner_actions().next().is_some() || session.files() != session.scenario().files();
-        let loses_attempt = if lesson.is_sandbox() { is_changed } else { !lesson.is_solved() && !lesson.is_finished() };
+        let is_changed = session.learner_actions().next().is_some()
+            || session.files() != session.scenario().files();
+        let loses_attempt = if lesson.is_sandbox() {
+            is_changed
+        } else {
+            !lesson.is_solved() && !lesson.is_finished()
+        };
         match () {
             () if self.has_unsaved_work() => Some("confirm-unsaved"),
             () if self.is_viewing() || self.class.is_some() => None,
-            // A newcomer may have pressed the key by accident, and does not know yet that nothing is lost.
-            () if self.is_attempt_kept() => {
-                (loses_attempt && self.lesson_list.is_first_attempt()).then_some("confirm-first-leave")
-            }
+            // A newcomer may have pressed the key by accident, and does not know yet that nothing
+            // is lost.
+            () if self.is_attempt_kept() => (loses_attempt && self.lesson_list.is_first_attempt())
+                .then_some("confirm-first-leave"),
             () => loses_attempt.then_some("confirm-leave"),
         }
     }

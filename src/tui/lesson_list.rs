@@ -37,8 +37,12 @@ impl LessonList {
     ///
     /// # Errors
     /// When the store cannot be read.
-    pub fn open(scenarios: Vec<Arc<Scenario>>, store: Option<Box<dyn ProgressStore>>) -> Result<Self, String> {
-        let progress = store.as_ref().map_or_else(|| Ok(Progress::default()), |store| store.load())?;
+    pub fn open(
+        scenarios: Vec<Arc<Scenario>>,
+        store: Option<Box<dyn ProgressStore>>,
+    ) -> Result<Self, String> {
+        let progress =
+            store.as_ref().map_or_else(|| Ok(Progress::default()), |store| store.load())?;
         Ok(Self {
             scenarios,
             progress,
@@ -67,7 +71,10 @@ impl LessonList {
         match self.scenarios[..self.own].iter().find(|other| other.name() == lesson.name()) {
             Some(other) if other.text == lesson.text => return Ok(()),
             Some(other) => {
-                return Err(format!("{}: {} has the same metadata.name; change one", lesson.source, other.source));
+                return Err(format!(
+                    "{}: {} has the same metadata.name; change one",
+                    lesson.source, other.source
+                ));
             }
             None => self.scenarios.retain(|other| other.name() != lesson.name()),
         }
@@ -93,7 +100,10 @@ impl LessonList {
 
     #[must_use]
     pub fn unfinished(&self, lesson: &str) -> Option<Summary> {
-        self.attempts.iter().find(|(name, summary)| name == lesson && !summary.finished).map(|(_, summary)| *summary)
+        self.attempts
+            .iter()
+            .find(|(name, summary)| name == lesson && !summary.finished)
+            .map(|(_, summary)| *summary)
     }
 
     /// The lesson that was played last, if it is not finished.
@@ -105,7 +115,9 @@ impl LessonList {
 
     /// The name of the first exam or night that is not over.
     pub fn next_draw(&self, name_of: impl Fn(u64) -> String) -> String {
-        let is_open = |name: &String| !self.progress.scenarios.contains_key(name) || self.unfinished(name).is_some();
+        let is_open = |name: &String| {
+            !self.progress.scenarios.contains_key(name) || self.unfinished(name).is_some()
+        };
         (1..).map(name_of).find(is_open).expect("the numbers do not end")
     }
 
@@ -137,7 +149,8 @@ impl LessonList {
             return Self::sandbox().map_err(|error| error.to_string());
         }
         self.get(name).cloned().or_else(|| catalog::find(name).ok()?).ok_or_else(|| {
-            let close = suggest::closest(name, self.scenarios.iter().map(|scenario| scenario.name()));
+            let close =
+                suggest::closest(name, self.scenarios.iter().map(|scenario| scenario.name()));
             let hint = close.map(|close| format!("; did you mean {close}?")).unwrap_or_default();
             format!("there is no scenario \"{name}\"{hint}")
         })
@@ -148,7 +161,8 @@ impl LessonList {
     pub fn tracks(&self) -> Vec<Track<'_>> {
         let mut tracks: Vec<Track<'_>> = Vec::new();
         for (index, scenario) in self.scenarios.iter().enumerate() {
-            let name = if index < self.own { "own" } else { scenario.label("track").unwrap_or_default() };
+            let name =
+                if index < self.own { "own" } else { scenario.label("track").unwrap_or_default() };
             match tracks.iter_mut().find(|track| track.name == name) {
                 Some(track) => track.scenarios.push(index),
                 None => tracks.push(Track { name, scenarios: vec![index] }),
@@ -177,7 +191,13 @@ impl LessonList {
         let before = self.progress.clone();
         let seconds = lesson.solved_at().map_or(0, |at| at.since(lesson.arrived_at()).as_secs());
         let name = lesson.scenario().name();
-        self.progress.record(name, lesson.current(), lesson.is_solved(), lesson.hints_taken(), seconds);
+        self.progress.record(
+            name,
+            lesson.current(),
+            lesson.is_solved(),
+            lesson.hints_taken(),
+            seconds,
+        );
         self.progress != before
     }
 

@@ -1,14 +1,16 @@
 //! The terminal app (ratatui): screens that show a session and turn keys into commands.
 //!
-//! In go key presses and a [`Session`](podlab_session::Session). Out come cells on a terminal, and [`UiCommand`]s that [`App`]
-//! executes on the session. A screen is a state, an `update` that answers an action with commands, and a `draw` that takes
-//! `&self`: any instant of the past can be drawn.
+//! In go key presses and a [`Session`](podlab_session::Session). Out come cells on a terminal, and
+//! [`UiCommand`]s that [`App`] executes on the session. A screen is a state, an `update` that
+//! answers an action with commands, and a `draw` that takes `&self`: any instant of the past can be
+//! drawn.
 //!
-//! **Invariants.** Screens hold no state of the cluster and never change it. Keys become actions in one table, [`keymap`]. Nothing
-//! is shown by colour alone. The crate uses no terminal, disk, socket, clock or thread: its caller has the event loop.
+//! **Invariants.** Screens hold no state of the cluster and never change it. Keys become actions in
+//! one table, [`keymap`]. Nothing is shown by colour alone. The crate uses no terminal, disk,
+//! socket, clock or thread: its caller has the event loop.
 //!
-//! Reading order: [`event`], [`app`], [`ui_command`] and [`execute`], [`frame`], [`action`], [`mod@keymap`],
-//! [`screen_context`], [`active_session`], [`screen`], [`widget`]. What they use:
+//! Reading order: [`event`], [`app`], [`ui_command`] and [`execute`], [`frame`], [`action`],
+//! [`mod@keymap`], [`screen_context`], [`active_session`], [`screen`], [`widget`]. What they use:
 //!
 //! | module | what it is |
 //! |---|---|

@@ -11,8 +11,8 @@ const CLOSING: &str = "，。、；：？！」』）》】〉”’…,.!?;:)]}
 /// Characters that must not end a line.
 const OPENING: &str = "「『（《【〈“‘([{";
 
-/// Breaks styled text into lines of at most `columns`: between words, between Chinese characters, never before a closing
-/// sign or behind an opening one.
+/// Breaks styled text into lines of at most `columns`: between words, between Chinese characters,
+/// never before a closing sign or behind an opening one.
 #[must_use]
 pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
     let columns = columns.max(2);
@@ -31,7 +31,8 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
             used = columns;
             continue;
         }
-        // Spaces at the start of a wrapped line are dropped; those at the start of the text are its indentation.
+        // Spaces at the start of a wrapped line are dropped; those at the start of the text are its
+        // indentation.
         if is_blank && used == 0 && lines.len() > 1 {
             continue;
         }
@@ -52,7 +53,11 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
 /// The smallest width at which [`wrap`] breaks no word.
 #[must_use]
 pub fn longest_word(pieces: &[Piece]) -> usize {
-    atoms(pieces).iter().map(|atom| atom.iter().map(|(text, _)| text.width()).sum()).max().unwrap_or(0)
+    atoms(pieces)
+        .iter()
+        .map(|atom| atom.iter().map(|(text, _)| text.width()).sum())
+        .max()
+        .unwrap_or(0)
 }
 
 fn add(line: Option<&mut Vec<Piece>>, text: &str, style: Style) {
@@ -69,7 +74,8 @@ fn trim_end(line: Option<&mut Vec<Piece>>) {
     }
 }
 
-/// Splits text into parts that stay on one line: a word, a run of spaces, a wide character with its punctuation.
+/// Splits text into parts that stay on one line: a word, a run of spaces, a wide character with its
+/// punctuation.
 fn atoms(pieces: &[Piece]) -> Vec<Vec<Piece>> {
     let mut atoms: Vec<Vec<Piece>> = Vec::new();
     let mut before: Option<&str> = None;

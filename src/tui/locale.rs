@@ -73,11 +73,13 @@ fn source(language: Language) -> &'static str {
 }
 
 fn bundle(language: Language) -> FluentBundle<FluentResource> {
-    let identifier: LanguageIdentifier = language.tag().parse().expect("the tags of podlab are valid");
+    let identifier: LanguageIdentifier =
+        language.tag().parse().expect("the tags of podlab are valid");
     let mut bundle = FluentBundle::new_concurrent(vec![identifier]);
     // Terminals would show the Unicode isolation marks.
     bundle.set_use_isolating(false);
-    let resource = FluentResource::try_new(source(language).to_owned()).unwrap_or_else(|(resource, _)| resource);
+    let resource = FluentResource::try_new(source(language).to_owned())
+        .unwrap_or_else(|(resource, _)| resource);
     bundle.add_resource_overriding(resource);
     bundle
 }
@@ -95,7 +97,8 @@ mod tests {
     #[test]
     fn every_text_exists_in_every_language() {
         for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
-            let missing: Vec<_> = ids(Language::English).symmetric_difference(&ids(language)).copied().collect();
+            let missing: Vec<_> =
+                ids(Language::English).symmetric_difference(&ids(language)).copied().collect();
             assert_eq!(missing, Vec::<&str>::new(), "{language}");
         }
     }
@@ -104,7 +107,11 @@ mod tests {
     fn no_text_is_defined_twice() {
         for language in Language::ALL {
             let resource = FluentResource::try_new(source(language).to_owned()).unwrap();
-            assert_eq!(FluentBundle::new_concurrent(Vec::new()).add_resource(resource), Ok(()), "{language}");
+            assert_eq!(
+                FluentBundle::new_concurrent(Vec::new()).add_resource(resource),
+                Ok(()),
+                "{language}"
+            );
         }
     }
 

@@ -18,7 +18,10 @@ const CODE_HANG: &str = "    ";
 #[must_use]
 pub fn lines(text: &str, columns: usize, theme: Theme) -> Vec<Line<'static>> {
     let mut writer = Writer::new(columns.max(8), theme);
-    for event in Parser::new_ext(&with_separators(text), Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TABLES) {
+    for event in Parser::new_ext(
+        &with_separators(text),
+        Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TABLES,
+    ) {
         writer.take(without_separators(event));
     }
     writer.finish()
@@ -108,12 +111,18 @@ impl Writer {
             Tag::Heading { level, .. } => {
                 self.gap();
                 let accent = self.theme.style(Meaning::Accent);
-                let style = if *level == HeadingLevel::H1 { accent.add_modifier(Modifier::UNDERLINED) } else { accent };
+                let style = if *level == HeadingLevel::H1 {
+                    accent.add_modifier(Modifier::UNDERLINED)
+                } else {
+                    accent
+                };
                 self.styles.push(style);
             }
             Tag::Strong => self.push_style(|style| style.add_modifier(Modifier::BOLD)),
             Tag::Emphasis => self.push_style(|style| style.add_modifier(Modifier::ITALIC)),
-            Tag::Strikethrough => self.push_style(|style| style.add_modifier(Modifier::CROSSED_OUT)),
+            Tag::Strikethrough => {
+                self.push_style(|style| style.add_modifier(Modifier::CROSSED_OUT))
+            }
             Tag::Link { .. } => self.push_style(|style| style.add_modifier(Modifier::UNDERLINED)),
             Tag::BlockQuote(_) => {
                 self.gap();
@@ -205,8 +214,10 @@ impl Writer {
         }
         let pieces = std::mem::take(&mut self.pieces);
         let quote = format!("{} ", self.theme.pick("▎", "|")).repeat(self.quotes);
-        let bullet =
-            self.bullet.take().unwrap_or_else(|| if self.lists.is_empty() { String::new() } else { "  ".into() });
+        let bullet = self
+            .bullet
+            .take()
+            .unwrap_or_else(|| if self.lists.is_empty() { String::new() } else { "  ".into() });
         let first = format!("{}{quote}{bullet}", " ".repeat(self.indent()));
         let rest = format!("{}{quote}{}", " ".repeat(self.indent()), " ".repeat(bullet.width()));
         let available = self.columns.saturating_sub(first.width()).max(4);
@@ -224,14 +235,19 @@ impl Writer {
         let indent = " ".repeat(if self.lists.is_empty() { 0 } else { self.lists.len() * 2 });
         let painted = match language.as_str() {
             "yaml" | "yml" => paint_yaml(&code, self.theme),
-            _ => code.lines().map(|line| vec![(line.to_owned(), self.theme.style(Meaning::Input))]).collect(),
+            _ => code
+                .lines()
+                .map(|line| vec![(line.to_owned(), self.theme.style(Meaning::Input))])
+                .collect(),
         };
         let available = self.columns.saturating_sub(indent.width() + 2).max(4);
         for line in painted {
             let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > available;
-            let available = if is_long { available.saturating_sub(CODE_HANG.len()).max(4) } else { available };
+            let available =
+                if is_long { available.saturating_sub(CODE_HANG.len()).max(4) } else { available };
             for (number, row) in wrap(&line, available).into_iter().enumerate() {
-                let mut spans = vec![Span::styled(format!("{indent}{bar}"), self.theme.style(Meaning::Frame))];
+                let mut spans =
+                    vec![Span::styled(format!("{indent}{bar}"), self.theme.style(Meaning::Frame))];
                 // The indentation shows that the line continues the one above.
                 spans.extend((number > 0).then_some(Span::raw(CODE_HANG)));
                 spans.extend(row.into_iter().map(|(text, style)| Span::styled(text, style)));
@@ -289,13 +305,18 @@ mod tests {
 
     fn shown(markdown: &str, columns: usize) -> Vec<String> {
         let theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
-        let text = |line: &Line<'_>| line.spans.iter().map(|span| span.content.as_ref()).collect::<String>();
+        let text = |line: &Line<'_>| {
+            line.spans.iter().map(|span| span.content.as_ref()).collect::<String>()
+        };
         lines(markdown, columns, theme).iter().map(text).collect()
     }
 
     #[test]
     fn chinese_breaks_between_characters_but_not_before_a_stop() {
-        assert_eq!(shown("這個 Pod 一直停在 Pending。", 12), ["這個 Pod 一", "直停在", "Pending。"]);
+        assert_eq!(
+            shown("這個 Pod 一直停在 Pending。", 12),
+            ["這個 Pod 一", "直停在", "Pending。"]
+        );
         assert_eq!(shown("甲乙丙丁。", 8), ["甲乙丙", "丁。"]);
     }
 
@@ -335,7 +356,12 @@ mod tests {
         let text = "    kubectl set image deployment/shop shop=nginx:1.28\n    kubectl get pods\n";
         assert_eq!(
             shown(text, 36),
-            ["▏ kubectl set image", "▏     deployment/shop", "▏     shop=nginx:1.28", "▏ kubectl get pods"]
+            [
+                "▏ kubectl set image",
+                "▏     deployment/shop",
+                "▏     shop=nginx:1.28",
+                "▏ kubectl get pods"
+            ]
         );
     }
 
@@ -344,7 +370,11 @@ mod tests {
         let text = "| where | lives as long as |\n|---|---|\n| `emptyDir` | the Pod |\n| a claim | until you delete the claim |\n";
         assert_eq!(
             shown(text, 40),
-            ["where     lives as long as", "emptyDir  the Pod", "a claim   until you delete the claim"]
+            [
+                "where     lives as long as",
+                "emptyDir  the Pod",
+                "a claim   until you delete the claim"
+            ]
         );
         assert_eq!(
             shown(text, 24),
@@ -368,8 +398,10 @@ mod tests {
     fn yaml_keeps_every_character() {
         let theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
         let text = "a:\n  - b: \"c\" # d\n";
-        let lines: Vec<String> =
-            paint_yaml(text, theme).iter().map(|line| line.iter().map(|(text, _)| text.as_str()).collect()).collect();
+        let lines: Vec<String> = paint_yaml(text, theme)
+            .iter()
+            .map(|line| line.iter().map(|(text, _)| text.as_str()).collect())
+            .collect();
         assert_eq!(lines, ["a:", "  - b: \"c\" # d"]);
     }
 }

@@ -1,5 +1,5 @@
-//! Renders a Markdown table. If there is not enough space, the widest columns are wrapped between words; if even that is
-//! too wide, each row becomes a paragraph.
+//! Renders a Markdown table. If there is not enough space, the widest columns are wrapped between
+//! words; if even that is too wide, each row becomes a paragraph.
 
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
@@ -34,7 +34,8 @@ impl MarkdownTable {
         let Some(widths) = self.widths(columns) else { return self.paragraphs(columns, theme) };
         let mut lines = Vec::new();
         for (number, row) in self.rows.iter().enumerate() {
-            let cells: Vec<Vec<Vec<Piece>>> = row.iter().zip(&widths).map(|(cell, width)| wrap(cell, *width)).collect();
+            let cells: Vec<Vec<Vec<Piece>>> =
+                row.iter().zip(&widths).map(|(cell, width)| wrap(cell, *width)).collect();
             let height = cells.iter().map(Vec::len).max().unwrap_or(0);
             lines.extend((0..height).map(|line| {
                 let style = if number == 0 { theme.style(Meaning::Accent) } else { Style::new() };
@@ -51,7 +52,8 @@ impl MarkdownTable {
             lines.extend((!lines.is_empty()).then(Line::default));
             for (caption, cell) in self.rows[0].iter().zip(row) {
                 let caption: String = caption.iter().map(|(text, _)| text.as_str()).collect();
-                let head = (!caption.is_empty()).then(|| (format!("{caption}: "), theme.style(Meaning::Accent)));
+                let head = (!caption.is_empty())
+                    .then(|| (format!("{caption}: "), theme.style(Meaning::Accent)));
                 let pieces: Vec<Piece> = head.into_iter().chain(cell.iter().cloned()).collect();
                 lines.extend(wrap(&pieces, columns).into_iter().map(text::spans));
             }
@@ -62,16 +64,19 @@ impl MarkdownTable {
     /// `None` if the columns do not fit without breaking a word.
     fn widths(&self, columns: usize) -> Option<Vec<usize>> {
         let count = self.rows.iter().map(Vec::len).max().unwrap_or(0);
-        let cell = |row: &Vec<Vec<Piece>>, column: usize| row.get(column).map_or(0, |cell| width(cell));
+        let cell =
+            |row: &Vec<Vec<Piece>>, column: usize| row.get(column).map_or(0, |cell| width(cell));
         let natural = |column| self.rows.iter().map(|row| cell(row, column)).max().unwrap_or(0);
         let mut widths: Vec<usize> = (0..count).map(natural).collect();
         let available = columns.saturating_sub(count.saturating_sub(1) * GAP);
         let cells = |column: usize| self.rows.iter().filter_map(move |row| row.get(column));
-        let least: Vec<usize> =
-            (0..count).map(|column| cells(column).map(|cell| longest_word(cell)).fold(WIDTH_MIN, usize::max)).collect();
+        let least: Vec<usize> = (0..count)
+            .map(|column| cells(column).map(|cell| longest_word(cell)).fold(WIDTH_MIN, usize::max))
+            .collect();
         while widths.iter().sum::<usize>() > available {
-            let widest =
-                (0..count).filter(|column| widths[*column] > least[*column]).max_by_key(|column| widths[*column])?;
+            let widest = (0..count)
+                .filter(|column| widths[*column] > least[*column])
+                .max_by_key(|column| widths[*column])?;
             widths[widest] -= 1;
         }
         Some(widths)

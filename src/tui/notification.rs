@@ -1,4 +1,5 @@
-//! Messages in the last line, such as those about the progress of the lesson while its story is not in front.
+//! Messages in the last line, such as those about the progress of the lesson while its story is not
+//! in front.
 
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::spec::Goal;
@@ -99,7 +100,8 @@ impl LessonNotifier {
         let (text, meaning) = match kind {
             _ if self.is_solved && !before.is_solved => (locale.text("exam-over"), Meaning::Good),
             AssessmentKind::OnCall if self.open > before.open => {
-                let titles: Vec<&str> = open(lesson).map(|goal| goal.title.get(locale.language())).collect();
+                let titles: Vec<&str> =
+                    open(lesson).map(|goal| goal.title.get(locale.language())).collect();
                 (locale.with("night-page", &[("title", titles.join(", ").into())]), Meaning::Bad)
             }
             AssessmentKind::OnCall if self.reached > before.reached => {

@@ -30,16 +30,21 @@ pub struct ObjectCache {
 }
 
 impl ObjectCache {
-    /// Drops stale lists. `epoch` counts rewinds and forks, after which the same revision has other contents.
+    /// Drops stale lists. `epoch` counts rewinds and forks, after which the same revision has other
+    /// contents.
     pub fn refresh(&mut self, session: &Session, epoch: u64) {
         let at = session.is_in_the_past().then(|| session.now());
-        let stamp = CacheKey { epoch, credentials: session.cluster().kubeconfig().credentials(), at };
+        let stamp =
+            CacheKey { epoch, credentials: session.cluster().kubeconfig().credentials(), at };
         if stamp != self.stamp || self.lists.is_empty() {
             self.stamp = stamp;
             self.lists = Kind::all().map(|kind| (kind, OnceCell::new())).collect();
         }
         for (kind, list) in &mut self.lists {
-            if list.get().is_some_and(|(revision, _)| *revision != session.cluster().visible_revision(*kind)) {
+            if list
+                .get()
+                .is_some_and(|(revision, _)| *revision != session.cluster().visible_revision(*kind))
+            {
                 list.take();
             }
         }
@@ -53,7 +58,9 @@ impl ObjectCache {
     #[must_use]
     pub fn objects(&self, kind: Kind, cluster: &Cluster) -> &[Object] {
         self.lists.get(&kind).map_or(&[], |list| {
-            list.get_or_init(|| (cluster.visible_revision(kind), cluster.visible_objects(kind))).1.as_slice()
+            list.get_or_init(|| (cluster.visible_revision(kind), cluster.visible_objects(kind)))
+                .1
+                .as_slice()
         })
     }
 
@@ -63,7 +70,10 @@ impl ObjectCache {
         let index = self.by_node.get_or_init(|| {
             let mut index: FastMap<Arc<str>, Vec<Arc<Pod>>> = FastMap::default();
             for pod in self.objects(Kind::Pod, cluster).iter().filter_map(Pod::of) {
-                index.entry(pod.node().cloned().unwrap_or_default()).or_default().push(Arc::clone(pod));
+                index
+                    .entry(pod.node().cloned().unwrap_or_default())
+                    .or_default()
+                    .push(Arc::clone(pod));
             }
             index
         });
@@ -72,6 +82,9 @@ impl ObjectCache {
 
     #[must_use]
     pub fn namespaces(&self, cluster: &Cluster) -> Vec<String> {
-        self.objects(Kind::Namespace, cluster).iter().map(|object| object.name().to_owned()).collect()
+        self.objects(Kind::Namespace, cluster)
+            .iter()
+            .map(|object| object.name().to_owned())
+            .collect()
     }
 }

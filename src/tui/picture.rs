@@ -14,8 +14,8 @@ const FOREGROUND: &str = "#d7dae0";
 const BACKGROUND: &str = "#0c0c14";
 /// The sixteen colours of a terminal.
 const SIXTEEN: [&str; 16] = [
-    "#0c0c14", "#e06c75", "#98c379", "#e5c07b", "#61afef", "#c678dd", "#56b6c2", "#c8ccd4", "#5c6370", "#ff7b86",
-    "#b5e890", "#ffd68a", "#82c4ff", "#dd9bf0", "#7fdbe6", "#ffffff",
+    "#0c0c14", "#e06c75", "#98c379", "#e5c07b", "#61afef", "#c678dd", "#56b6c2", "#c8ccd4",
+    "#5c6370", "#ff7b86", "#b5e890", "#ffd68a", "#82c4ff", "#dd9bf0", "#7fdbe6", "#ffffff",
 ];
 
 /// The screen as text, one line per row, without trailing spaces.
@@ -33,10 +33,12 @@ pub fn text(buffer: &Buffer) -> String {
     out
 }
 
-/// The screen as SVG. Every character is positioned by itself, so that the columns are right with any font.
+/// The screen as SVG. Every character is positioned by itself, so that the columns are right with
+/// any font.
 #[must_use]
 pub fn svg(buffer: &Buffer) -> String {
-    let (width, height) = (u32::from(buffer.area.width) * CELL.0, u32::from(buffer.area.height) * CELL.1);
+    let (width, height) =
+        (u32::from(buffer.area.width) * CELL.0, u32::from(buffer.area.height) * CELL.1);
     let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
     let mut out = String::new();
     // Writing into a String cannot fail.
@@ -83,11 +85,16 @@ fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
     let mut flush = |run: &mut Option<(u32, u32, String)>| {
         if let Some((from, to, colour)) = run.take() {
             let (x, width) = (from * CELL.0, (to - from) * CELL.0);
-            let _ = writeln!(out, r#"<rect x="{x}" y="{y}" width="{width}" height="{}" fill="{colour}"/>"#, CELL.1);
+            let _ = writeln!(
+                out,
+                r#"<rect x="{x}" y="{y}" width="{width}" height="{}" fill="{colour}"/>"#,
+                CELL.1
+            );
         }
     };
     for (column, cell) in row_cells(buffer, row) {
-        let (from, to) = (u32::from(column), u32::from(column) + cell.symbol().width().max(1) as u32);
+        let (from, to) =
+            (u32::from(column), u32::from(column) + cell.symbol().width().max(1) as u32);
         match (colours(cell).1, &mut run) {
             (Some(colour), Some((_, end, held))) if *held == colour && *end == from => *end = to,
             (Some(colour), _) => {
@@ -121,7 +128,11 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
             style.push_str(r#" opacity="0.6""#);
         }
         let (x, fill) = (u32::from(column) * CELL.0, colours(cell).0);
-        let _ = writeln!(out, r#"<text x="{x}" y="{y}" fill="{fill}"{style}>{}</text>"#, escaped(symbol));
+        let _ = writeln!(
+            out,
+            r#"<text x="{x}" y="{y}" fill="{fill}"{style}>{}</text>"#,
+            escaped(symbol)
+        );
     }
 }
 

@@ -12,7 +12,9 @@ impl App {
         self.lesson_list.merge_and_save();
 
         let (text, meaning) = match (had_failed, self.lesson_list.save_error()) {
-            (false, Some(error)) => (self.locale.with("progress-not-saved", &[("error", error.into())]), Meaning::Bad),
+            (false, Some(error)) => {
+                (self.locale.with("progress-not-saved", &[("error", error.into())]), Meaning::Bad)
+            }
             (true, None) => (self.locale.text("progress-saved"), Meaning::Good),
             _ => return,
         };

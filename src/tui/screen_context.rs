@@ -54,7 +54,8 @@ impl<'a> ScreenContext<'a> {
     /// The objects of a kind, by namespace and name.
     #[must_use]
     pub fn objects(&self, kind: Kind) -> &'a [Object] {
-        self.active.map_or(&[], |active| active.object_cache.objects(kind, active.session.cluster()))
+        self.active
+            .map_or(&[], |active| active.object_cache.objects(kind, active.session.cluster()))
     }
 
     /// The viewed instant: the present, or an instant of the past.

@@ -48,8 +48,12 @@ pub enum ScreenshotError {
 pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
     let keys = Keys::parse(&shot.keys)?;
     let lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
-    let mut app =
-        App::new(lesson_list, shot.theme, Locale::new(shot.language), Start { seed: shot.seed, speed: 1_000 });
+    let mut app = App::new(
+        lesson_list,
+        shot.theme,
+        Locale::new(shot.language),
+        Start { seed: shot.seed, speed: 1_000 },
+    );
     if let Some(scenario) = shot.scenario {
         app.open(scenario).map_err(io::Error::other)?;
     }
@@ -103,7 +107,8 @@ enum KeyStep {
 }
 
 impl Keys {
-    /// Parses `"g down enter ; 'get pods' enter wait:2s ctrl-c"`: names of keys, letters, texts in quotes, spans of wall time.
+    /// Parses `"g down enter ; 'get pods' enter wait:2s ctrl-c"`: names of keys, letters, texts in
+    /// quotes, spans of wall time.
     ///
     /// # Errors
     /// With the word that is no key.
@@ -114,13 +119,17 @@ impl Keys {
             let (word, tail) = match first {
                 '\'' | '"' if rest[1..].contains(first) => {
                     let (word, tail) = rest[1..].split_once(first).unwrap_or_default();
-                    steps.extend(word.chars().map(|letter| KeyStep::Key(plain(KeyCode::Char(letter)))));
+                    steps.extend(
+                        word.chars().map(|letter| KeyStep::Key(plain(KeyCode::Char(letter)))),
+                    );
                     ("", tail)
                 }
                 _ => rest.split_once(char::is_whitespace).unwrap_or((rest, "")),
             };
             if !word.is_empty() {
-                steps.push(step(word).ok_or_else(|| ScreenshotError::Key { word: word.to_owned() })?);
+                steps.push(
+                    step(word).ok_or_else(|| ScreenshotError::Key { word: word.to_owned() })?,
+                );
             }
             rest = tail.trim_start();
         }
@@ -172,7 +181,13 @@ mod tests {
     fn keys_are_read_as_they_are_said() {
         let keys = Keys::parse("g ; 'get po' enter ctrl-c wait:2s").unwrap();
         assert_eq!(keys.0.len(), 11);
-        assert_eq!(keys.0[9], KeyStep::Key(KeyEvent::new(KeyCode::Char('c'), KeyModifiers::CONTROL)));
-        assert_eq!(Keys::parse("entre").unwrap_err().to_string().split(';').next(), Some("\"entre\" is no key"));
+        assert_eq!(
+            keys.0[9],
+            KeyStep::Key(KeyEvent::new(KeyCode::Char('c'), KeyModifiers::CONTROL))
+        );
+        assert_eq!(
+            Keys::parse("entre").unwrap_err().to_string().split(';').next(),
+            Some("\"entre\" is no key")
+        );
     }
 }

@@ -10,11 +10,15 @@ pub fn describe(locale: &Locale, record: &SignalRecord) -> String {
     let sender = match record.sender {
         SignalSender::Runtime => locale.text("fate-from-outside"),
         SignalSender::Kernel => locale.text("fate-from-kernel"),
-        SignalSender::Process(pid) => locale.with("fate-from-process", &[("pid", pid.to_string().into())]),
+        SignalSender::Process(pid) => {
+            locale.with("fate-from-process", &[("pid", pid.to_string().into())])
+        }
     };
     let outcome = match &record.outcome {
         SignalOutcome::Handled => locale.text("fate-handled"),
-        SignalOutcome::WaitsForCommand { command } => locale.with("fate-waits", &[("command", (**command).into())]),
+        SignalOutcome::WaitsForCommand { command } => {
+            locale.with("fate-waits", &[("command", (**command).into())])
+        }
         SignalOutcome::IgnoredByPidOne => locale.text("fate-lost"),
         SignalOutcome::Ignored => locale.text("fate-ignored"),
         SignalOutcome::Terminated => locale.text("fate-ends"),

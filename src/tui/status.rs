@@ -1,4 +1,5 @@
-//! From the status of an object to its meaning: healthy, in progress, warning, failed. All screens use these functions.
+//! From the status of an object to its meaning: healthy, in progress, warning, failed. All screens
+//! use these functions.
 
 use podlab_model::core::{Event, Node};
 use podlab_model::node::NodeExt;
@@ -26,7 +27,9 @@ pub fn pod_status(pod: &Pod) -> (String, Meaning) {
 pub fn word_meaning(status: &str) -> Meaning {
     match status {
         "Running" | "Ready" | "Bound" | "Active" | "Available" | "Normal" => Meaning::Good,
-        "Pending" | "ContainerCreating" | "PodInitializing" | "Released" | "NotReady" => Meaning::Busy,
+        "Pending" | "ContainerCreating" | "PodInitializing" | "Released" | "NotReady" => {
+            Meaning::Busy
+        }
         "Completed" | "Succeeded" | "Terminating" => Meaning::Gone,
         "Warning" | "SchedulingGated" | "Unknown" | "Lost" => Meaning::Warning,
         other if other.starts_with("Init:") && other.contains('/') => Meaning::Busy,
@@ -37,14 +40,18 @@ pub fn word_meaning(status: &str) -> Meaning {
     }
 }
 
-/// The meaning of an event. Its type is not enough: Kubernetes reports `BackOff` and `NodeNotReady` as `Normal`.
+/// The meaning of an event. Its type is not enough: Kubernetes reports `BackOff` and `NodeNotReady`
+/// as `Normal`.
 #[must_use]
 pub fn event_meaning(event: &Event) -> Meaning {
     let reason = event.reason.as_deref().unwrap_or_default();
     let has = |parts: &[&str]| parts.iter().any(|part| reason.contains(part));
     match event.type_.as_deref().unwrap_or_default() {
         "Normal" if has(&["HasNo"]) => Meaning::Good,
-        "Normal" if is_failure(reason) || has(&["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"]) => {
+        "Normal"
+            if is_failure(reason)
+                || has(&["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"]) =>
+        {
             Meaning::Warning
         }
         "Normal" if has(&["Killing", "Delet", "Removing", "Shutdown"]) => Meaning::Gone,
@@ -54,12 +61,24 @@ pub fn event_meaning(event: &Event) -> Meaning {
 }
 
 fn is_failure(status: &str) -> bool {
-    ["Err", "BackOff", "Fail", "OOMKilled", "Error", "Evicted", "Signal:", "ExitCode:", "Invalid", "NodeLost"]
-        .iter()
-        .any(|part| status.contains(part))
+    [
+        "Err",
+        "BackOff",
+        "Fail",
+        "OOMKilled",
+        "Error",
+        "Evicted",
+        "Signal:",
+        "ExitCode:",
+        "Invalid",
+        "NodeLost",
+    ]
+    .iter()
+    .any(|part| status.contains(part))
 }
 
-/// The STATUS column of a node: `Ready` or `NotReady`, followed by `SchedulingDisabled` when it is cordoned.
+/// The STATUS column of a node: `Ready` or `NotReady`, followed by `SchedulingDisabled` when it is
+/// cordoned.
 #[must_use]
 pub fn node_status(node: &Node) -> (String, Meaning) {
     let is_ready = node.condition("Ready").is_some_and(|condition| condition.status == "True");
@@ -69,7 +88,11 @@ pub fn node_status(node: &Node) -> (String, Meaning) {
         (true, true) => Meaning::Warning,
         _ => Meaning::Bad,
     };
-    let status = if node.is_unschedulable() { format!("{ready},SchedulingDisabled") } else { ready.to_owned() };
+    let status = if node.is_unschedulable() {
+        format!("{ready},SchedulingDisabled")
+    } else {
+        ready.to_owned()
+    };
     (status, meaning)
 }
 
@@ -78,10 +101,12 @@ pub fn is_terminating(pod: &Pod) -> bool {
     pod.metadata.is_terminating()
 }
 
-/// The annotation of mirror Pods of static Pods. Source: `pkg/kubelet/types/pod_update.go`, `ConfigMirrorAnnotationKey`.
+/// The annotation of mirror Pods of static Pods. Source: `pkg/kubelet/types/pod_update.go`,
+/// `ConfigMirrorAnnotationKey`.
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
-/// Whether a Pod is the mirror Pod of a static Pod. Those of the control plane have rows of their own in the topology.
+/// Whether a Pod is the mirror Pod of a static Pod. Those of the control plane have rows of their
+/// own in the topology.
 #[must_use]
 pub fn is_static_pod(pod: &Pod) -> bool {
     pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
@@ -95,9 +120,19 @@ mod tests {
     #[test]
     fn bad_news_of_type_normal_is_not_good() {
         let meaning = |reason: &str| {
-            event_meaning(&Event { type_: Some("Normal".into()), reason: Some(reason.into()), ..Event::default() })
+            event_meaning(&Event {
+                type_: Some("Normal".into()),
+                reason: Some(reason.into()),
+                ..Event::default()
+            })
         };
-        for reason in ["BackOff", "NodeNotReady", "NodeHasDiskPressure", "TaintManagerEviction", "FailedBinding"] {
+        for reason in [
+            "BackOff",
+            "NodeNotReady",
+            "NodeHasDiskPressure",
+            "TaintManagerEviction",
+            "FailedBinding",
+        ] {
             assert_eq!(meaning(reason), Meaning::Warning, "{reason}");
         }
         assert_eq!(["Started", "NodeHasNoDiskPressure"].map(meaning), [Meaning::Good; 2]);
@@ -114,8 +149,15 @@ mod tests {
             "Completed",
             "Ready,SchedulingDisabled",
         ];
-        let expected =
-            [Meaning::Good, Meaning::Bad, Meaning::Bad, Meaning::Busy, Meaning::Bad, Meaning::Gone, Meaning::Warning];
+        let expected = [
+            Meaning::Good,
+            Meaning::Bad,
+            Meaning::Bad,
+            Meaning::Busy,
+            Meaning::Bad,
+            Meaning::Gone,
+            Meaning::Warning,
+        ];
         assert_eq!(meanings.map(word_meaning), expected);
     }
 

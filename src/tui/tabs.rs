@@ -1,4 +1,5 @@
-//! Which views the top bar offers. A beginner sees two, and more as a lesson needs them. The number keys work regardless.
+//! Which views the top bar offers. A beginner sees two, and more as a lesson needs them. The number
+//! keys work regardless.
 
 use podlab_model::Kind;
 use podlab_scenario::{Language, Lesson};
@@ -6,7 +7,8 @@ use podlab_scenario::{Language, Lesson};
 use super::action::View;
 use super::screen_context::ScreenContext;
 
-/// Whether the lesson has a use for the tab with this number key: its cluster fills the view, or its text has named it.
+/// Whether the lesson has a use for the tab with this number key: its cluster fills the view, or
+/// its text has named it.
 #[must_use]
 pub fn is_offered(context: &ScreenContext<'_>, tab: View, number: usize) -> bool {
     let Some(session) = context.session() else { return false };
@@ -22,7 +24,9 @@ pub fn is_offered(context: &ScreenContext<'_>, tab: View, number: usize) -> bool
         _ => false,
     };
     let names = [format!("`{number}`"), format!("{} view", tab.word())];
-    is_useful || lesson.is_sandbox() || texts_so_far(lesson).any(|text| names.iter().any(|name| text.contains(name)))
+    is_useful
+        || lesson.is_sandbox()
+        || texts_so_far(lesson).any(|text| names.iter().any(|name| text.contains(name)))
 }
 
 fn texts_so_far(lesson: &Lesson) -> impl Iterator<Item = &str> {
@@ -32,5 +36,7 @@ fn texts_so_far(lesson: &Lesson) -> impl Iterator<Item = &str> {
         let explanation = state.answer.and(step.predict.as_ref()).map(|predict| &predict.because);
         [&step.say].into_iter().chain(explanation).chain(&state.hints)
     });
-    texts.chain(lesson.is_finished().then_some(&spec.debrief)).map(|text| text.get(Language::English))
+    texts
+        .chain(lesson.is_finished().then_some(&spec.debrief))
+        .map(|text| text.get(Language::English))
 }

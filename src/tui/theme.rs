@@ -1,4 +1,5 @@
-//! The theme: maps the meaning of a text to a colour and a symbol. Nothing is shown by colour alone.
+//! The theme: maps the meaning of a text to a colour and a symbol. Nothing is shown by colour
+//! alone.
 
 use ratatui::style::{Color, Modifier, Style};
 
@@ -70,27 +71,33 @@ const NIGHT: Shade = ((32, 36, 50), 235, Color::Black);
 const LINE: Shade = ((68, 76, 96), 239, Color::DarkGray);
 
 impl Theme {
-    /// Chooses a theme by the environment variables `NO_COLOR`, `COLORTERM`, `TERM` and `PODLAB_ASCII`.
+    /// Chooses a theme by the environment variables `NO_COLOR`, `COLORTERM`, `TERM` and
+    /// `PODLAB_ASCII`.
     #[must_use]
     pub fn detect(variable: impl Fn(&str) -> Option<String>) -> Self {
         let term = variable("TERM").unwrap_or_default();
-        let is_true = variable("COLORTERM").is_some_and(|value| value.contains("truecolor") || value.contains("24bit"));
-        let colours = if variable("NO_COLOR").is_some_and(|value| !value.is_empty()) || term == "dumb" {
-            Colours::None
-        } else if is_true {
-            Colours::True
-        } else if term.contains("256") {
-            Colours::Indexed
-        } else {
-            Colours::Sixteen
-        };
-        let is_ascii = variable("PODLAB_ASCII").is_some_and(|value| !value.is_empty()) || term == "dumb";
+        let is_true = variable("COLORTERM")
+            .is_some_and(|value| value.contains("truecolor") || value.contains("24bit"));
+        let colours =
+            if variable("NO_COLOR").is_some_and(|value| !value.is_empty()) || term == "dumb" {
+                Colours::None
+            } else if is_true {
+                Colours::True
+            } else if term.contains("256") {
+                Colours::Indexed
+            } else {
+                Colours::Sixteen
+            };
+        let is_ascii =
+            variable("PODLAB_ASCII").is_some_and(|value| !value.is_empty()) || term == "dumb";
         Self { colours, glyphs: if is_ascii { Glyphs::Ascii } else { Glyphs::Unicode } }
     }
 
     #[must_use]
     pub fn style(&self, meaning: Meaning) -> Style {
-        let fg = |shade: Shade| self.colour(shade).map_or(Style::new(), |colour| Style::new().fg(colour));
+        let fg = |shade: Shade| {
+            self.colour(shade).map_or(Style::new(), |colour| Style::new().fg(colour))
+        };
         match meaning {
             Meaning::Text | Meaning::Input => fg(INK),
             Meaning::Muted => fg(GREY),
@@ -131,7 +138,9 @@ impl Theme {
 
     fn bar(&self) -> Style {
         match (self.colour(INK), self.colour(NIGHT), self.colours) {
-            (Some(ink), Some(night), Colours::True | Colours::Indexed) => Style::new().fg(ink).bg(night),
+            (Some(ink), Some(night), Colours::True | Colours::Indexed) => {
+                Style::new().fg(ink).bg(night)
+            }
             _ => Style::new(),
         }
     }
@@ -172,7 +181,9 @@ mod tests {
     use super::*;
 
     fn theme(pairs: &[(&str, &str)]) -> Theme {
-        Theme::detect(|name| pairs.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned()))
+        Theme::detect(|name| {
+            pairs.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned())
+        })
     }
 
     #[test]

@@ -30,9 +30,15 @@ impl App {
         let Some(active) = self.active.as_mut() else { return };
         // A second fork would replace the first, so the key only shows the comparison.
         let has_other = active.other.is_some();
-        let notification =
-            if *command == TimeCommand::Fork && has_other { None } else { active.apply_time_command(command) };
-        if matches!(command, TimeCommand::Rewind | TimeCommand::SwapBranches | TimeCommand::DropBranch) {
+        let notification = if *command == TimeCommand::Fork && has_other {
+            None
+        } else {
+            active.apply_time_command(command)
+        };
+        if matches!(
+            command,
+            TimeCommand::Rewind | TimeCommand::SwapBranches | TimeCommand::DropBranch
+        ) {
             // Clients of the API server have seen a state that no longer exists.
             self.host.close_connections();
         }

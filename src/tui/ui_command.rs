@@ -1,4 +1,5 @@
-//! What screens ask the app to do. Screens never change anything themselves: [`App`](super::App) does.
+//! What screens ask the app to do. Screens never change anything themselves: [`App`](super::App)
+//! does.
 
 use std::sync::Arc;
 

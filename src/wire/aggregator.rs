@@ -1,8 +1,9 @@
-//! The aggregation layer for external clients: forwards the requests for an APIService to its Service, and adds its resources
-//! to discovery. The metrics API is not handled here but in the cluster, whose controllers need it too.
+//! The aggregation layer for external clients: forwards the requests for an APIService to its
+//! Service, and adds its resources to discovery. The metrics API is not handled here but in the
+//! cluster, whose controllers need it too.
 //!
-//! Source: `kube-aggregator/pkg/apiserver`. **Not modelled.** TLS to the server, the headers that name the user, watches,
-//! OpenAPI, and priorities.
+//! Source: `kube-aggregator/pkg/apiserver`. **Not modelled.** TLS to the server, the headers that
+//! name the user, watches, OpenAPI, and priorities.
 
 use std::time::Duration;
 
@@ -39,15 +40,17 @@ pub(super) struct RemoteApi {
 }
 
 pub(super) async fn remote_apis(sender: &SessionSender) -> Vec<RemoteApi> {
-    let all =
-        |cluster: &Cluster| cluster.all::<APIService>().iter().filter_map(|it| RemoteApi::new(it, cluster)).collect();
+    let all = |cluster: &Cluster| {
+        cluster.all::<APIService>().iter().filter_map(|it| RemoteApi::new(it, cluster)).collect()
+    };
     sender.read(move |session| all(session.cluster())).await.unwrap_or_default()
 }
 
 impl RemoteApi {
     fn new(service: &APIService, cluster: &Cluster) -> Option<Self> {
         let spec = service.spec.as_ref()?;
-        let (group, version, reference) = (spec.group.clone()?, spec.version.clone()?, spec.service.as_ref()?);
+        let (group, version, reference) =
+            (spec.group.clone()?, spec.version.clone()?, spec.service.as_ref()?);
         if group == metrics::GROUP || Catalog::built_in().group(&group).is_some() {
             return None;
         }
@@ -70,18 +73,35 @@ impl RemoteApi {
         let verb = route.verb(&request.method)?.as_str();
         let Route { credentials, target, .. } = route;
         let decision = sender.read(move |session| {
-            let attributes =
-                Attributes::resource(&credentials.user, verb, &target.group, &target.resource, &target.name);
-            let attributes =
-                Attributes { subresource: &target.subresource, ..attributes.in_namespace(&target.namespace) };
+            let attributes = Attributes::resource(
+                &credentials.user,
+                verb,
+                &target.group,
+                &target.resource,
+                &target.name,
+            );
+            let attributes = Attributes {
+                subresource: &target.subresource,
+                ..attributes.in_namespace(&target.namespace)
+            };
             session.cluster().authorize(&credentials, &attributes)
         });
         decision.await.flatten().ok_or_else(unavailable)??;
-        request.headers.retain(|(name, _)| !name.starts_with("x-remote-") && !name.starts_with("impersonate-"));
-        Ok(proxy::response(self.send(sender, request, REQUEST_TIMEOUT).await.ok_or_else(unavailable)?, ""))
+        request.headers.retain(|(name, _)| {
+            !name.starts_with("x-remote-") && !name.starts_with("impersonate-")
+        });
+        Ok(proxy::response(
+            self.send(sender, request, REQUEST_TIMEOUT).await.ok_or_else(unavailable)?,
+            "",
+        ))
     }
 
-    async fn send(&self, sender: &SessionSender, request: ForwardedRequest, limit: Duration) -> Option<HttpResponse> {
+    async fn send(
+        &self,
+        sender: &SessionSender,
+        request: ForwardedRequest,
+        limit: Duration,
+    ) -> Option<HttpResponse> {
         match timeout(limit, proxy::send(sender, self.backend.as_ref()?, request)).await.ok()?? {
             ForwardOutcome::Response(response) => Some(response),
             _ => None,
@@ -92,11 +112,18 @@ impl RemoteApi {
         format!("{}/{}", self.group, self.version)
     }
 
-    /// A server that answers with something other than a list, as a stand-in does, has no resources.
+    /// A server that answers with something other than a list, as a stand-in does, has no
+    /// resources.
     async fn resources(&self, sender: &SessionSender) -> Option<Vec<Value>> {
         let path = format!("/apis/{}", self.api_version());
-        let request = ForwardedRequest { method: "GET".to_owned(), path, headers: Vec::new(), body: Vec::new() };
-        let response = self.send(sender, request, DISCOVERY_TIMEOUT).await.filter(|it| it.status == 200)?;
+        let request = ForwardedRequest {
+            method: "GET".to_owned(),
+            path,
+            headers: Vec::new(),
+            body: Vec::new(),
+        };
+        let response =
+            self.send(sender, request, DISCOVERY_TIMEOUT).await.filter(|it| it.status == 200)?;
         let list: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         Some(list["resources"].as_array().cloned().unwrap_or_default())
     }
@@ -115,7 +142,8 @@ impl RemoteApi {
     }
 }
 
-/// The discovery document at `path` if remote APIs have a part in it. `local` is the document without them.
+/// The discovery document at `path` if remote APIs have a part in it. `local` is the document
+/// without them.
 pub(super) async fn discovery(
     sender: &SessionSender,
     path: &str,
@@ -133,13 +161,19 @@ pub(super) async fn discovery(
             }
             Some(list)
         }
-        (["apis", name], None) => groups.into_iter().find(|group| group[0].group == *name).map(api_group),
+        (["apis", name], None) => {
+            groups.into_iter().find(|group| group[0].group == *name).map(api_group)
+        }
         (["apis", group, version], None) => {
-            let Some(api) = apis.iter().find(|it| it.group == *group && it.version == *version) else {
+            let Some(api) = apis.iter().find(|it| it.group == *group && it.version == *version)
+            else {
                 return Ok(None);
             };
-            let (name, resources) = (api.api_version(), api.resources(sender).await.ok_or_else(unavailable)?);
-            Some(json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": resources}))
+            let (name, resources) =
+                (api.api_version(), api.resources(sender).await.ok_or_else(unavailable)?);
+            Some(
+                json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": resources}),
+            )
         }
         _ => None,
     })
@@ -156,11 +190,17 @@ async fn add_group(list: &mut Value, group: &[RemoteApi], sender: &SessionSender
 }
 
 fn api_group(group: &[RemoteApi]) -> Value {
-    let versions: Vec<_> =
-        group.iter().map(|it| json!({"groupVersion": it.api_version(), "version": it.version})).collect();
+    let versions: Vec<_> = group
+        .iter()
+        .map(|it| json!({"groupVersion": it.api_version(), "version": it.version}))
+        .collect();
     json!({"kind": "APIGroup", "apiVersion": "v1", "name": group[0].group, "versions": versions, "preferredVersion": versions[0]})
 }
 
 fn unavailable() -> Box<Status> {
-    Box::new(Status::new(503, Reason::ServiceUnavailable, "the server is currently unable to handle the request"))
+    Box::new(Status::new(
+        503,
+        Reason::ServiceUnavailable,
+        "the server is currently unable to handle the request",
+    ))
 }

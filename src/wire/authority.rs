@@ -1,6 +1,7 @@
 //! The cluster's certificate authority as an issuer of client certificates.
 //!
-//! The certificate is encoded here (RFC 5280), because `rcgen` cannot write a subject with several organisations.
+//! The certificate is encoded here (RFC 5280), because `rcgen` cannot write a subject with several
+//! organisations.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -20,7 +21,8 @@ const VERSION_3: &[u8] = b"\xa0\x03\x02\x01\x02";
 /// The algorithm of `KeyPair::generate`. Source: RFC 5758.
 const ECDSA_WITH_SHA256: &[u8] = b"\x30\x0a\x06\x08\x2a\x86\x48\xce\x3d\x04\x03\x02";
 /// The extension `extKeyUsage` with `clientAuth`.
-const CLIENT_AUTH: &[u8] = b"\x30\x13\x06\x03\x55\x1d\x25\x04\x0c\x30\x0a\x06\x08\x2b\x06\x01\x05\x05\x07\x03\x02";
+const CLIENT_AUTH: &[u8] =
+    b"\x30\x13\x06\x03\x55\x1d\x25\x04\x0c\x30\x0a\x06\x08\x2b\x06\x01\x05\x05\x07\x03\x02";
 /// The critical extension `basicConstraints` with `CA:FALSE`.
 const NO_AUTHORITY: &[u8] = b"\x30\x0c\x06\x03\x55\x1d\x13\x01\x01\xff\x04\x02\x30\x00";
 /// 64 characters of base64. Source: RFC 7468.
@@ -35,11 +37,13 @@ impl Authority {
         request: &X509CertificationRequestInfo<'_>,
         validity: [Timestamp; 2],
     ) -> Result<String, IdentityError> {
-        let (_, own) = X509Certificate::from_der(self.0.der()).expect("rcgen writes valid certificates");
+        let (_, own) =
+            X509Certificate::from_der(self.0.der()).expect("rcgen writes valid certificates");
         // The first byte keeps the number positive and without leading zeros.
         let mut serial = [1_u8; 16];
         getrandom::fill(&mut serial[1..]).map_err(IdentityError::Random)?;
-        let [from, until] = validity.map(|at| der(UTC_TIME, &[at.strftime("%y%m%d%H%M%SZ").to_string().as_bytes()]));
+        let [from, until] = validity
+            .map(|at| der(UTC_TIME, &[at.strftime("%y%m%d%H%M%SZ").to_string().as_bytes()]));
         let content = der(
             SEQUENCE,
             &[
@@ -55,14 +59,16 @@ impl Authority {
         );
         let signature = der(BIT_STRING, &[&[0], &self.0.key().sign(&content)?]);
         let certificate = der(SEQUENCE, &[&content, ECDSA_WITH_SHA256, &signature]);
-        let lines: String = certificate.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line) + "\n").collect();
+        let lines: String =
+            certificate.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line) + "\n").collect();
         Ok(format!("-----BEGIN CERTIFICATE-----\n{lines}-----END CERTIFICATE-----\n"))
     }
 }
 
 fn der(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
     let content = parts.concat();
-    let length: Vec<u8> = content.len().to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect();
+    let length: Vec<u8> =
+        content.len().to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect();
     match u8::try_from(content.len()) {
         Ok(short @ ..0x80) => [vec![tag, short], content].concat(),
         _ => [vec![tag, 0x80 | length.len() as u8], length, content].concat(),

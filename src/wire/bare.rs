@@ -1,4 +1,5 @@
-//! A bare cluster without a scenario: a number of identical nodes, or the nodes listed in a cluster file.
+//! A bare cluster without a scenario: a number of identical nodes, or the nodes listed in a cluster
+//! file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,8 +11,8 @@ use podlab_cluster::{Addon, ClusterSpec, KubeletConfiguration, NodePool};
 use podlab_model::yaml;
 use podlab_scenario::{LoadError, Scenario, decode, load};
 
-/// A cluster file: `nodes: [{name: node, count: 2, cpu: "4", memory: 8Gi, pods: 110, labels: {zone: a}, taints:
-/// [k=v:NoSchedule]}]`.
+/// A cluster file: `nodes: [{name: node, count: 2, cpu: "4", memory: 8Gi, pods: 110, labels: {zone:
+/// a}, taints: [k=v:NoSchedule]}]`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterFile {
@@ -47,7 +48,8 @@ pub struct NodeLine {
     pub kubelet: Option<KubeletConfiguration>,
 }
 
-/// Pre-pulled on the nodes of a bare cluster, so that a shell is available without waiting for a registry.
+/// Pre-pulled on the nodes of a bare cluster, so that a shell is available without waiting for a
+/// registry.
 pub const DEFAULT_IMAGES: [&str; 1] = ["busybox:1.36"];
 
 #[derive(Debug, thiserror::Error)]
@@ -55,7 +57,9 @@ pub enum ClusterFileError {
     #[error("{0}")]
     Yaml(String),
     /// The YAML does not match the file format.
-    #[error("{0}\n  a file of nodes is like `nodes: [{{name: node, count: 3, cpu: \"4\", memory: 8Gi}}]`")]
+    #[error(
+        "{0}\n  a file of nodes is like `nodes: [{{name: node, count: 3, cpu: \"4\", memory: 8Gi}}]`"
+    )]
     Content(LoadError),
     /// Such a cluster cannot be built.
     #[error(transparent)]
@@ -69,7 +73,8 @@ fn default_name() -> String {
 /// Parses a cluster file.
 pub fn read(file: &str, text: &str) -> Result<(Vec<NodePool>, Vec<Addon>), ClusterFileError> {
     let mut reader = yaml::Reader::default();
-    let documents = reader.read(file, text).map_err(|error| ClusterFileError::Yaml(error.to_string()))?;
+    let documents =
+        reader.read(file, text).map_err(|error| ClusterFileError::Yaml(error.to_string()))?;
     podlab_scenario::load::refuse_losses(&reader).map_err(ClusterFileError::Content)?;
 
     let Some(document) = documents.first() else { return Ok(Default::default()) };
@@ -92,7 +97,8 @@ impl NodeLine {
         pool.kubelet.clone_from(&self.kubelet);
         pool.labels.clone_from(&self.labels);
         pool.taints.clone_from(&self.taints);
-        pool.images = self.images.clone().unwrap_or_else(|| DEFAULT_IMAGES.map(str::to_owned).to_vec());
+        pool.images =
+            self.images.clone().unwrap_or_else(|| DEFAULT_IMAGES.map(str::to_owned).to_vec());
         pool
     }
 }

@@ -1,7 +1,8 @@
 //! Timestamps for the commands of kubectl that compute ages with the clock of their own machine.
 //!
-//! A cluster that runs faster than real time is in their future, and every age would be `<invalid>`. These commands write
-//! nothing back, so they are shown all times moved back by the lead of the cluster. Other clients get the stored times.
+//! A cluster that runs faster than real time is in their future, and every age would be
+//! `<invalid>`. These commands write nothing back, so they are shown all times moved back by the
+//! lead of the cluster. Other clients get the stored times.
 
 use axum::http::HeaderMap;
 use jiff::{SignedDuration, Timestamp};
@@ -16,10 +17,15 @@ const OPAQUE_FIELDS: [&str; 4] = ["annotations", "data", "labels", "parameters"]
 const TIME_SUFFIXES: [&str; 3] = ["At", "Time", "Timestamp"];
 
 pub(super) fn computes_ages(headers: &HeaderMap) -> bool {
-    headers.get("kubectl-command").is_some_and(|command| command == "kubectl describe" || command == "kubectl events")
+    headers
+        .get("kubectl-command")
+        .is_some_and(|command| command == "kubectl describe" || command == "kubectl events")
 }
 
-#[expect(clippy::disallowed_methods, reason = "the client's clock is the real one, and the cluster does not see it")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the client's clock is the real one, and the cluster does not see it"
+)]
 pub(super) fn adjust(response: &mut Value, now: SimTime) {
     let lead = time::timestamp(now).duration_since(Timestamp::now()).as_secs();
     if lead > 0 {
@@ -31,7 +37,9 @@ fn move_back(value: &mut Value, is_time: bool, lead: SignedDuration) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(|item| move_back(item, false, lead)),
         Value::Object(fields) => {
-            for (name, value) in fields.iter_mut().filter(|(name, _)| !OPAQUE_FIELDS.contains(&name.as_str())) {
+            for (name, value) in
+                fields.iter_mut().filter(|(name, _)| !OPAQUE_FIELDS.contains(&name.as_str()))
+            {
                 move_back(value, TIME_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)), lead);
             }
         }

@@ -1,7 +1,8 @@
-//! `componentstatuses`: the health of the scheduler, controller manager and etcd on the responding API server's node. They are
-//! probed on request, not stored.
+//! `componentstatuses`: the health of the scheduler, controller manager and etcd on the responding
+//! API server's node. They are probed on request, not stored.
 //!
-//! Source: `pkg/registry/core/componentstatus/rest.go`, `pkg/printers/internalversion/printers.go`, `printComponentStatus`.
+//! Source: `pkg/registry/core/componentstatus/rest.go`, `pkg/printers/internalversion/printers.go`,
+//! `printComponentStatus`.
 
 use axum::body::Body;
 use axum::http::{Method, Response};
@@ -20,7 +21,8 @@ const DEPRECATED: &str = "299 - \"v1 ComponentStatus is deprecated in v1.19+\"";
 
 #[must_use]
 pub fn matches_path(target: &ResourcePath) -> bool {
-    (target.group.as_str(), target.version.as_str(), target.resource.as_str()) == ("", "v1", "componentstatuses")
+    (target.group.as_str(), target.version.as_str(), target.resource.as_str())
+        == ("", "v1", "componentstatuses")
         && target.subresource.is_empty()
 }
 
@@ -49,19 +51,24 @@ pub async fn handle(
     let name = target.name.clone();
     let read_cluster = move |cluster: &Cluster| {
         let verb = if name.is_empty() { "list" } else { "get" };
-        let attributes = Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
+        let attributes =
+            Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
         cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
         let mut all = conditions(cluster);
         if name.is_empty() {
             return Ok((all, true));
         }
         all.retain(|one| one.name == name);
-        let unknown = || Box::new(Status::new(500, Reason::Unknown, format!("Component not found: {name}")));
+        let unknown =
+            || Box::new(Status::new(500, Reason::Unknown, format!("Component not found: {name}")));
         if all.is_empty() { Err(unknown()) } else { Ok((all, false)) }
     };
-    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else { return Ok(None) };
+    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else {
+        return Ok(None);
+    };
     let (all, is_list) = found?;
-    let mut response = reply::document(200, &render(&all, is_list, accept.representation), accept.encoding, false);
+    let mut response =
+        reply::document(200, &render(&all, is_list, accept.representation), accept.encoding, false);
     reply::append_header(&mut response, "warning", DEPRECATED);
     Ok(Some(response))
 }
@@ -71,13 +78,20 @@ fn conditions(cluster: &Cluster) -> Vec<Condition> {
     let server = cluster.control_plane_nodes().iter().find(|node| node.is_server_running());
     let states = cluster.components();
     let is_up = |component: ComponentName| {
-        states.iter().any(|one| one.component == component && server.is_some_and(|it| it.name == one.node) && one.is_up)
+        states.iter().any(|one| {
+            one.component == component && server.is_some_and(|it| it.name == one.node) && one.is_up
+        })
     };
     let check = |name, component, port: u16, path: &str| {
         let is_healthy = is_up(component);
-        let connection_error =
-            format!("Get \"https://127.0.0.1:{port}/{path}\": dial tcp 127.0.0.1:{port}: connect: connection refused");
-        Condition { name, is_healthy, message: if is_healthy { "ok".to_owned() } else { connection_error } }
+        let connection_error = format!(
+            "Get \"https://127.0.0.1:{port}/{path}\": dial tcp 127.0.0.1:{port}: connect: connection refused"
+        );
+        Condition {
+            name,
+            is_healthy,
+            message: if is_healthy { "ok".to_owned() } else { connection_error },
+        }
     };
     vec![
         check("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
@@ -103,8 +117,10 @@ fn render(all: &[Condition], is_list: bool, representation: Representation) -> V
         item
     };
     match (representation, all) {
-        (Representation::Table, _) => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},
-            "columnDefinitions": columns(), "rows": all.iter().map(row).collect::<Vec<_>>()}),
+        (Representation::Table, _) => {
+            json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},
+            "columnDefinitions": columns(), "rows": all.iter().map(row).collect::<Vec<_>>()})
+        }
         (_, [only]) if !is_list => with_type_meta(item(only)),
         _ => json!({"kind": "ComponentStatusList", "apiVersion": "v1", "metadata": {},
             "items": all.iter().map(item).collect::<Vec<_>>()}),

@@ -14,14 +14,16 @@ use super::openapi::{self, Documents};
 pub use podlab_cluster::discovery::{Document, custom_kinds, find, resolve_kind};
 
 const JSON: &str = "application/json";
-/// The OpenAPI document at `path`, if any. `custom` lists the custom kinds. The first call builds all documents and is slow.
+/// The OpenAPI document at `path`, if any. `custom` lists the custom kinds. The first call builds
+/// all documents and is slow.
 #[must_use]
 pub fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> {
     let path = path.trim_matches('/');
     let (bytes, content_type) = match path {
-        "openapi/v2" if accept.contains(openapi::SWAGGER_PROTOBUF) => {
-            (SWAGGER_PROTOBUF.get(&custom, openapi::swagger_protobuf), openapi::SWAGGER_PROTOBUF_CONTENT_TYPE)
-        }
+        "openapi/v2" if accept.contains(openapi::SWAGGER_PROTOBUF) => (
+            SWAGGER_PROTOBUF.get(&custom, openapi::swagger_protobuf),
+            openapi::SWAGGER_PROTOBUF_CONTENT_TYPE,
+        ),
         "openapi/v2" => (SWAGGER_JSON.get(&custom, openapi::swagger), JSON),
         "openapi/v3" => (documents(custom).index().to_string().into_bytes().into(), JSON),
         _ => (Arc::clone(&documents(custom).get(path.strip_prefix("openapi/v3/")?)?.body), JSON),

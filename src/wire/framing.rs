@@ -1,13 +1,17 @@
-//! Multiplexing of port-forward connections over one WebSocket: as SPDY streams or as numbered channels.
+//! Multiplexing of port-forward connections over one WebSocket: as SPDY streams or as numbered
+//! channels.
 //!
-//! Sources: `client-go/tools/portforward/tunneling_dialer.go`; `kubelet/pkg/cri/streaming/portforward/websocket.go`, where each port has
-//! a channel for data and one for errors, and the first message of each names the port.
+//! Sources:
+//! `client-go/tools/portforward/tunneling_dialer.go`; `kubelet/pkg/cri/streaming/portforward/websocket.go`,
+//! where each port has a channel for data and one for errors, and the first message of each names
+//! the port.
 
 use std::collections::BTreeMap;
 
 use super::spdy::{Frame, Headers, Reader, SpdyError, Writer};
 
-/// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`, `DataBufferSize`.
+/// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`,
+/// `DataBufferSize`.
 const MESSAGE_MAX: usize = 32 * 1024;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,11 +74,19 @@ impl Framing {
     }
 
     /// Decodes a client message; immediate protocol replies are appended to `out`.
-    pub fn decode(&mut self, bytes: &[u8], out: &mut Vec<Vec<u8>>) -> Result<Vec<ClientEvent>, SpdyError> {
+    pub fn decode(
+        &mut self,
+        bytes: &[u8],
+        out: &mut Vec<Vec<u8>>,
+    ) -> Result<Vec<ClientEvent>, SpdyError> {
         match self {
             Self::Channels(_) => Ok(match bytes {
                 [channel, bytes @ ..] if channel % 2 == 0 => {
-                    vec![ClientEvent::Data { stream: u32::from(*channel), bytes: bytes.to_vec(), is_ended: false }]
+                    vec![ClientEvent::Data {
+                        stream: u32::from(*channel),
+                        bytes: bytes.to_vec(),
+                        is_ended: false,
+                    }]
                 }
                 _ => Vec::new(),
             }),
@@ -113,7 +125,8 @@ impl Framing {
     }
 }
 
-/// Two streams with one request id make a connection: first the one for errors, then the one for data.
+/// Two streams with one request id make a connection: first the one for errors, then the one for
+/// data.
 fn pair_streams(
     waiting: &mut BTreeMap<String, u32>,
     stream: u32,
@@ -129,7 +142,12 @@ fn pair_streams(
         }
         "data" => {
             let error_stream = waiting.remove(&request)?;
-            Some(ClientEvent::Opened { stream, error_stream, port: header("port").parse().unwrap_or(0), is_ended })
+            Some(ClientEvent::Opened {
+                stream,
+                error_stream,
+                port: header("port").parse().unwrap_or(0),
+                is_ended,
+            })
         }
         _ => None,
     }
@@ -143,10 +161,16 @@ mod tests {
     fn channels_name_their_port_first() {
         let (mut framing, mut out) = (Framing::Channels(vec![80, 8080]), Vec::new());
         let opened = framing.handshake(&mut out);
-        assert_eq!(opened[1], ClientEvent::Opened { stream: 2, error_stream: 3, port: 8080, is_ended: false });
+        assert_eq!(
+            opened[1],
+            ClientEvent::Opened { stream: 2, error_stream: 3, port: 8080, is_ended: false }
+        );
         assert_eq!(out, [vec![0, 80, 0], vec![1, 80, 0], vec![2, 0x90, 0x1f], vec![3, 0x90, 0x1f]]);
         let events = framing.decode(b"\x02GET", &mut out).unwrap();
-        assert_eq!(events, [ClientEvent::Data { stream: 2, bytes: b"GET".to_vec(), is_ended: false }]);
+        assert_eq!(
+            events,
+            [ClientEvent::Data { stream: 2, bytes: b"GET".to_vec(), is_ended: false }]
+        );
         assert_eq!(framing.decode(b"", &mut out), Ok(vec![]));
     }
 }

@@ -22,7 +22,8 @@ use super::query::Query;
 use super::reply::{self, ResponseOptions};
 use super::session_channel::{Call, SessionSender};
 use super::{
-    aggregator, body, client_clock, component_status, documents, health, node_proxy, proxy, signer, upgrade, users,
+    aggregator, body, client_clock, component_status, documents, health, node_proxy, proxy, signer,
+    upgrade, users,
 };
 
 /// Source: `--request-timeout`, 60 s.
@@ -40,13 +41,23 @@ pub struct ServerState {
 #[derive(Clone)]
 pub struct Peer(pub Option<Arc<User>>);
 
-/// Handles one request. Errors become `Status` responses, such as 503 when no API server is available.
-pub async fn handle(state: Arc<ServerState>, request: HttpRequest<Body>) -> Result<Response<Body>, Infallible> {
-    let encoding = Encoding::json(&Query::parse(request.uri().query()), header_value(request.headers(), "user-agent"));
+/// Handles one request. Errors become `Status` responses, such as 503 when no API server is
+/// available.
+pub async fn handle(
+    state: Arc<ServerState>,
+    request: HttpRequest<Body>,
+) -> Result<Response<Body>, Infallible> {
+    let encoding = Encoding::json(
+        &Query::parse(request.uri().query()),
+        header_value(request.headers(), "user-agent"),
+    );
     Ok(route(&state, request).await.unwrap_or_else(|rejection| reply::status(&rejection, encoding)))
 }
 
-async fn route(state: &ServerState, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
+async fn route(
+    state: &ServerState,
+    request: HttpRequest<Body>,
+) -> Result<Response<Body>, Box<Status>> {
     let peer = request.extensions().get::<Peer>().cloned().unwrap_or(Peer(None));
     let credentials = users::authenticate(request.headers(), peer.0.as_ref(), &state.token)?;
     let path = request.uri().path().to_owned();
@@ -56,7 +67,8 @@ async fn route(state: &ServerState, request: HttpRequest<Body>) -> Result<Respon
         return nonresource(state, credentials, (&verb, &path), &query, request.headers()).await;
     };
     let user_agent = header_value(request.headers(), "user-agent").to_owned();
-    let resource_request = ResourceRequest { state, route: Route { credentials, target, query, user_agent } };
+    let resource_request =
+        ResourceRequest { state, route: Route { credentials, target, query, user_agent } };
     resource_request.handle(request).await
 }
 
@@ -70,15 +82,20 @@ async fn nonresource(
 ) -> Result<Response<Body>, Box<Status>> {
     let (verb, requested_path) = (verb.to_owned(), path.to_owned());
     let authorize = move |session: &Session| {
-        session.cluster().authorize(&credentials, &Attributes::path(&credentials.user, &verb, &requested_path))
+        session
+            .cluster()
+            .authorize(&credentials, &Attributes::path(&credentials.user, &verb, &requested_path))
     };
     let decision = state.sender.read(authorize).await;
     decision.ok_or_else(session_gone)?.unwrap_or(Ok(()))?;
     let first = path.trim_matches('/').split('/').next().unwrap_or_default();
     if matches!(first, "healthz" | "livez" | "readyz") {
         let (path, query) = (path.to_owned(), query.clone());
-        let health_result =
-            state.sender.read(move |session| health::check(session, &path, &query)).await.ok_or_else(session_gone)?;
+        let health_result = state
+            .sender
+            .read(move |session| health::check(session, &path, &query))
+            .await
+            .ok_or_else(session_gone)?;
         return Ok(health::response(health_result));
     }
     let accept = header_value(headers, "accept").to_owned();
@@ -109,9 +126,12 @@ async fn discovery(
     encoding: Encoding,
 ) -> Result<Option<Document>, Box<Status>> {
     let requested = path.to_owned();
-    let local = sender.read(move |session| documents::find(session.cluster(), &requested, &accept, encoding));
+    let local = sender
+        .read(move |session| documents::find(session.cluster(), &requested, &accept, encoding));
     let local = local.await.ok_or_else(session_gone)?;
-    let Some(merged) = aggregator::discovery(sender, path, local.as_ref().map(|it| &*it.bytes)).await? else {
+    let Some(merged) =
+        aggregator::discovery(sender, path, local.as_ref().map(|it| &*it.bytes)).await?
+    else {
         return Ok(local);
     };
     let content_type = local.map_or("application/json".into(), |it| it.content_type);
@@ -128,8 +148,14 @@ impl ResourceRequest<'_> {
         if component_status::matches_path(&self.route.target) {
             let accept = Accept::parse(header_value(request.headers(), "accept"));
             let (sender, method) = (&self.state.sender, request.method());
-            let response =
-                component_status::handle(sender, self.route.credentials, &self.route.target, method, accept).await?;
+            let response = component_status::handle(
+                sender,
+                self.route.credentials,
+                &self.route.target,
+                method,
+                accept,
+            )
+            .await?;
             return response.ok_or_else(session_gone);
         }
         if node_proxy::matches_path(&self.route.target) {
@@ -141,10 +167,16 @@ impl ResourceRequest<'_> {
         if proxy::matches_path(&self.route.target) {
             let (parts, body) = request.into_parts();
             let bytes = read_body(body).await?;
-            let forwarded = proxy::forwarded_request(&parts.method, &parts.uri, &parts.headers, &bytes);
-            let response =
-                proxy::handle(&self.state.sender, self.route.credentials, &self.route.target, &parts.uri, forwarded)
-                    .await?;
+            let forwarded =
+                proxy::forwarded_request(&parts.method, &parts.uri, &parts.headers, &bytes);
+            let response = proxy::handle(
+                &self.state.sender,
+                self.route.credentials,
+                &self.route.target,
+                &parts.uri,
+                forwarded,
+            )
+            .await?;
             return response.ok_or_else(session_gone);
         }
         let target = self.route.target.clone();
@@ -155,9 +187,12 @@ impl ResourceRequest<'_> {
             .await
             .ok_or_else(session_gone)?;
         let Some(kind) = kind else { return self.forward_to_remote_api(request).await };
-        let Some(subresource) = path::subresource(&self.route.target.subresource) else { return Ok(not_found()) };
+        let Some(subresource) = path::subresource(&self.route.target.subresource) else {
+            return Ok(not_found());
+        };
         let verb = self.route.verb(request.method().as_str())?;
-        let (accept, rendering) = self.route.negotiate(kind, subresource, header_value(request.headers(), "accept"))?;
+        let (accept, rendering) =
+            self.route.negotiate(kind, subresource, header_value(request.headers(), "accept"))?;
         let response_options = ResponseOptions {
             accept,
             rendering,
@@ -166,13 +201,21 @@ impl ResourceRequest<'_> {
             computes_ages: client_clock::computes_ages(request.headers()),
         };
         let content_type = header_value(request.headers(), "content-type").to_owned();
-        if subresource.is_upgraded() || subresource == Subresource::Log && upgrade::is_websocket(request.headers()) {
+        if subresource.is_upgraded()
+            || subresource == Subresource::Log && upgrade::is_websocket(request.headers())
+        {
             let parts = request.into_parts().0;
-            let mut api_request = match self.route.build_request(kind, verb, subresource, &content_type, b"") {
-                Ok(api_request) => api_request,
-                Err(rejection) => return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await),
-            };
-            // Without a WebSocket the request must have no effect, but a dry run still reports why it would be rejected.
+            let mut api_request =
+                match self.route.build_request(kind, verb, subresource, &content_type, b"") {
+                    Ok(api_request) => api_request,
+                    Err(rejection) => {
+                        return Err(self
+                            .prefer_auth_error(kind, verb, subresource, rejection)
+                            .await);
+                    }
+                };
+            // Without a WebSocket the request must have no effect, but a dry run still reports why
+            // it would be rejected.
             api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
             let body = api_request.body.clone();
             let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
@@ -181,13 +224,18 @@ impl ResourceRequest<'_> {
             return upgrade::handle(parts, call, &body, ports).await;
         }
         let bytes = read_body(request.into_body()).await;
-        let api_request =
-            bytes.and_then(|bytes| self.route.build_request(kind, verb, subresource, &content_type, &bytes));
+        let api_request = bytes.and_then(|bytes| {
+            self.route.build_request(kind, verb, subresource, &content_type, &bytes)
+        });
         let api_request = match api_request {
             Ok(api_request) => api_request,
-            Err(rejection) => return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await),
+            Err(rejection) => {
+                return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await);
+            }
         };
-        let may_approve = subresource == Subresource::Approval && verb != Verb::Get && !api_request.options.dry_run;
+        let may_approve = subresource == Subresource::Approval
+            && verb != Verb::Get
+            && !api_request.options.dry_run;
         let mut call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
         let first_reply = call.next().await.ok_or_else(session_gone)?;
         if may_approve
@@ -199,19 +247,30 @@ impl ResourceRequest<'_> {
         respond(first_reply, call, response_options)
     }
 
-    async fn forward_to_remote_api(self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
-        let (apis, target) = (aggregator::remote_apis(&self.state.sender).await, &self.route.target);
-        let Some(api) = apis.iter().find(|it| it.group == target.group && it.version == target.version) else {
+    async fn forward_to_remote_api(
+        self,
+        request: HttpRequest<Body>,
+    ) -> Result<Response<Body>, Box<Status>> {
+        let (apis, target) =
+            (aggregator::remote_apis(&self.state.sender).await, &self.route.target);
+        let Some(api) =
+            apis.iter().find(|it| it.group == target.group && it.version == target.version)
+        else {
             return Ok(not_found());
         };
         let (parts, body) = request.into_parts();
-        let mut forwarded =
-            proxy::forwarded_request(&parts.method, &parts.uri, &parts.headers, &read_body(body).await?);
+        let mut forwarded = proxy::forwarded_request(
+            &parts.method,
+            &parts.uri,
+            &parts.headers,
+            &read_body(body).await?,
+        );
         forwarded.path = parts.uri.path_and_query().map(ToString::to_string).unwrap_or_default();
         api.forward(&self.state.sender, self.route, forwarded).await
     }
 
-    /// For a malformed request, an authentication or authorization failure takes precedence over `rejection`.
+    /// For a malformed request, an authentication or authorization failure takes precedence over
+    /// `rejection`.
     async fn prefer_auth_error(
         &self,
         kind: Kind,
@@ -240,20 +299,31 @@ fn respond(
     response_options: ResponseOptions,
 ) -> Result<Response<Body>, Box<Status>> {
     match first_reply.response {
-        CallAnswer::Outcome(Err(rejection)) if rejection.is(Reason::NoConnection) => Err(unavailable(&rejection)),
+        CallAnswer::Outcome(Err(rejection)) if rejection.is(Reason::NoConnection) => {
+            Err(unavailable(&rejection))
+        }
         CallAnswer::Outcome(Ok(response)) => match response.payload {
             Payload::Watching => Ok(reply::watch(call, response_options)),
-            Payload::Stream(chunk) => Ok(reply::log(&chunk.stdout, chunk.exit_code.is_some(), call)),
+            Payload::Stream(chunk) => {
+                Ok(reply::log(&chunk.stdout, chunk.exit_code.is_some(), call))
+            }
             _ => Ok(reply::outcome(&Ok(response), &response_options, first_reply.at)),
         },
-        CallAnswer::Outcome(outcome) => Ok(reply::outcome(&outcome, &response_options, first_reply.at)),
+        CallAnswer::Outcome(outcome) => {
+            Ok(reply::outcome(&outcome, &response_options, first_reply.at))
+        }
         CallAnswer::Stream(chunk) => Ok(reply::log(&chunk.stdout, chunk.exit_code.is_some(), call)),
-        CallAnswer::Watch(_) | CallAnswer::WatchClosed(_) | CallAnswer::Forwarded { .. } => Err(session_gone()),
+        CallAnswer::Watch(_) | CallAnswer::WatchClosed(_) | CallAnswer::Forwarded { .. } => {
+            Err(session_gone())
+        }
     }
 }
 
 async fn read_body(body: Body) -> Result<Bytes, Box<Status>> {
-    timeout(BODY_TIMEOUT, to_bytes(body, body::BYTES_MAX)).await.map_err(|_| too_slow())?.map_err(|_| too_large())
+    timeout(BODY_TIMEOUT, to_bytes(body, body::BYTES_MAX))
+        .await
+        .map_err(|_| too_slow())?
+        .map_err(|_| too_large())
 }
 
 fn header_value<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
@@ -280,7 +350,11 @@ fn too_slow() -> Box<Status> {
 
 /// The session has ended or was rewound.
 fn session_gone() -> Box<Status> {
-    Box::new(Status::new(503, Reason::ServiceUnavailable, "the cluster that was asked is gone; ask again"))
+    Box::new(Status::new(
+        503,
+        Reason::ServiceUnavailable,
+        "the cluster that was asked is gone; ask again",
+    ))
 }
 
 /// The load balancer has no API server available.

@@ -7,7 +7,8 @@ use axum::http::StatusCode;
 use podlab_cluster::ForwardedRequest;
 use podlab_cluster::streams::HttpResponse;
 
-/// Size limit for the request line and headers. Source: nginx' `large_client_header_buffers`, 4 of 8 KiB.
+/// Size limit for the request line and headers. Source: nginx' `large_client_header_buffers`, 4 of
+/// 8 KiB.
 const HEAD_MAX: usize = 32 * 1024;
 /// Size limit for the body; a podlab limit.
 const BODY_MAX: usize = 8 << 20;
@@ -35,7 +36,9 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     let Ok(head) = std::str::from_utf8(&bytes[..end]) else { return Parsed::NotHttp };
     let mut lines = head.split("\r\n");
     let request_line: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
-    let [method, path, version @ ("HTTP/1.1" | "HTTP/1.0")] = request_line.as_slice() else { return Parsed::NotHttp };
+    let [method, path, version @ ("HTTP/1.1" | "HTTP/1.0")] = request_line.as_slice() else {
+        return Parsed::NotHttp;
+    };
     let headers: Vec<(String, String)> = lines
         .filter_map(|line| line.split_once(':'))
         .map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
@@ -56,7 +59,8 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     };
     let Some((body, length)) = body else { return Parsed::Incomplete };
     // An absolute-form target, as sent to proxies, is passed on as the path.
-    let request = ForwardedRequest { method: (*method).to_owned(), path: (*path).to_owned(), headers, body };
+    let request =
+        ForwardedRequest { method: (*method).to_owned(), path: (*path).to_owned(), headers, body };
     Parsed::Request { request, length: start + length, closes }
 }
 
@@ -80,7 +84,9 @@ fn decode_chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
     loop {
         let line = bytes[at..].windows(2).position(|two| two == b"\r\n")?;
         let size = std::str::from_utf8(&bytes[at..at + line]).ok()?;
-        let size = usize::from_str_radix(size.split(';').next()?.trim(), 16).ok().filter(|size| *size <= BODY_MAX)?;
+        let size = usize::from_str_radix(size.split(';').next()?.trim(), 16)
+            .ok()
+            .filter(|size| *size <= BODY_MAX)?;
         let start = at + line + 2;
         let chunk = bytes.get(start..start + size + 2)?;
         body.extend_from_slice(&chunk[..size]);
@@ -94,11 +100,15 @@ fn decode_chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
 /// Serializes a response.
 #[must_use]
 pub fn write(response: &HttpResponse, is_head: bool, closes: bool) -> Vec<u8> {
-    let reason =
-        StatusCode::from_u16(response.status).ok().and_then(|code| code.canonical_reason()).unwrap_or_default();
+    let reason = StatusCode::from_u16(response.status)
+        .ok()
+        .and_then(|code| code.canonical_reason())
+        .unwrap_or_default();
     let mut head = format!("HTTP/1.1 {} {reason}\r\n", response.status);
     for (name, value) in &response.headers {
-        if !["content-length", "connection", "transfer-encoding"].contains(&name.to_ascii_lowercase().as_str()) {
+        if !["content-length", "connection", "transfer-encoding"]
+            .contains(&name.to_ascii_lowercase().as_str())
+        {
             head += &format!("{name}: {value}\r\n");
         }
     }
@@ -136,8 +146,12 @@ mod tests {
 
     #[test]
     fn an_answer_is_written_with_its_length() {
-        let response = HttpResponse::plain(404, vec![("Server".into(), "x".into())], b"no".as_slice().into());
+        let response =
+            HttpResponse::plain(404, vec![("Server".into(), "x".into())], b"no".as_slice().into());
         let text = String::from_utf8(write(&response, false, true)).unwrap();
-        assert_eq!(text, "HTTP/1.1 404 Not Found\r\nServer: x\r\nContent-Length: 2\r\nConnection: close\r\n\r\nno");
+        assert_eq!(
+            text,
+            "HTTP/1.1 404 Not Found\r\nServer: x\r\nContent-Length: 2\r\nConnection: close\r\n\r\nno"
+        );
     }
 }

@@ -1,12 +1,13 @@
-//! TLS and admin credentials: a private CA, the server certificate, and the administrator's client certificate and token. All
-//! are generated for each run and are exported only through the kubeconfig.
+//! TLS and admin credentials: a private CA, the server certificate, and the administrator's client
+//! certificate and token. All are generated for each run and are exported only through the
+//! kubeconfig.
 
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use rcgen::{
-    BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
-    KeyPair, KeyUsagePurpose, SanType,
+    BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
+    ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, SanType,
 };
 use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
@@ -17,8 +18,8 @@ use super::authority::Authority;
 
 /// The user that the kubeconfig names. Source: kubeadm's `admin.conf`.
 pub const ADMIN: &str = "kubernetes-admin";
-/// Its groups. Source: kubeadm puts it into `kubeadm:cluster-admins`; `system:masters` is what `super-admin.conf` has, and
-/// needs no binding.
+/// Its groups. Source: kubeadm puts it into `kubeadm:cluster-admins`; `system:masters` is what
+/// `super-admin.conf` has, and needs no binding.
 pub const ADMIN_GROUPS: [&str; 2] = ["system:masters", "system:authenticated"];
 
 /// The credentials of one run.
@@ -120,10 +121,11 @@ fn tls_config(
     let mut roots = RootCertStore::empty();
     roots.add(ca).map_err(|error| failed(&error))?;
     // A client without a certificate may still have a token.
-    let verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
-        .allow_unauthenticated()
-        .build()
-        .map_err(|error| failed(&error))?;
+    let verifier =
+        WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
+            .allow_unauthenticated()
+            .build()
+            .map_err(|error| failed(&error))?;
     let key = PrivateKeyDer::try_from(key).map_err(|error| failed(&error))?;
     let mut config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()

@@ -31,7 +31,8 @@ pub fn text(identity: &Identity, server: &str) -> String {
 
 /// Writes a kubeconfig, creating its folder and atomically replacing an existing file.
 pub fn write(path: &Path, text: &str) -> io::Result<()> {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let folder =
+        path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     std::fs::create_dir_all(folder)?;
     // On Unix, temporary files are made for their owner only, mode 0600.
     let mut file = tempfile::NamedTempFile::new_in(folder)?;
@@ -43,10 +44,17 @@ pub fn write(path: &Path, text: &str) -> io::Result<()> {
     Ok(())
 }
 
-/// Replaces the rights that a file inherits from its folder. `S-1-3-4` is the well-known SID of a file's owner.
+/// Replaces the rights that a file inherits from its folder. `S-1-3-4` is the well-known SID of a
+/// file's owner.
 #[cfg(windows)]
 fn restrict_to_owner(path: &Path) -> io::Result<()> {
-    let output =
-        std::process::Command::new("icacls").arg(path).args(["/inheritance:r", "/grant:r", "*S-1-3-4:F"]).output()?;
-    if output.status.success() { Ok(()) } else { Err(io::Error::other("icacls cannot restrict the file to its owner")) }
+    let output = std::process::Command::new("icacls")
+        .arg(path)
+        .args(["/inheritance:r", "/grant:r", "*S-1-3-4:F"])
+        .output()?;
+    if output.status.success() {
+        Ok(())
+    } else {
+        Err(io::Error::other("icacls cannot restrict the file to its owner"))
+    }
 }

@@ -1,15 +1,18 @@
-//! Serves the Kubernetes API over HTTPS, so that the real kubectl, k9s, helm and client libraries can use the simulated
-//! cluster.
+//! Serves the Kubernetes API over HTTPS, so that the real kubectl, k9s, helm and client libraries
+//! can use the simulated cluster.
 //!
-//! HTTP requests on loopback become session inputs, each with a cause, and the session's replies become responses. The session
-//! stays on its own thread; the network threads reach it only through the channel in [`session_channel`].
+//! HTTP requests on loopback become session inputs, each with a cause, and the session's replies
+//! become responses. The session stays on its own thread; the network threads reach it only through
+//! the channel in [`session_channel`].
 //!
-//! **Invariants.** Every request is authenticated. The server listens only on loopback unless configured otherwise. Every
-//! change to the cluster goes through the journal, so that it can be rewound and replayed.
+//! **Invariants.** Every request is authenticated. The server listens only on loopback unless
+//! configured otherwise. Every change to the cluster goes through the journal, so that it can be
+//! rewound and replayed.
 //!
-//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`handler`], [`path`], [`query`], [`body`], [`accept`],
-//! [`rendering`], [`reply`], [`upgrade`], [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`],
-//! [`documents`], [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
+//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`handler`],
+//! [`path`], [`query`], [`body`], [`accept`], [`rendering`], [`reply`], [`upgrade`],
+//! [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`], [`documents`],
+//! [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
 
 mod aggregator;
 pub mod authority;

@@ -1,8 +1,9 @@
 //! Lingering close, which ensures that the client receives the last response.
 //!
-//! A client that is rejected while still sending (body too large, no credentials) must be able to read the error. Closing
-//! immediately would answer its in-flight data with a TCP reset, which discards what the client has not read yet. So the write
-//! side is shut down first, and input is drained until the client closes too.
+//! A client that is rejected while still sending (body too large, no credentials) must be able to
+//! read the error. Closing immediately would answer its in-flight data with a TCP reset, which
+//! discards what the client has not read yet. So the write side is shut down first, and input is
+//! drained until the client closes too.
 //!
 //! Source: nginx' `lingering_close`; Go's `rstAvoidanceDelay` is a simpler equivalent.
 
@@ -39,11 +40,18 @@ impl<S> Lingering<S> {
 
 impl Closing {
     fn start() -> Self {
-        Self { idle_timer: Box::pin(sleep(IDLE_TIMEOUT)), deadline: Instant::now() + LINGER_TIME_MAX }
+        Self {
+            idle_timer: Box::pin(sleep(IDLE_TIMEOUT)),
+            deadline: Instant::now() + LINGER_TIME_MAX,
+        }
     }
 
     /// Discards input until EOF, an error or a timeout.
-    fn poll<S: AsyncRead + Unpin>(&mut self, stream: &mut S, context: &mut Context<'_>) -> Poll<()> {
+    fn poll<S: AsyncRead + Unpin>(
+        &mut self,
+        stream: &mut S,
+        context: &mut Context<'_>,
+    ) -> Poll<()> {
         let mut scratch = [0; 16 * 1024];
         loop {
             let mut buffer = ReadBuf::new(&mut scratch);
@@ -63,13 +71,21 @@ impl Closing {
 }
 
 impl<S: AsyncRead + Unpin> AsyncRead for Lingering<S> {
-    fn poll_read(mut self: Pin<&mut Self>, context: &mut Context<'_>, to: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        to: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         Pin::new(&mut self.stream).poll_read(context, to)
     }
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for Lingering<S> {
-    fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.stream).poll_write(context, bytes)
     }
 

@@ -1,6 +1,7 @@
 //! Rewrites the links of a proxied page so that they lead through the proxy again.
 //!
-//! Source: `apimachinery/pkg/util/proxy/transport.go`. **Simplified:** only links that begin with `/` are rewritten.
+//! Source: `apimachinery/pkg/util/proxy/transport.go`. **Simplified:** only links that begin with
+//! `/` are rewritten.
 
 /// The attributes of HTML that hold a URL.
 const ATTRIBUTES: [&str; 14] = [
@@ -38,7 +39,9 @@ pub fn rewrite_html(page: &str, prefix: &str) -> String {
         result += &piece[..piece.len() - value.len()];
         result += &if starts_with_url { rewrite_url(value, prefix) } else { value.to_owned() };
         if let Some(at) = piece.rfind(['<', '>']) {
-            in_tag = piece[at..].strip_prefix('<').is_some_and(|tag| tag.starts_with(char::is_alphabetic));
+            in_tag = piece[at..]
+                .strip_prefix('<')
+                .is_some_and(|tag| tag.starts_with(char::is_alphabetic));
         }
         let name = piece.trim_end_matches('=').split_whitespace().next_back().unwrap_or_default();
         starts_with_url = in_tag && ATTRIBUTES.iter().any(|known| known.eq_ignore_ascii_case(name));

@@ -1,7 +1,8 @@
 //! The `nodes/proxy` subresource: access to the kubelet's HTTP endpoints through the API server.
 //!
-//! Source: `pkg/registry/core/node/rest/proxy.go`, `pkg/kubelet/server/server.go`. **Not modelled.** Endpoints other than
-//! `/stats/summary`, `/metrics/resource`, `/metrics/cadvisor` and `/healthz`.
+//! Source: `pkg/registry/core/node/rest/proxy.go`, `pkg/kubelet/server/server.go`. **Not
+//! modelled.** Endpoints other than `/stats/summary`, `/metrics/resource`, `/metrics/cadvisor` and
+//! `/healthz`.
 
 use axum::body::Body;
 use axum::http::{HeaderValue, Method, Response, StatusCode, header};
@@ -18,13 +19,17 @@ const KUBELET_PORT: u16 = 10250;
 
 #[must_use]
 pub fn matches_path(target: &ResourcePath) -> bool {
-    target.group.is_empty() && target.version == "v1" && target.subresource == "proxy" && target.resource == "nodes"
+    target.group.is_empty()
+        && target.version == "v1"
+        && target.subresource == "proxy"
+        && target.resource == "nodes"
 }
 
 /// Proxies the request to the kubelet; `None` if the session has ended.
 ///
 /// # Errors
-/// 401 and 403; 404 without such a node; 405 for other methods; 503 when its kubelet does not answer.
+/// 401 and 403; 404 without such a node; 405 for other methods; 503 when its kubelet does not
+/// answer.
 pub async fn handle(
     sender: &SessionSender,
     credentials: Credentials,
@@ -38,12 +43,15 @@ pub async fn handle(
     let requested = target.clone();
     let read_cluster = move |cluster: &Cluster| {
         let (name, _) = super::proxy::split_name_and_port(&requested.name);
-        let attributes = Attributes::resource(&credentials.user, "get", "", "nodes", &requested.name);
+        let attributes =
+            Attributes::resource(&credentials.user, "get", "", "nodes", &requested.name);
         let attributes = Attributes { subresource: "proxy", ..attributes };
         cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
         query_kubelet(cluster, name, &format!("/{}", requested.rest))
     };
-    let Some(result) = sender.read(move |session| read_cluster(session.cluster())).await else { return Ok(None) };
+    let Some(result) = sender.read(move |session| read_cluster(session.cluster())).await else {
+        return Ok(None);
+    };
     let Some((content_type, text)) = result? else {
         let mut missing = Response::new(Body::from("404 page not found\n"));
         *missing.status_mut() = StatusCode::NOT_FOUND;
@@ -54,12 +62,17 @@ pub async fn handle(
     Ok(Some(response))
 }
 
-fn query_kubelet(cluster: &Cluster, node: &str, path: &str) -> Result<Option<(&'static str, String)>, Box<Status>> {
+fn query_kubelet(
+    cluster: &Cluster,
+    node: &str,
+    path: &str,
+) -> Result<Option<(&'static str, String)>, Box<Status>> {
     if cluster.object(&ObjectKey::new(Kind::Node, "", node)).is_none() {
         return Err(Box::new(Status::not_found(Kind::Node, node)));
     }
     cluster.ask_kubelet_server(node, path).map_err(|why| {
-        let message = format!("error trying to reach service: dial tcp {node}:{KUBELET_PORT}: {why}");
+        let message =
+            format!("error trying to reach service: dial tcp {node}:{KUBELET_PORT}: {why}");
         Box::new(Status::new(503, Reason::ServiceUnavailable, message))
     })
 }

@@ -1,8 +1,9 @@
-//! Port forwarding from local connections to a Pod. kubectl opens any number of connections, each a pair of SPDY streams in a
-//! WebSocket; client libraries open one per port, as a pair of channels.
+//! Port forwarding from local connections to a Pod. kubectl opens any number of connections, each a
+//! pair of SPDY streams in a WebSocket; client libraries open one per port, as a pair of channels.
 //!
-//! Each connection is dialled into the sandbox immediately, as the runtime does. HTTP/1.1 is passed on request by request,
-//! anything else as it arrives. Source: `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
+//! Each connection is dialled into the sandbox immediately, as the runtime does. HTTP/1.1 is passed
+//! on request by request, anything else as it arrives. Source:
+//! `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
 
 use std::collections::BTreeMap;
 
@@ -51,7 +52,8 @@ enum State {
     },
 }
 
-/// Runs a port-forward until the client disconnects or, with channel framing, all connections are closed.
+/// Runs a port-forward until the client disconnects or, with channel framing, all connections are
+/// closed.
 pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
     let mut tunnel = Tunnel { call, framing, connections: BTreeMap::new(), out: Vec::new() };
     tunnel.start();
@@ -114,8 +116,14 @@ impl Tunnel {
     }
 
     fn open(&mut self, stream: u32, error_stream: u32, port: u16, is_ended: bool) {
-        let connection =
-            Connection { error_stream, port, input: Vec::new(), state: State::Connecting, is_ended, is_raw: false };
+        let connection = Connection {
+            error_stream,
+            port,
+            input: Vec::new(),
+            state: State::Connecting,
+            is_ended,
+            is_raw: false,
+        };
         self.connections.insert(stream, connection);
         if self.connections.len() > CONNECTIONS_MAX {
             return self.close(stream, "too many connections over one port-forward");
@@ -142,11 +150,13 @@ impl Tunnel {
             return;
         }
         let port = connection.port;
-        let parsed = if connection.is_raw { Parsed::NotHttp } else { http1::parse(&connection.input) };
+        let parsed =
+            if connection.is_raw { Parsed::NotHttp } else { http1::parse(&connection.input) };
         match parsed {
             Parsed::Request { request, length, closes } => {
                 connection.input.drain(..length);
-                connection.state = State::AwaitingResponse { is_head: request.method == "HEAD", closes };
+                connection.state =
+                    State::AwaitingResponse { is_head: request.method == "HEAD", closes };
                 self.submit(stream, port, Some(request));
             }
             _ if connection.input.is_empty() && connection.is_ended => self.close(stream, ""),
@@ -155,11 +165,17 @@ impl Tunnel {
             Parsed::Incomplete | Parsed::NotHttp => {
                 connection.is_raw = true;
                 connection.state = State::AwaitingResponse { is_head: false, closes: false };
-                let (path, body) = (format!("{}/{stream}", self.call.id()), std::mem::take(&mut connection.input));
+                let (path, body) =
+                    (format!("{}/{stream}", self.call.id()), std::mem::take(&mut connection.input));
                 self.submit(
                     stream,
                     port,
-                    Some(ForwardedRequest { method: RAW_TCP.to_owned(), path, headers: Vec::new(), body }),
+                    Some(ForwardedRequest {
+                        method: RAW_TCP.to_owned(),
+                        path,
+                        headers: Vec::new(),
+                        body,
+                    }),
                 );
             }
         }

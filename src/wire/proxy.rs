@@ -1,7 +1,8 @@
-//! The `proxy` subresource of Pods and Services: the API server forwards an HTTP request into the cluster.
+//! The `proxy` subresource of Pods and Services: the API server forwards an HTTP request into the
+//! cluster.
 //!
-//! Source: `pkg/registry/core/{pod,service}`, `ResourceLocation`, `apimachinery/pkg/util/proxy`. **Not modelled.** TLS to the
-//! backend: `https:` is asked as HTTP.
+//! Source: `pkg/registry/core/{pod,service}`, `ResourceLocation`, `apimachinery/pkg/util/proxy`.
+//! **Not modelled.** TLS to the backend: `https:` is asked as HTTP.
 
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, Method, Response, StatusCode, Uri};
@@ -50,15 +51,20 @@ pub async fn handle(
         let user = &credentials.user;
         // As upstream, roles name the whole `scheme:name:port`.
         let name = &requested.name;
-        let attributes =
-            Attributes::resource(user, verb, "", &requested.resource, name).in_namespace(&requested.namespace);
+        let attributes = Attributes::resource(user, verb, "", &requested.resource, name)
+            .in_namespace(&requested.namespace);
         let attributes = Attributes { subresource: "proxy", ..attributes };
         cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
         resolve_backend(cluster, &requested)
     };
-    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else { return Ok(None) };
+    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else {
+        return Ok(None);
+    };
     let backend = found?;
-    let prefix = format!("/api/v1/namespaces/{}/{}/{}/proxy", target.namespace, target.resource, target.name);
+    let prefix = format!(
+        "/api/v1/namespaces/{}/{}/{}/proxy",
+        target.namespace, target.resource, target.name
+    );
     // Relative links of the page work only below the slash.
     if backend_path(uri).is_none() && matches!(request.method.as_str(), "GET" | "HEAD") {
         let mut redirect = Response::new(Body::empty());
@@ -89,8 +95,17 @@ pub(super) async fn send(
 ) -> Option<ForwardOutcome> {
     // The tunnel to the Pod uses the server's own privileges, not the client's.
     let user = std::sync::Arc::new(users::admin());
-    let tunnel = Request::new(&user, &"kube-apiserver".into(), Verb::Create, Kind::Pod, backend.namespace.as_str());
-    let tunnel = tunnel.named(backend.pod.as_str()).part(Subresource::PortForward).body(ApiBody::PortForward);
+    let tunnel = Request::new(
+        &user,
+        &"kube-apiserver".into(),
+        Verb::Create,
+        Kind::Pod,
+        backend.namespace.as_str(),
+    );
+    let tunnel = tunnel
+        .named(backend.pod.as_str())
+        .part(Subresource::PortForward)
+        .body(ApiBody::PortForward);
     let call = &mut sender.call(tunnel).await?;
     let (call_id, port) = (call.id(), backend.port);
     let submit = |call: &Call, request| {
@@ -107,7 +122,9 @@ pub(super) async fn send(
                 _ => return None,
             },
             CallAnswer::Outcome(Err(_)) => return Some(ForwardOutcome::Closed),
-            CallAnswer::Forwarded { outcome: ForwardOutcome::Connected, .. } => submit(call, Some(request.take()?)),
+            CallAnswer::Forwarded { outcome: ForwardOutcome::Connected, .. } => {
+                submit(call, Some(request.take()?))
+            }
             CallAnswer::Forwarded { outcome: how, .. } => return Some(how),
             CallAnswer::Watch(_) | CallAnswer::WatchClosed(_) => return None,
         }
@@ -120,20 +137,25 @@ fn backend_path(uri: &Uri) -> Option<&str> {
 }
 
 pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Body> {
-    for (_, value) in upstream.headers.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case("location")) {
+    for (_, value) in
+        upstream.headers.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case("location"))
+    {
         *value = links::rewrite_url(value, prefix);
     }
     // Simulated servers may leave the type out.
-    let content_type = upstream.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("content-type"));
+    let content_type =
+        upstream.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("content-type"));
     if let Ok(page) = std::str::from_utf8(&upstream.body)
         && content_type.map_or(page.starts_with('<'), |(_, value)| value.starts_with("text/html"))
     {
         upstream.body = links::rewrite_html(page, prefix).into_bytes().into();
     }
     let mut response = Response::new(Body::from(upstream.body.to_vec()));
-    *response.status_mut() = StatusCode::from_u16(upstream.status).unwrap_or(StatusCode::BAD_GATEWAY);
+    *response.status_mut() =
+        StatusCode::from_u16(upstream.status).unwrap_or(StatusCode::BAD_GATEWAY);
     for (name, value) in &upstream.headers {
-        let framing = ["content-length", "transfer-encoding", "connection"].contains(&&*name.to_ascii_lowercase());
+        let framing = ["content-length", "transfer-encoding", "connection"]
+            .contains(&&*name.to_ascii_lowercase());
         if let (Ok(name), Ok(value), false) =
             (HeaderName::try_from(name.as_str()), HeaderValue::try_from(value.as_str()), framing)
         {
@@ -162,7 +184,10 @@ pub(super) fn split_name_and_port(name: &str) -> (&str, &str) {
     }
 }
 
-pub(super) fn resolve_backend(cluster: &Cluster, target: &ResourcePath) -> Result<Backend, Box<Status>> {
+pub(super) fn resolve_backend(
+    cluster: &Cluster,
+    target: &ResourcePath,
+) -> Result<Backend, Box<Status>> {
     let (name, port) = split_name_and_port(&target.name);
     let kind = if target.resource == "pods" { Kind::Pod } else { Kind::Service };
     let object = cluster.object(&ObjectKey::new(kind, target.namespace.as_str(), name));
@@ -171,19 +196,27 @@ pub(super) fn resolve_backend(cluster: &Cluster, target: &ResourcePath) -> Resul
         let first = || pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten()).next();
         let number = match port {
             "" => first().and_then(|port| u16::try_from(port.container_port).ok()).unwrap_or(80),
-            text => text.parse().map_err(|_| Box::new(Status::bad_request(format!("invalid port {text:?}"))))?,
+            text => text
+                .parse()
+                .map_err(|_| Box::new(Status::bad_request(format!("invalid port {text:?}"))))?,
         };
         return pod_backend(pod, number).ok_or_else(|| unavailable("address not allowed"));
     }
-    let Some(service) = object.get::<Service>() else { return Err(Box::new(Status::not_found(kind, name))) };
+    let Some(service) = object.get::<Service>() else {
+        return Err(Box::new(Status::not_found(kind, name)));
+    };
     let spec = service.spec.as_ref();
-    let ports: Vec<&ServicePort> = spec.and_then(|spec| spec.ports.as_ref()).into_iter().flatten().collect();
-    let matches_port = |one: &&&ServicePort| one.name.as_deref() == Some(port) || one.port.to_string() == port;
+    let ports: Vec<&ServicePort> =
+        spec.and_then(|spec| spec.ports.as_ref()).into_iter().flatten().collect();
+    let matches_port =
+        |one: &&&ServicePort| one.name.as_deref() == Some(port) || one.port.to_string() == port;
     let chosen = match (&ports[..], port) {
         ([only], "") => Some(*only),
         _ => ports.iter().find(matches_port).copied(),
     };
-    let chosen = chosen.ok_or_else(|| unavailable(&format!("no service port {port:?} found for service {name:?}")))?;
+    let chosen = chosen.ok_or_else(|| {
+        unavailable(&format!("no service port {port:?} found for service {name:?}"))
+    })?;
     let selector = spec.and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels);
     let pods = cluster.all::<Pod>();
     let ready_pods = pods.iter().filter(|pod| {
@@ -192,13 +225,19 @@ pub(super) fn resolve_backend(cluster: &Cluster, target: &ResourcePath) -> Resul
             && pod.is_ready()
             && selector.as_ref().is_some_and(|selector| selector.matches(&labels))
     });
-    let found = ready_pods.filter_map(|pod| pod_backend(pod, resolve_target_port(chosen, pod)?)).next();
+    let found =
+        ready_pods.filter_map(|pod| pod_backend(pod, resolve_target_port(chosen, pod)?)).next();
     found.ok_or_else(|| unavailable(&format!("no endpoints available for service {name:?}")))
 }
 
 fn pod_backend(pod: &Pod, port: u16) -> Option<Backend> {
     let address = pod.status.pod_ip.clone()?;
-    Some(Backend { namespace: pod.metadata.namespace().to_owned(), pod: pod.metadata.name().to_owned(), address, port })
+    Some(Backend {
+        namespace: pod.metadata.namespace().to_owned(),
+        pod: pod.metadata.name().to_owned(),
+        address,
+        port,
+    })
 }
 
 /// Resolves a Service port's `targetPort` on `pod`.
@@ -219,12 +258,20 @@ fn unavailable(why: &str) -> Box<Status> {
 
 /// Builds the request for the backend, without the `Authorization` and connection-level headers.
 #[must_use]
-pub fn forwarded_request(method: &Method, uri: &Uri, headers: &axum::http::HeaderMap, body: &[u8]) -> ForwardedRequest {
+pub fn forwarded_request(
+    method: &Method,
+    uri: &Uri,
+    headers: &axum::http::HeaderMap,
+    body: &[u8],
+) -> ForwardedRequest {
     let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
-    let is_forwarded =
-        |name: &str| !matches!(name, "authorization" | "connection" | "host" | "upgrade" | "content-length");
+    let is_forwarded = |name: &str| {
+        !matches!(name, "authorization" | "connection" | "host" | "upgrade" | "content-length")
+    };
     let headers = headers.iter().filter(|(name, _)| is_forwarded(name.as_str()));
-    let headers = headers.filter_map(|(name, value)| Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned())));
+    let headers = headers.filter_map(|(name, value)| {
+        Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned()))
+    });
     ForwardedRequest {
         method: method.as_str().to_owned(),
         path: format!("/{}{query}", backend_path(uri).unwrap_or_default()),

@@ -1,7 +1,7 @@
 //! Exec and attach: standard streams as channels of a WebSocket.
 //!
-//! Each binary message begins with the number of its channel. Source: `apimachinery/pkg/util/remotecommand/constants.go`,
-//! `kubelet/pkg/cri/streaming/remotecommand/websocket.go`.
+//! Each binary message begins with the number of its channel. Source:
+//! `apimachinery/pkg/util/remotecommand/constants.go`, `kubelet/pkg/cri/streaming/remotecommand/websocket.go`.
 
 use std::time::Duration;
 
@@ -21,10 +21,11 @@ const ERROR: u8 = 3;
 const RESIZE: u8 = 4;
 /// Protocol v5: the peer has closed the channel whose number follows.
 const CLOSE: u8 = 255;
-/// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`, `DataBufferSize`.
+/// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`,
+/// `DataBufferSize`.
 const MESSAGE_MAX: usize = 32 * 1024;
-/// kubectl creates its channels after the handshake and drops data for those that do not exist yet. A real container takes
-/// longer than this to start a command.
+/// kubectl creates its channels after the handshake and drops data for those that do not exist yet.
+/// A real container takes longer than this to start a command.
 const START_DELAY: Duration = Duration::from_millis(200);
 
 /// What the error channel carries at the end.
@@ -83,7 +84,9 @@ pub(super) async fn close(mut socket: WebSocket) {
 fn handle_client_message(call: &Call, bytes: &[u8]) {
     let call_id = call.id();
     let input = match bytes {
-        [STDIN, data @ ..] if !data.is_empty() => Input::StreamData { call: call_id, bytes: data.to_vec() },
+        [STDIN, data @ ..] if !data.is_empty() => {
+            Input::StreamData { call: call_id, bytes: data.to_vec() }
+        }
         [CLOSE, STDIN] => Input::StreamEnd { call: call_id },
         [RESIZE, size @ ..] => {
             let size: Value = serde_json::from_slice(size).unwrap_or_default();
@@ -99,7 +102,11 @@ fn handle_client_message(call: &Call, bytes: &[u8]) {
 }
 
 /// Sends stdout and stderr; returns whether the command has exited.
-async fn send_chunk(socket: &mut WebSocket, format: StatusFormat, chunk: &StreamChunk) -> Result<bool, axum::Error> {
+async fn send_chunk(
+    socket: &mut WebSocket,
+    format: StatusFormat,
+    chunk: &StreamChunk,
+) -> Result<bool, axum::Error> {
     for (channel, bytes) in [(STDOUT, &chunk.stdout), (STDERR, &chunk.stderr)] {
         for piece in bytes.chunks(MESSAGE_MAX) {
             send(socket, channel, piece).await?;
@@ -111,7 +118,11 @@ async fn send_chunk(socket: &mut WebSocket, format: StatusFormat, chunk: &Stream
     }
 }
 
-async fn send_final_status(socket: &mut WebSocket, format: StatusFormat, status: &Value) -> Result<bool, axum::Error> {
+async fn send_final_status(
+    socket: &mut WebSocket,
+    format: StatusFormat,
+    status: &Value,
+) -> Result<bool, axum::Error> {
     match (format, status["message"].as_str()) {
         (StatusFormat::Json, _) => send(socket, ERROR, status.to_string().as_bytes()).await?,
         (StatusFormat::Text, Some(message)) => send(socket, ERROR, message.as_bytes()).await?,

@@ -19,8 +19,8 @@ use super::accept::{Accept, Encoding};
 use super::rendering::Rendering;
 use super::session_channel::Call;
 
-/// Smaller responses are not compressed. Source: `apiserver/pkg/endpoints/handlers/responsewriters/writers.go`,
-/// `defaultGzipThresholdBytes`.
+/// Smaller responses are not compressed. Source:
+/// `apiserver/pkg/endpoints/handlers/responsewriters/writers.go`, `defaultGzipThresholdBytes`.
 const GZIP_MIN: usize = 128 * 1024;
 
 /// The properties of a request that determine the form of its response.
@@ -52,7 +52,12 @@ pub fn append_header(response: &mut Response<Body>, name: &'static str, value: &
 
 /// A response with a JSON or YAML body.
 #[must_use]
-pub fn document(code: u16, value: &Value, encoding: Encoding, accepts_gzip: bool) -> Response<Body> {
+pub fn document(
+    code: u16,
+    value: &Value,
+    encoding: Encoding,
+    accepts_gzip: bool,
+) -> Response<Body> {
     let bytes = encoding.encode(value).into_bytes();
     let content_type = Accept { encoding, ..Accept::default() }.content_type();
     from_bytes(code, content_type, bytes, accepts_gzip)
@@ -60,11 +65,17 @@ pub fn document(code: u16, value: &Value, encoding: Encoding, accepts_gzip: bool
 
 /// Large bodies are gzipped if the client accepts it.
 #[must_use]
-pub fn from_bytes(code: u16, content_type: &str, bytes: Vec<u8>, accepts_gzip: bool) -> Response<Body> {
+pub fn from_bytes(
+    code: u16,
+    content_type: &str,
+    bytes: Vec<u8>,
+    accepts_gzip: bool,
+) -> Response<Body> {
     let compressed = (accepts_gzip && bytes.len() >= GZIP_MIN).then(|| gzip(&bytes)).flatten();
     let is_compressed = compressed.is_some();
     let mut response = Response::new(Body::from(compressed.unwrap_or(bytes)));
-    *response.status_mut() = StatusCode::from_u16(code).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    *response.status_mut() =
+        StatusCode::from_u16(code).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     append_header(&mut response, "content-type", content_type);
     append_header(&mut response, "cache-control", "no-cache, private");
     if is_compressed {
@@ -127,7 +138,10 @@ pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
                 }
             }
             CallAnswer::WatchClosed(Some(status)) => {
-                write_event_line(&mut bytes, &serde_json::json!({"type": "ERROR", "object": status.to_value()}));
+                write_event_line(
+                    &mut bytes,
+                    &serde_json::json!({"type": "ERROR", "object": status.to_value()}),
+                );
             }
             CallAnswer::WatchClosed(None) => return None,
             CallAnswer::Outcome(_) | CallAnswer::Stream(_) | CallAnswer::Forwarded { .. } => {}
@@ -142,26 +156,29 @@ pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
 
 fn write_event_line(bytes: &mut Vec<u8>, value: &Value) {
     let object = ordered_json::encode(&value["object"]);
-    bytes.extend(format!("{{\"type\":{},\"object\":{}}}\n", value["type"], object.trim_end()).bytes());
+    bytes.extend(
+        format!("{{\"type\":{},\"object\":{}}}\n", value["type"], object.trim_end()).bytes(),
+    );
 }
 
 /// Streams log output, starting with `first`.
 #[must_use]
 pub fn log(first: &[u8], is_over: bool, call: Call) -> Response<Body> {
     let initial = (!first.is_empty()).then(|| Bytes::copy_from_slice(first));
-    let lines = stream::unfold((initial, call, is_over), |(initial, mut call, is_over)| async move {
-        if let Some(bytes) = initial {
-            return Some((Ok::<_, std::io::Error>(bytes), (None, call, is_over)));
-        }
-        if is_over {
-            return None;
-        }
-        loop {
-            let CallAnswer::Stream(chunk) = call.next().await?.response else { continue };
-            let is_over = chunk.exit_code.is_some();
-            return Some((Ok(Bytes::copy_from_slice(&chunk.stdout)), (None, call, is_over)));
-        }
-    });
+    let lines =
+        stream::unfold((initial, call, is_over), |(initial, mut call, is_over)| async move {
+            if let Some(bytes) = initial {
+                return Some((Ok::<_, std::io::Error>(bytes), (None, call, is_over)));
+            }
+            if is_over {
+                return None;
+            }
+            loop {
+                let CallAnswer::Stream(chunk) = call.next().await?.response else { continue };
+                let is_over = chunk.exit_code.is_some();
+                return Some((Ok(Bytes::copy_from_slice(&chunk.stdout)), (None, call, is_over)));
+            }
+        });
     let mut response = Response::new(Body::from_stream(lines));
     append_header(&mut response, "content-type", "text/plain");
     response

@@ -1,4 +1,5 @@
-//! The HTTPS listener: HTTP/1.1 and HTTP/2, with limits on connections, header size and handshake time.
+//! The HTTPS listener: HTTP/1.1 and HTTP/2, with limits on connections, header size and handshake
+//! time.
 
 use std::io;
 use std::net::SocketAddr;
@@ -26,12 +27,14 @@ use super::users;
 
 /// Further connections wait until one closes.
 const CONNECTIONS_MAX: usize = 2_048;
-/// Applies to the TLS handshake and to request headers. Source: the API server's `http.Server.ReadHeaderTimeout`, 32 s.
+/// Applies to the TLS handshake and to request headers. Source: the API server's
+/// `http.Server.ReadHeaderTimeout`, 32 s.
 const READ_HEADER_TIMEOUT: Duration = Duration::from_secs(32);
 /// In bytes. Source: Go's `DefaultMaxHeaderBytes`, 1 MiB.
 const HEADERS_MAX: usize = 1024 * 1024;
-/// Requests and watches over one HTTP/2 connection. Source: `apiserver/pkg/server/secure_serving.go`, `MaxConcurrentStreams` 100;
-/// k9s opens more, and here they cost little.
+/// Requests and watches over one HTTP/2 connection. Source:
+/// `apiserver/pkg/server/secure_serving.go`, `MaxConcurrentStreams` 100; k9s opens more, and here
+/// they cost little.
 const STREAMS_MAX: u32 = 1_000;
 
 /// A running server; dropping it stops it.
@@ -42,11 +45,16 @@ pub struct Server {
 }
 
 impl Server {
-    /// Listens on `address` (port 0 picks a free port) and passes requests to the session through `sender`.
+    /// Listens on `address` (port 0 picks a free port) and passes requests to the session through
+    /// `sender`.
     ///
     /// # Errors
     /// If the address cannot be bound.
-    pub fn start(address: SocketAddr, identity: &Identity, sender: SessionSender) -> io::Result<Self> {
+    pub fn start(
+        address: SocketAddr,
+        identity: &Identity,
+        sender: SessionSender,
+    ) -> io::Result<Self> {
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(2)
             .thread_name("podlab-wire")
@@ -54,8 +62,11 @@ impl Server {
             .build()?;
         let listener = runtime.block_on(TcpListener::bind(address))?;
         let address = listener.local_addr()?;
-        let state =
-            Arc::new(ServerState { sender, token: identity.token.clone(), authority: Arc::clone(&identity.authority) });
+        let state = Arc::new(ServerState {
+            sender,
+            token: identity.token.clone(),
+            authority: Arc::clone(&identity.authority),
+        });
         let acceptor = TlsAcceptor::from(Arc::clone(&identity.tls));
         runtime.spawn(accept(listener, acceptor, state));
         Ok(Self { address, _runtime: runtime })
@@ -73,31 +84,46 @@ async fn accept(listener: TcpListener, acceptor: TlsAcceptor, state: Arc<ServerS
     loop {
         let Ok(permit) = Arc::clone(&permits).acquire_owned().await else { return };
         match listener.accept().await {
-            Ok((stream, _)) => drop(tokio::spawn(serve(stream, acceptor.clone(), Arc::clone(&state), permit))),
+            Ok((stream, _)) => {
+                drop(tokio::spawn(serve(stream, acceptor.clone(), Arc::clone(&state), permit)))
+            }
             // Out of descriptors, most likely: wait for some to be closed.
             Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
         }
     }
 }
 
-async fn serve(stream: TcpStream, acceptor: TlsAcceptor, state: Arc<ServerState>, permit: OwnedSemaphorePermit) {
+async fn serve(
+    stream: TcpStream,
+    acceptor: TlsAcceptor,
+    state: Arc<ServerState>,
+    permit: OwnedSemaphorePermit,
+) {
     // Disable Nagle's algorithm so that small responses are not delayed.
     drop(stream.set_nodelay(true));
-    let Ok(Ok(stream)) = timeout(READ_HEADER_TIMEOUT, acceptor.accept(stream)).await else { return };
+    let Ok(Ok(stream)) = timeout(READ_HEADER_TIMEOUT, acceptor.accept(stream)).await else {
+        return;
+    };
     let peer = Peer(certificate_user(&stream));
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(peer.clone());
         handle(Arc::clone(&state), request.map(Body::new))
     });
     let mut builder = auto::Builder::new(TokioExecutor::new());
-    builder.http1().timer(TokioTimer::new()).header_read_timeout(READ_HEADER_TIMEOUT).max_buf_size(HEADERS_MAX);
+    builder
+        .http1()
+        .timer(TokioTimer::new())
+        .header_read_timeout(READ_HEADER_TIMEOUT)
+        .max_buf_size(HEADERS_MAX);
     builder
         .http2()
         .timer(TokioTimer::new())
         .max_concurrent_streams(STREAMS_MAX)
         .max_header_list_size(HEADERS_MAX as u32);
     // Connection errors concern only the client.
-    drop(builder.serve_connection_with_upgrades(TokioIo::new(Lingering::new(stream)), service).await);
+    drop(
+        builder.serve_connection_with_upgrades(TokioIo::new(Lingering::new(stream)), service).await,
+    );
     drop(permit);
 }
 

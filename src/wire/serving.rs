@@ -1,4 +1,5 @@
-//! The serve loop, which advances simulated time, in real time or at full speed, and handles incoming requests.
+//! The serve loop, which advances simulated time, in real time or at full speed, and handles
+//! incoming requests.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -11,7 +12,8 @@ use super::session_channel::SessionReceiver;
 
 /// The longest sleep; a stop is noticed within it.
 const SLEEP_MAX: Duration = Duration::from_millis(50);
-/// Cap on the wall time simulated per iteration, so that a host that cannot keep up runs slower but stays responsive.
+/// Cap on the wall time simulated per iteration, so that a host that cannot keep up runs slower but
+/// stays responsive.
 const LAG_MAX_MICROS: u64 = 200_000;
 /// At full speed, the number of simulation steps between checks for requests.
 const BURST: usize = 512;
@@ -31,13 +33,22 @@ impl Speed {
         if text == "max" {
             return Ok(Self::Max);
         }
-        let times = text.trim_end_matches(['x', '×']).parse().ok().filter(|times| (0.1..=1_000.0).contains(times));
+        let times = text
+            .trim_end_matches(['x', '×'])
+            .parse()
+            .ok()
+            .filter(|times| (0.1..=1_000.0).contains(times));
         times.map(Self::Times).ok_or_else(|| "write a number from 0.1 to 1000, or max".to_owned())
     }
 }
 
 /// Runs the session until `stop` is set.
-pub fn serve(session: &mut Session, receiver: &mut SessionReceiver, speed: Speed, stop: &Arc<AtomicBool>) {
+pub fn serve(
+    session: &mut Session,
+    receiver: &mut SessionReceiver,
+    speed: Speed,
+    stop: &Arc<AtomicBool>,
+) {
     serve_and_report(session, receiver, speed, stop, &mut |_| {});
 }
 
@@ -66,12 +77,17 @@ pub fn serve_and_report(
     }
 }
 
-fn follow_real_time(session: &mut Session, receiver: &mut SessionReceiver, mut goes_on: impl FnMut(&Session) -> bool) {
+fn follow_real_time(
+    session: &mut Session,
+    receiver: &mut SessionReceiver,
+    mut goes_on: impl FnMut(&Session) -> bool,
+) {
     let mut last = now();
     while goes_on(session) {
         let catch_up = |session: &mut Session| {
             let instant = now();
-            let elapsed = u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
+            let elapsed =
+                u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
             last = instant;
             session.tick(elapsed.min(LAG_MAX_MICROS));
         };
@@ -86,11 +102,16 @@ fn follow_real_time(session: &mut Session, receiver: &mut SessionReceiver, mut g
 fn until_next(session: &Session) -> Duration {
     let cluster = session.cluster();
     let Some(next) = cluster.next_at() else { return SLEEP_MAX };
-    let micros = next.since(cluster.now()).as_micros().saturating_mul(1_000) / session.pace().speed().max(1);
+    let micros =
+        next.since(cluster.now()).as_micros().saturating_mul(1_000) / session.pace().speed().max(1);
     Duration::from_micros(micros).min(SLEEP_MAX)
 }
 
-fn run_at_max_speed(session: &mut Session, receiver: &mut SessionReceiver, mut goes_on: impl FnMut(&Session) -> bool) {
+fn run_at_max_speed(
+    session: &mut Session,
+    receiver: &mut SessionReceiver,
+    mut goes_on: impl FnMut(&Session) -> bool,
+) {
     while goes_on(session) {
         // The cluster sees a call only once simulated time has reached it, so check both.
         if receiver.has_callers() || session.cluster().has_open_calls() {

@@ -1,5 +1,5 @@
-//! The channel between network connections and the session. Requests are submitted as inputs, so that they are journalled and
-//! have causes; replies are routed back to the waiting connection.
+//! The channel between network connections and the session. Requests are submitted as inputs, so
+//! that they are journalled and have causes; replies are routed back to the waiting connection.
 //!
 //! The session stays on the thread that runs it; connections hold a [`SessionSender`].
 
@@ -12,8 +12,8 @@ use tokio::sync::{mpsc, oneshot};
 use podlab_apiserver::{Payload, Request};
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
-/// Replies buffered for a slow reader before its call is cancelled. Source: the API server also ends a watch whose buffer is
-/// full (`cacher.forgetWatcher`); its buffers hold 10 to 1,000 events.
+/// Replies buffered for a slow reader before its call is cancelled. Source: the API server also
+/// ends a watch whose buffer is full (`cacher.forgetWatcher`); its buffers hold 10 to 1,000 events.
 const BACKLOG_MAX: usize = 1_024;
 
 /// A message from a connection to the session's thread.
@@ -56,14 +56,21 @@ impl SessionSender {
     pub async fn call(&self, request: Request) -> Option<Call> {
         let (reply_sender, replies) = mpsc::channel(BACKLOG_MAX);
         let (id_sender, id) = oneshot::channel();
-        let message = SessionRequest::Call { request: Box::new(request), replies: reply_sender, id: id_sender };
+        let message = SessionRequest::Call {
+            request: Box::new(request),
+            replies: reply_sender,
+            id: id_sender,
+        };
         self.requests.send(message).ok()?;
         let id = id.await.ok()?;
         Some(Call { id, replies, is_finished: false, sender: self.clone() })
     }
 
     /// Runs `read` on the session's thread and returns its result; `None` if the session has ended.
-    pub async fn read<T: Send + 'static>(&self, read: impl FnOnce(&Session) -> T + Send + 'static) -> Option<T> {
+    pub async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&Session) -> T + Send + 'static,
+    ) -> Option<T> {
         let (sender, result) = oneshot::channel();
         // The caller may have gone away.
         let read = Box::new(move |session: &Session| drop(sender.send(read(session))));
@@ -122,7 +129,8 @@ fn is_last(reply: &ExternalMessage) -> bool {
 }
 
 impl SessionReceiver {
-    /// Handles all queued requests and delivers pending replies. Returns whether there was any request.
+    /// Handles all queued requests and delivers pending replies. Returns whether there was any
+    /// request.
     pub fn pump(&mut self, session: &mut Session) -> bool {
         let mut handled = false;
         while let Ok(message) = self.requests.try_recv() {
@@ -133,9 +141,14 @@ impl SessionReceiver {
         handled
     }
 
-    /// Waits up to `timeout` for a request. `before` brings the session up to date before the request is handled. Returns
-    /// `false` once all senders are dropped.
-    pub fn wait(&mut self, session: &mut Session, timeout: Duration, before: impl FnOnce(&mut Session)) -> bool {
+    /// Waits up to `timeout` for a request. `before` brings the session up to date before the
+    /// request is handled. Returns `false` once all senders are dropped.
+    pub fn wait(
+        &mut self,
+        session: &mut Session,
+        timeout: Duration,
+        before: impl FnOnce(&mut Session),
+    ) -> bool {
         match self.requests.recv_timeout(timeout) {
             Ok(message) => {
                 before(session);

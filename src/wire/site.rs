@@ -20,7 +20,10 @@ impl Site {
         for entry in std::fs::read_dir(folder)? {
             let entry = entry?;
             if entry.path().is_file() {
-                files.insert(format!("/{}", entry.file_name().display()), std::fs::read(entry.path())?.into());
+                files.insert(
+                    format!("/{}", entry.file_name().display()),
+                    std::fs::read(entry.path())?.into(),
+                );
             }
         }
         Ok(Self(files))
@@ -29,7 +32,8 @@ impl Site {
     /// Takes names and contents; `None` if there are none.
     #[must_use]
     pub fn of_files(files: &[(&str, &'static [u8])]) -> Option<Self> {
-        let by_path = files.iter().map(|(name, bytes)| (format!("/{name}"), Bytes::from_static(bytes)));
+        let by_path =
+            files.iter().map(|(name, bytes)| (format!("/{name}"), Bytes::from_static(bytes)));
         (!files.is_empty()).then(|| Self(by_path.collect()))
     }
 
@@ -39,7 +43,9 @@ impl Site {
         let site = Arc::new(self);
         let service = get(move |uri: Uri| std::future::ready(site.respond(uri.path())));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(async { axum::serve(tokio::net::TcpListener::from_std(listener)?, service).await })
+        runtime.block_on(async {
+            axum::serve(tokio::net::TcpListener::from_std(listener)?, service).await
+        })
     }
 
     #[must_use]

@@ -1,6 +1,7 @@
 //! SPDY/3.1, as far as port-forward needs it: frames of streams, and their compressed headers.
 //!
-//! Sources: the draft `mbelshe-httpbis-spdy-00`; `moby/spdystream`, which kubectl uses, has no flow control, so there is none here.
+//! Sources: the draft `mbelshe-httpbis-spdy-00`; `moby/spdystream`, which kubectl uses, has no flow
+//! control, so there is none here.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,8 @@ const HEADERS_MAX: usize = 64 * 1024;
 const DATA_MAX: usize = 0x00ff_ffff;
 const FLAG_FIN: u8 = 1;
 
-/// The beginning of the dictionary of SPDY/3 header blocks: names, each with its length in front, then values.
+/// The beginning of the dictionary of SPDY/3 header blocks: names, each with its length in front,
+/// then values.
 const DICTIONARY_NAMES: &[&str] = &[
     "options",
     "head",
@@ -177,8 +179,8 @@ impl Reader {
         }))
     }
 
-    /// Decompresses a header block. All blocks of a connection form one zlib stream with a preset dictionary, which is fed to a
-    /// raw inflater as a leading stored block.
+    /// Decompresses a header block. All blocks of a connection form one zlib stream with a preset
+    /// dictionary, which is fed to a raw inflater as a leading stored block.
     fn headers(&mut self, block: &[u8]) -> Result<Headers, SpdyError> {
         let mut block = block;
         if !self.is_primed {
@@ -203,8 +205,10 @@ impl Reader {
         loop {
             let taken = (self.inflater.total_in() - start) as usize;
             let before = output.len();
-            let status = self.inflater.decompress_vec(&input[taken..], &mut output, FlushDecompress::Sync);
-            let is_stuck = output.len() == before && (self.inflater.total_in() - start) as usize == taken;
+            let status =
+                self.inflater.decompress_vec(&input[taken..], &mut output, FlushDecompress::Sync);
+            let is_stuck =
+                output.len() == before && (self.inflater.total_in() - start) as usize == taken;
             match status {
                 Ok(Inflated::Ok | Inflated::BufError) if output.len() == output.capacity() => {
                     if output.len() > HEADERS_MAX {
@@ -213,7 +217,9 @@ impl Reader {
                     output.reserve(4096);
                 }
                 Ok(Inflated::StreamEnd) => return Ok(output),
-                Ok(_) if is_stuck || (self.inflater.total_in() - start) as usize == input.len() => return Ok(output),
+                Ok(_) if is_stuck || (self.inflater.total_in() - start) as usize == input.len() => {
+                    return Ok(output);
+                }
                 Ok(_) => {}
                 Err(_) => return Err(SpdyError),
             }
@@ -272,7 +278,8 @@ impl Writer {
     #[must_use]
     pub fn data(stream: u32, bytes: &[u8], is_ended: bool) -> Vec<u8> {
         let mut frames = Vec::new();
-        let pieces: Vec<&[u8]> = if bytes.is_empty() { vec![bytes] } else { bytes.chunks(DATA_MAX).collect() };
+        let pieces: Vec<&[u8]> =
+            if bytes.is_empty() { vec![bytes] } else { bytes.chunks(DATA_MAX).collect() };
         for (index, piece) in pieces.iter().enumerate() {
             let flags = if is_ended && index + 1 == pieces.len() { FLAG_FIN } else { 0 };
             frames.extend(stream.to_be_bytes());
@@ -318,7 +325,10 @@ mod tests {
         reader.feed(&bytes[..9]);
         assert_eq!(reader.next_frame(), Ok(None));
         reader.feed(&bytes[9..]);
-        assert_eq!(reader.next_frame(), Ok(Some(Frame::Data { stream: 5, bytes: b"hello".to_vec(), is_ended: true })));
+        assert_eq!(
+            reader.next_frame(),
+            Ok(Some(Frame::Data { stream: 5, bytes: b"hello".to_vec(), is_ended: true }))
+        );
         reader.feed(&Writer::ping(7));
         assert_eq!(reader.next_frame(), Ok(Some(Frame::Ping(7))));
         reader.feed(b"\xff\xff\xff\xff\0\0\0\0");
@@ -339,7 +349,6 @@ mod tests {
         assert_eq!((second["streamtype"].as_str(), second["requestid"].as_str()), ("data", "0"));
     }
 
-    const BLOCK_1: &str =
-        "78f9e3c6a7c202253a703a2b294a4dcc851625aca9a0808614cb45a024cc64610024398b209198094adc8c0600000000ffff";
+    const BLOCK_1: &str = "78f9e3c6a7c202253a703a2b294a4dcc851625aca9a0808614cb45a024cc64610024398b209198094adc8c0600000000ffff";
     const BLOCK_2: &str = "c2aa15540a2512d209000000ffff";
 }

@@ -1,6 +1,8 @@
-//! The key pair with which a served cluster signs the tokens of service accounts: `ES256` of RFC 7518.
+//! The key pair with which a served cluster signs the tokens of service accounts: `ES256` of
+//! RFC 7518.
 //!
-//! It is random, because anybody who can reach the port could compute a key that follows from the seed.
+//! It is random, because anybody who can reach the port could compute a key that follows from the
+//! seed.
 
 use std::io;
 use std::sync::Arc;
@@ -9,7 +11,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::rand::SystemRandom;
 use ring::signature::{
-    ECDSA_P256_SHA256_FIXED, ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair, UnparsedPublicKey,
+    ECDSA_P256_SHA256_FIXED, ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair,
+    UnparsedPublicKey,
 };
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -28,8 +31,11 @@ struct TokenKey {
 pub fn generate() -> io::Result<Key> {
     let (algorithm, random) = (&ECDSA_P256_SHA256_FIXED_SIGNING, SystemRandom::new());
     let document = EcdsaKeyPair::generate_pkcs8(algorithm, &random).ok();
-    let pair = document.and_then(|document| EcdsaKeyPair::from_pkcs8(algorithm, document.as_ref(), &random).ok());
-    let pair = pair.ok_or_else(|| io::Error::other("cannot make a signing key: the system gives no random numbers"))?;
+    let pair = document
+        .and_then(|document| EcdsaKeyPair::from_pkcs8(algorithm, document.as_ref(), &random).ok());
+    let pair = pair.ok_or_else(|| {
+        io::Error::other("cannot make a signing key: the system gives no random numbers")
+    })?;
     let id = URL_SAFE_NO_PAD.encode(Sha256::digest(pair.public_key()));
     Ok(Key(Arc::new(TokenKey { pair, header: json!({"alg": "ES256", "kid": id}).to_string(), id })))
 }
@@ -48,7 +54,9 @@ impl Signer for TokenKey {
     }
 
     fn verify(&self, text: &[u8], signature: &[u8]) -> bool {
-        UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, self.pair.public_key()).verify(text, signature).is_ok()
+        UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, self.pair.public_key())
+            .verify(text, signature)
+            .is_ok()
     }
 
     fn public_key(&self) -> Option<Value> {
@@ -56,6 +64,8 @@ impl Signer for TokenKey {
         let point = &self.pair.public_key().as_ref()[1..];
         let (x, y) = point.split_at(point.len() / 2);
         let [x, y] = [x, y].map(|coordinate| URL_SAFE_NO_PAD.encode(coordinate));
-        Some(json!({"use": "sig", "kty": "EC", "kid": self.id, "crv": "P-256", "alg": "ES256", "x": x, "y": y}))
+        Some(
+            json!({"use": "sig", "kty": "EC", "kid": self.id, "crv": "P-256", "alg": "ES256", "x": x, "y": y}),
+        )
     }
 }

@@ -1,7 +1,8 @@
 //! WebSocket upgrades for logs, exec, attach and port-forward.
 //!
-//! kubectl 1.31 and later try a WebSocket first and fall back to SPDY, which podlab rejects with an explanation. Source:
-//! `client-go/tools/remotecommand/fallback.go`, `apiserver/pkg/util/proxy/streamtranslator.go`.
+//! kubectl 1.31 and later try a WebSocket first and fall back to SPDY, which podlab rejects with an
+//! explanation. Source: `client-go/tools/remotecommand/fallback.go`,
+//! `apiserver/pkg/util/proxy/streamtranslator.go`.
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -17,8 +18,10 @@ use super::remote_command::StatusFormat;
 use super::session_channel::Call;
 use super::{log_socket, port_forward, remote_command};
 
-/// Protocols of exec and attach, the best first. Source: `apimachinery/pkg/util/remotecommand/constants.go`.
-const REMOTE_COMMAND_PROTOCOLS: [&str; 3] = ["v5.channel.k8s.io", "v4.channel.k8s.io", FIRST_CHANNEL_PROTOCOL];
+/// Protocols of exec and attach, the best first. Source:
+/// `apimachinery/pkg/util/remotecommand/constants.go`.
+const REMOTE_COMMAND_PROTOCOLS: [&str; 3] =
+    ["v5.channel.k8s.io", "v4.channel.k8s.io", FIRST_CHANNEL_PROTOCOL];
 const FIRST_CHANNEL_PROTOCOL: &str = "channel.k8s.io";
 /// Protocols of logs. Source: `apimachinery/pkg/util/httpstream/wsstream/stream.go`.
 const LOG_PROTOCOLS: [&str; 2] = ["binary.k8s.io", BASE64_LOG_PROTOCOL];
@@ -27,13 +30,14 @@ const BASE64_LOG_PROTOCOL: &str = "base64.binary.k8s.io";
 const SPDY_TUNNEL_PROTOCOL: &str = "SPDY/3.1+portforward.k8s.io";
 /// Protocols of port-forward: that of kubectl, and that of client libraries.
 const PORT_FORWARD_PROTOCOLS: [&str; 2] = [SPDY_TUNNEL_PROTOCOL, "v4.channel.k8s.io"];
-/// Kubelet errors are sent inside the WebSocket, because the real API server upgrades the connection before it contacts the
-/// kubelet.
+/// Kubelet errors are sent inside the WebSocket, because the real API server upgrades the
+/// connection before it contacts the kubelet.
 const KUBELET_ERROR_PREFIX: &str = "Internal error occurred: ";
 /// Each port has two channels, and a channel's number is one byte.
 const PORTS_MAX: usize = 127;
 
-/// Waits for the API server and the kubelet to process a streaming request, then upgrades the connection.
+/// Waits for the API server and the kubelet to process a streaming request, then upgrades the
+/// connection.
 ///
 /// # Errors
 /// Their rejection, or 400 if the request is not a WebSocket upgrade.
@@ -57,8 +61,11 @@ pub async fn handle(
     };
     if matches!(body, ApiBody::Log(_)) {
         let (upgrade, first) = (upgrade.protocols(LOG_PROTOCOLS), first?);
-        let is_base64 = upgrade.selected_protocol().is_some_and(|chosen| chosen == BASE64_LOG_PROTOCOL);
-        return Ok(upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64)));
+        let is_base64 =
+            upgrade.selected_protocol().is_some_and(|chosen| chosen == BASE64_LOG_PROTOCOL);
+        return Ok(
+            upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64))
+        );
     }
     if *body == ApiBody::PortForward {
         let upgrade = upgrade.protocols(PORT_FORWARD_PROTOCOLS);
@@ -68,7 +75,9 @@ pub async fn handle(
                 return Err(Box::new(Status::bad_request("query parameter \"ports\" is required")));
             }
             Some(_) if ports.len() > PORTS_MAX => {
-                return Err(Box::new(Status::bad_request(format!("more than {PORTS_MAX} ports in one request"))));
+                return Err(Box::new(Status::bad_request(format!(
+                    "more than {PORTS_MAX} ports in one request"
+                ))));
             }
             Some(_) => Framing::Channels(ports),
             None => return Err(unknown_protocol(&parts.headers, &PORT_FORWARD_PROTOCOLS)),
@@ -76,18 +85,25 @@ pub async fn handle(
         return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
     }
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
-    if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol") {
+    if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol")
+    {
         return Err(unknown_protocol(&parts.headers, &REMOTE_COMMAND_PROTOCOLS));
     }
-    let is_first_version = upgrade.selected_protocol().is_none_or(|chosen| chosen == FIRST_CHANNEL_PROTOCOL);
+    let is_first_version =
+        upgrade.selected_protocol().is_none_or(|chosen| chosen == FIRST_CHANNEL_PROTOCOL);
     let format = if is_first_version { StatusFormat::Text } else { StatusFormat::Json };
     Ok(upgrade.on_upgrade(move |socket| remote_command::relay(socket, call, first, format)))
 }
 
 /// Waits until the kubelet has accepted the request.
 async fn wait_for_stream(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
-    let gone =
-        || Box::new(Status::new(503, Reason::ServiceUnavailable, "the cluster that was asked is gone; ask again"));
+    let gone = || {
+        Box::new(Status::new(
+            503,
+            Reason::ServiceUnavailable,
+            "the cluster that was asked is gone; ask again",
+        ))
+    };
     match call.next().await.ok_or_else(gone)?.response {
         CallAnswer::Stream(chunk) => Ok(chunk),
         CallAnswer::Outcome(Ok(response)) => match response.payload {
@@ -117,8 +133,13 @@ fn websocket_required(headers: &HeaderMap) -> Box<Status> {
 }
 
 fn unknown_protocol(headers: &HeaderMap, known: &[&str]) -> Box<Status> {
-    let offered: Vec<&str> =
-        headers.get_all("sec-websocket-protocol").iter().filter_map(|value| value.to_str().ok()).collect();
-    let message = format!("unable to negotiate protocol: client supports {offered:?}, server accepts {known:?}");
+    let offered: Vec<&str> = headers
+        .get_all("sec-websocket-protocol")
+        .iter()
+        .filter_map(|value| value.to_str().ok())
+        .collect();
+    let message = format!(
+        "unable to negotiate protocol: client supports {offered:?}, server accepts {known:?}"
+    );
     Box::new(Status::new(403, Reason::Forbidden, message))
 }

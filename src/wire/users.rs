@@ -1,7 +1,8 @@
-//! Authentication by client certificate or admin token, and parsing of impersonation headers. Other bearer tokens are passed on
-//! to the API server, which verifies ServiceAccount tokens.
+//! Authentication by client certificate or admin token, and parsing of impersonation headers. Other
+//! bearer tokens are passed on to the API server, which verifies ServiceAccount tokens.
 //!
-//! Source: `apiserver/pkg/authentication/request/{x509,bearertoken}`, `apiserver/pkg/endpoints/filters/impersonation.go`.
+//! Source:
+//! `apiserver/pkg/authentication/request/{x509,bearertoken}`, `apiserver/pkg/endpoints/filters/impersonation.go`.
 
 use std::sync::Arc;
 
@@ -18,7 +19,8 @@ const IMPERSONATE_EXTRA_PREFIX: &str = "impersonate-extra-";
 /// The `extra` key for a certificate's fingerprint. Source: `user.CredentialIDKey`.
 const CREDENTIAL_ID_KEY: &str = "authentication.kubernetes.io/credential-id";
 
-/// The user of an already verified client certificate: the common name is the user name, the organisations are the groups.
+/// The user of an already verified client certificate: the common name is the user name, the
+/// organisations are the groups.
 #[must_use]
 pub fn from_certificate(der: &[u8]) -> Option<User> {
     let (_, certificate) = X509Certificate::from_der(der).ok()?;
@@ -27,8 +29,10 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
     let mut groups: Vec<Arc<str>> =
         subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
     groups.push(User::AUTHENTICATED.into());
-    let fingerprint: String = Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
-    let extra = [(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()])].into();
+    let fingerprint: String =
+        Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
+    let extra =
+        [(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()])].into();
     Some(User { name: name.into(), groups, extra, ..User::default() })
 }
 
@@ -48,7 +52,8 @@ pub fn authenticate(
     token: &str,
 ) -> Result<Credentials, Box<Status>> {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
-    let bearer = text("authorization").and_then(|value| value.strip_prefix("Bearer ")).map(str::trim);
+    let bearer =
+        text("authorization").and_then(|value| value.strip_prefix("Bearer ")).map(str::trim);
     let (user, bearer) = match (certificate, bearer) {
         (Some(user), _) => (Arc::clone(user), None),
         (None, Some(given)) if constant_time_eq(given, token) => (Arc::new(admin()), None),
@@ -59,10 +64,19 @@ pub fn authenticate(
 
 fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
     let texts = |name: &str| -> Vec<Arc<str>> {
-        headers.get_all(name).iter().filter_map(|value| value.to_str().ok()).map(Arc::from).collect()
+        headers
+            .get_all(name)
+            .iter()
+            .filter_map(|value| value.to_str().ok())
+            .map(Arc::from)
+            .collect()
     };
     let first = |name: &str| texts(name).into_iter().next().unwrap_or_default();
-    let mut user = User { name: first("impersonate-user"), groups: texts("impersonate-group"), ..User::default() };
+    let mut user = User {
+        name: first("impersonate-user"),
+        groups: texts("impersonate-group"),
+        ..User::default()
+    };
     user.uid = first("impersonate-uid");
     for name in headers.keys() {
         if let Some(key) = name.as_str().strip_prefix(IMPERSONATE_EXTRA_PREFIX) {
@@ -82,5 +96,6 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
 }
 
 fn constant_time_eq(one: &str, other: &str) -> bool {
-    one.len() == other.len() && one.bytes().zip(other.bytes()).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
+    one.len() == other.len()
+        && one.bytes().zip(other.bytes()).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }

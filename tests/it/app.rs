@@ -38,11 +38,19 @@ pub(crate) fn assert_shows(app: &mut App, keys: &str, expected: &str) {
     assert!(screen.contains(expected), "no {expected:?} in\n{screen}");
 }
 
-/// Runs the program in `folder`, which is its data folder too. Returns the exit code and all that it printed.
+/// Runs the program in `folder`, which is its data folder too. Returns the exit code and all that
+/// it printed.
 pub(crate) fn podlab(folder: &Path, line: &str) -> (i32, String) {
-    let output =
-        Command::new(program()).args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder).output().unwrap();
-    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+    let output = Command::new(program())
+        .args(line.split(' '))
+        .current_dir(folder)
+        .env("PODLAB_DATA", folder)
+        .output()
+        .unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
+    )
 }
 
 /// The program is killed with SIGKILL when this is dropped.
@@ -76,7 +84,8 @@ impl Terminal {
     pub(crate) fn run(command: CommandBuilder) -> Self {
         let pair = native_pty_system().openpty(PtySize::default()).unwrap();
         let child = pair.slave.spawn_command(command).unwrap();
-        let (output, input) = (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
+        let (output, input) =
+            (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
         Self { child, output, input, parser: vt100::Parser::default() }
     }
 
@@ -124,7 +133,10 @@ impl Terminal {
 
 impl Drop for Terminal {
     fn drop(&mut self) {
-        Command::new("sh").args(["-c", &format!("kill -9 {}", self.process_id())]).output().unwrap();
+        Command::new("sh")
+            .args(["-c", &format!("kill -9 {}", self.process_id())])
+            .output()
+            .unwrap();
         self.child.wait().unwrap();
     }
 }

@@ -10,7 +10,11 @@ use podlab::tui::App;
 use crate::app::{assert_shows, at_home, press};
 
 fn titles(run: &Run, state: fn(&GoalState) -> bool) -> Vec<&str> {
-    run.lesson().goals().filter(|goal| state(goal.2)).map(|goal| goal.1.title.get(Language::English)).collect()
+    run.lesson()
+        .goals()
+        .filter(|goal| state(goal.2))
+        .map(|goal| goal.1.title.get(Language::English))
+        .collect()
 }
 
 /// Every goal fails after `idle` seconds of doing nothing, and holds after the solution.
@@ -19,14 +23,28 @@ fn assert_sound(scenario: &Arc<Scenario>, idle: u64) {
     let mut run = Run::open(Arc::clone(scenario), 1).unwrap();
     let mut untouched = run.clone();
     untouched.run_for(SimDuration::from_secs(idle));
-    assert_eq!(titles(&untouched, |state| *state != GoalState::Open), [""; 0], "{}", scenario.name());
+    assert_eq!(
+        titles(&untouched, |state| *state != GoalState::Open),
+        [""; 0],
+        "{}",
+        scenario.name()
+    );
     run.run_for(SimDuration::from_secs(5));
     run.run_all(&scenario.spec().solutions[0].run).unwrap();
     assert_eq!(run.transcript().iter().find(|entry| entry.code != 0), None);
     run.run_until_solved(SimDuration::from_secs(120));
-    assert_eq!(titles(&run, |state| !matches!(state, GoalState::Reached { .. })), [""; 0], "{}", scenario.name());
-    for lesson in scenario.spec().steps.iter().flat_map(|step| &step.task.as_ref().unwrap().review) {
-        assert!(catalog::FILES.iter().any(|(file, _)| *file == format!("scenarios/{lesson}.yaml")), "{lesson}");
+    assert_eq!(
+        titles(&run, |state| !matches!(state, GoalState::Reached { .. })),
+        [""; 0],
+        "{}",
+        scenario.name()
+    );
+    for lesson in scenario.spec().steps.iter().flat_map(|step| &step.task.as_ref().unwrap().review)
+    {
+        assert!(
+            catalog::FILES.iter().any(|(file, _)| *file == format!("scenarios/{lesson}.yaml")),
+            "{lesson}"
+        );
     }
 }
 
@@ -40,8 +58,11 @@ fn four_nights_have_twelve_incidents_that_do_not_pass_by_themselves() {
     let mut causes = BTreeSet::new();
     for night in (1..=4).map(|seed| draw::find(&draw::night_name(seed)).unwrap()) {
         assert_sound(&night, 260);
-        let explanations =
-            night.spec().steps.iter().map(|step| step.task.as_ref().unwrap().explanation.get(Language::English));
+        let explanations = night
+            .spec()
+            .steps
+            .iter()
+            .map(|step| step.task.as_ref().unwrap().explanation.get(Language::English));
         causes.extend(explanations.map(|text| text.lines().next().unwrap().to_owned()));
     }
     assert_eq!(causes.len(), 12);
@@ -50,10 +71,18 @@ fn four_nights_have_twelve_incidents_that_do_not_pass_by_themselves() {
 #[test]
 fn a_draw_has_ten_tasks_worth_100_points_and_depends_on_its_seed_alone() {
     for name in ["cka", "ckad", "kcna"] {
-        let [first, again, other] = [1, 1, u64::MAX].map(|seed| draw::find(&format!("exam-{name}-{seed}")).unwrap());
+        let [first, again, other] =
+            [1, 1, u64::MAX].map(|seed| draw::find(&format!("exam-{name}-{seed}")).unwrap());
         assert!(first.text == again.text && first.spec().steps != other.spec().steps);
         for steps in [&first.spec().steps, &other.spec().steps] {
-            assert_eq!(steps.iter().map(|step| step.say.get(Language::English)).collect::<BTreeSet<_>>().len(), 10);
+            assert_eq!(
+                steps
+                    .iter()
+                    .map(|step| step.say.get(Language::English))
+                    .collect::<BTreeSet<_>>()
+                    .len(),
+                10
+            );
             assert_eq!(steps.iter().map(|step| step.points()).sum::<u32>(), 100);
         }
     }
@@ -61,7 +90,8 @@ fn a_draw_has_ten_tasks_worth_100_points_and_depends_on_its_seed_alone() {
 
 #[test]
 fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
-    let (lessons, sections) = (catalog::all().unwrap(), || learning_path::all().iter().flat_map(|path| &path.sections));
+    let (lessons, sections) =
+        (catalog::all().unwrap(), || learning_path::all().iter().flat_map(|path| &path.sections));
     for name in sections().flat_map(|section| &section.lessons) {
         assert!(lessons.iter().any(|lesson| lesson.name() == name), "{name}");
     }
@@ -77,7 +107,9 @@ fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
 fn solve(app: &mut App, task: usize) {
     let session = app.session_mut().unwrap();
     let explanation = session.scenario().spec().steps[task].task.clone().unwrap().explanation;
-    for line in explanation.get(Language::English).lines().filter(|line| line.starts_with("kubectl")) {
+    for line in
+        explanation.get(Language::English).lines().filter(|line| line.starts_with("kubectl"))
+    {
         session.kubectl(line);
         session.run_for(SimDuration::from_secs(1));
     }
@@ -93,7 +125,9 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
     }
     assert_shows(&mut app, "1 down down 'get pods' enter esc", "Task 3");
     solve(&mut app, 2);
-    insta::assert_snapshot!(["wait:1s", "H enter", "pgdn"].map(|keys| press(&mut app, keys)).join("\n"));
+    insta::assert_snapshot!(
+        ["wait:1s", "H enter", "pgdn"].map(|keys| press(&mut app, keys)).join("\n")
+    );
     assert_shows(&mut app, "q enter", "CKA practice exam 2");
 }
 
@@ -109,14 +143,18 @@ fn a_night_pages_and_counts_what_customers_lose() {
 
 #[test]
 fn time_ends_an_assessment_and_a_goal_counts_only_if_it_still_holds() {
-    let step =
-        |name: &str| format!("{{say: x, goal: {{title: {name}, expr: \"exists('ConfigMap', 'default', '{name}')\"}}}}");
+    let step = |name: &str| {
+        format!(
+            "{{say: x, goal: {{title: {name}, expr: \"exists('ConfigMap', 'default', '{name}')\"}}}}"
+        )
+    };
     let text = format!(
         "---\n{{apiVersion: podlab.dev/v1, kind: Scenario, metadata: {{name: short}}, spec: {{title: x, settle: 0s, solutions: [], \
          assessment: {{kind: exam, timeLimit: 5s, passMark: 50}}, steps: [{}]}}}}",
         ["late", "undone", "kept"].map(step).join(", ")
     );
-    let mut run = Run::open(Arc::new(podlab::scenario::load("short.yaml", &text).unwrap()), 1).unwrap();
+    let mut run =
+        Run::open(Arc::new(podlab::scenario::load("short.yaml", &text).unwrap()), 1).unwrap();
     let lines = "kubectl create cm kept;kubectl create cm undone;wait 1s;kubectl delete cm undone;wait 5s;kubectl create cm late;wait 1s";
     run.run_all(&lines.split(';').map(str::to_owned).collect::<Vec<_>>()).unwrap();
     assert!(run.lesson().is_finished() && !run.lesson().is_solved());

@@ -1,4 +1,5 @@
-//! The browser version, whose site `PODLAB_SITE` names. The gate builds one; without one these tests say that they are skipped.
+//! The browser version, whose site `PODLAB_SITE` names. The gate builds one; without one these
+//! tests say that they are skipped.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -15,7 +16,8 @@ use serde_json::{Value, json};
 fn node(script: &str) -> Option<Command> {
     if std::env::var_os("PODLAB_SITE").is_none() {
         // Not `eprintln!`, which the test harness hides.
-        let message = format!("SKIPPED {script}: run `node web/build.mjs` and set PODLAB_SITE=target/site\n");
+        let message =
+            format!("SKIPPED {script}: run `node web/build.mjs` and set PODLAB_SITE=target/site\n");
         std::io::stderr().write_all(message.as_bytes()).unwrap();
         return None;
     }
@@ -39,12 +41,22 @@ fn every_solution_has_the_same_history_in_the_module() {
             run.run_all(&solution.run).unwrap();
             assert!(run.run_until_solved(SimDuration::from_secs(600)), "{name}");
             let history = history(run.cluster());
-            let causes = history.entries().iter().map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
-            let native: Vec<String> = causes.chain(run.transcript().iter().map(|entry| entry.output.clone())).collect();
+            let causes = history
+                .entries()
+                .iter()
+                .map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
+            let native: Vec<String> =
+                causes.chain(run.transcript().iter().map(|entry| entry.output.clone())).collect();
 
             let reply: Value = serde_json::from_str(&replies.next().unwrap().unwrap()).unwrap();
-            let module = reply["response"]["history"].as_array().unwrap_or_else(|| panic!("{name}: {reply}"));
-            assert_eq!(native.iter().zip(module).find(|(native, module)| native != module), None, "{name}");
+            let module = reply["response"]["history"]
+                .as_array()
+                .unwrap_or_else(|| panic!("{name}: {reply}"));
+            assert_eq!(
+                native.iter().zip(module).find(|(native, module)| native != module),
+                None,
+                "{name}"
+            );
             assert_eq!(native.len(), module.len(), "{name}");
         }
     }
@@ -64,7 +76,11 @@ fn a_class_is_played_in_chromium() {
 fn assert_passes(script: &str) {
     let Some(mut node) = node(script) else { return };
     let output = node.env("PODLAB", crate::shipped::program()).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&[output.stdout, output.stderr].concat())
+    );
 }
 
 #[test]

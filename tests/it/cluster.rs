@@ -16,7 +16,9 @@ fn a_cluster_boots_and_runs_a_deployment() {
     let pods = kubectl(&mut cluster, "get pods");
     assert_eq!(pods.matches("Running").count(), 3, "{pods}");
     let events = kubectl(&mut cluster, "get events");
-    for reason in ["ScalingReplicaSet", "SuccessfulCreate", "Scheduled", "Pulled", "Created", "Started"] {
+    for reason in
+        ["ScalingReplicaSet", "SuccessfulCreate", "Scheduled", "Pulled", "Created", "Started"]
+    {
         assert!(events.contains(reason), "{reason} is missing:\n{events}");
     }
 }

@@ -17,13 +17,16 @@ fn cluster(masters: u32, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
     cluster
 }
 
-/// Runs a script as in a scenario's solution. `problems` lists what the etcd view would complain of.
+/// Runs a script as in a scenario's solution. `problems` lists what the etcd view would complain
+/// of.
 pub(crate) fn play(cluster: &mut Cluster, script: &str) -> String {
     let mut transcript = String::new();
     for line in script.trim().lines().map(str::trim) {
         transcript += &format!("$ {line}\n");
         if line == "problems" {
-            transcript.extend(cluster.control_plane_problems().iter().map(|problem| format!("{problem:?}\n")));
+            transcript.extend(
+                cluster.control_plane_problems().iter().map(|problem| format!("{problem:?}\n")),
+            );
             continue;
         }
         match Command::parse(line).unwrap() {
@@ -65,13 +68,23 @@ fn ssh_works_without_api_server_and_kubelet() {
 #[test]
 fn a_login_shell_takes_keys_until_the_machine_loses_power() {
     let mut cluster = cluster(1, |_| ());
-    cluster.submit(Input::AtTerminal { invocation: 1, line: "ssh node-1".into(), files: Arc::default() });
+    cluster.submit(Input::AtTerminal {
+        invocation: 1,
+        line: "ssh node-1".into(),
+        files: Arc::default(),
+    });
     cluster.submit(Input::Typed { invocation: 1, bytes: b"kubelet --version\r".to_vec() });
     cluster.run_until(cluster.now() + SimDuration::from_secs(1));
     play(&mut cluster, "fault NodeDown node-1\nwait 1s");
     let (code, output) = cluster.outcome_of(1).unwrap();
-    assert!(output.contains("root@node-1:~# ") && output.contains("Kubernetes v1.36.2"), "{output}");
-    assert!(code == 255 && output.ends_with("Connection to node-1 closed by remote host.\n"), "{output}");
+    assert!(
+        output.contains("root@node-1:~# ") && output.contains("Kubernetes v1.36.2"),
+        "{output}"
+    );
+    assert!(
+        code == 255 && output.ends_with("Connection to node-1 closed by remote host.\n"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -168,8 +181,7 @@ fn certificates_expire_and_clients_reload_them_only_when_they_start() {
     insta::assert_snapshot!(play(&mut cluster(1, |_| ()), script));
 }
 
-const BETA_BUDGET: &str =
-    "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: web}\nspec: {minAvailable: 1}";
+const BETA_BUDGET: &str = "apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: web}\nspec: {minAvailable: 1}";
 
 #[test]
 fn an_upgrade_takes_one_minor_version_and_removes_beta_apis() {
@@ -205,6 +217,7 @@ fn further_masters_follow_the_first_and_old_kubelets_hold_an_upgrade_back() {
         ssh master-2 'apt-get install -y kubeadm >/dev/null; kubeadm upgrade node'
         problems";
     insta::assert_snapshot!(play(&mut cluster, script));
-    let minors: Vec<_> = cluster.control_plane_nodes().iter().map(|host| host.server_version().minor).collect();
+    let minors: Vec<_> =
+        cluster.control_plane_nodes().iter().map(|host| host.server_version().minor).collect();
     assert_eq!(minors, [36, 36, 35]);
 }

@@ -32,7 +32,9 @@ spec:
     assert_output(&mut cluster, "get ns shop", &["Terminating"]);
     let refused = kubectl(&mut cluster, "create configmap more -n shop");
     assert!(
-        refused.contains("unable to create new content in namespace shop because it is being terminated"),
+        refused.contains(
+            "unable to create new content in namespace shop because it is being terminated"
+        ),
         "{refused}"
     );
     wait(&mut cluster, 60);
@@ -77,7 +79,10 @@ spec:
         "Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: \
          metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1"
     );
-    assert_eq!(condition_message(&mut cluster, "NamespaceContentRemaining"), "All content successfully removed");
+    assert_eq!(
+        condition_message(&mut cluster, "NamespaceContentRemaining"),
+        "All content successfully removed"
+    );
     assert_output(&mut cluster, "delete apiservice v1beta1.metrics.k8s.io", &["deleted"]);
     wait(&mut cluster, 90);
     assert_output(&mut cluster, "get ns shop", &["not found"]);
@@ -111,7 +116,10 @@ value: 1000
         &["1000/gold/Running"],
     );
     let late = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&pod("late")));
-    assert!(late.contains("pods \"late\" is forbidden: no PriorityClass with name gold was found"), "{late}");
+    assert!(
+        late.contains("pods \"late\" is forbidden: no PriorityClass with name gold was found"),
+        "{late}"
+    );
     assert_output(
         &mut cluster,
         "delete priorityclass system-node-critical",
@@ -152,7 +160,11 @@ spec:
       - {name: a, image: busybox, command: [sh, -c, 'test $JOB_COMPLETION_INDEX = 3 && exit 0; exec sleep 1000']}
 ",
     );
-    assert_output(&mut cluster, "get job shards -o jsonpath={.status.completedIndexes}/{.status.active}", &["3/3"]);
+    assert_output(
+        &mut cluster,
+        "get job shards -o jsonpath={.status.completedIndexes}/{.status.active}",
+        &["3/3"],
+    );
     let patch = "patch job shards -p '{\"spec\":{\"completions\":2,\"parallelism\":2}}'";
     assert_output(&mut cluster, patch, &["patched"]);
     wait(&mut cluster, 30);
@@ -163,5 +175,10 @@ spec:
     );
     let left = kubectl(&mut cluster, "get pods --no-headers");
     let running: Vec<_> = left.lines().filter(|line| line.contains("Running")).collect();
-    assert!(running.len() == 2 && running[0].starts_with("shards-0-") && running[1].starts_with("shards-1-"), "{left}");
+    assert!(
+        running.len() == 2
+            && running[0].starts_with("shards-0-")
+            && running[1].starts_with("shards-1-"),
+        "{left}"
+    );
 }

@@ -13,7 +13,10 @@ fn its_members_answer_as_long_as_they_agree() {
     cluster.run_until(cluster.now() + SimDuration::from_secs(30));
     let mut transcript = String::new();
     let mut etcdctl = |cluster: &mut podlab::cluster::Cluster, args: &str| {
-        let output = kubectl(cluster, &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} {args}"));
+        let output = kubectl(
+            cluster,
+            &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} {args}"),
+        );
         transcript += &format!("$ etcdctl {args}\n{output}");
     };
     for args in [
@@ -33,11 +36,17 @@ fn its_members_answer_as_long_as_they_agree() {
     }
     let status = kubectl(
         &mut cluster,
-        &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} endpoint status --cluster -w table"),
+        &format!(
+            "exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} endpoint status --cluster -w table"
+        ),
     );
     assert_eq!((status.lines().count(), status.matches("3.6.6").count()), (7, 3), "{status}");
     let bare = kubectl(&mut cluster, "exec -n kube-system etcd-master-1 -- etcdctl get /a");
-    assert!(bare.contains("tls: certificate required") && bare.contains("Error: context deadline exceeded"), "{bare}");
+    assert!(
+        bare.contains("tls: certificate required")
+            && bare.contains("Error: context deadline exceeded"),
+        "{bare}"
+    );
     insta::assert_snapshot!(transcript);
 }
 
@@ -78,7 +87,10 @@ fn without_a_quorum_a_member_says_only_what_it_knows_itself() {
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(ETCDCTL_POD));
     wait(&mut cluster, 8);
     for node in ["master-2", "master-3"] {
-        cluster.submit(Input::Fault(Fault::StopComponent { component: ComponentName::Etcd, node: Some(node.into()) }));
+        cluster.submit(Input::Fault(Fault::StopComponent {
+            component: ComponentName::Etcd,
+            node: Some(node.into()),
+        }));
     }
     wait(&mut cluster, 50);
     for node in ["master-2", "master-3"] {

@@ -21,28 +21,52 @@ fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     cluster
 }
 
-/// An object without what chance and timing decide: generated names, UIDs, addresses, times, and which Pod has which node.
+/// An object without what chance and timing decide: generated names, UIDs, addresses, times, and
+/// which Pod has which node.
 fn essence(cluster: &Cluster, object: &Object) -> String {
     let name = match object.kind() {
         Kind::IPAddress | Kind::PersistentVolume | Kind::VolumeAttachment => "",
-        Kind::EndpointSlice => object.meta().label("kubernetes.io/service-name").unwrap_or(object.name()),
+        Kind::EndpointSlice => {
+            object.meta().label("kubernetes.io/service-name").unwrap_or(object.name())
+        }
         _ => object.meta().generate_name.as_deref().unwrap_or(object.name()),
     };
     let value = object.to_value();
     let state = match object {
         Object::Pod(pod) => {
             let machine = cluster.node(pod.node_name()).map(|node| &node.machine);
-            let has_sandbox = machine.map(|machine| machine.sandboxes().any(|one| *one.config.name == *object.name()));
+            let has_sandbox = machine
+                .map(|machine| machine.sandboxes().any(|one| *one.config.name == *object.name()));
             let restarts = pod.container_statuses().iter().any(|status| status.restart_count > 0);
-            json!([pod.phase(), restarts || pod.is_ready(), has_sandbox, pod.ip().is_empty(), pod.spec])
+            json!([
+                pod.phase(),
+                restarts || pod.is_ready(),
+                has_sandbox,
+                pod.ip().is_empty(),
+                pod.spec
+            ])
         }
         Object::Node(node) => {
             let taints: Vec<_> = node.taints().iter().map(|taint| &taint.key).collect();
             let (meta, has_range) = (&node.metadata, value["spec"]["podCIDR"].is_string());
-            json!([node.is_ready(), taints, meta.labels, meta.annotations, has_range, value["status"]["allocatable"]])
+            json!([
+                node.is_ready(),
+                taints,
+                meta.labels,
+                meta.annotations,
+                has_range,
+                value["status"]["allocatable"]
+            ])
         }
-        Object::Deployment(_) | Object::ReplicaSet(_) | Object::StatefulSet(_) | Object::DaemonSet(_) => {
-            json!([value["status"]["replicas"], value["status"]["observedGeneration"], value["spec"]])
+        Object::Deployment(_)
+        | Object::ReplicaSet(_)
+        | Object::StatefulSet(_)
+        | Object::DaemonSet(_) => {
+            json!([
+                value["status"]["replicas"],
+                value["status"]["observedGeneration"],
+                value["spec"]
+            ])
         }
         _ => json!([value["status"]["phase"], value["endpoints"].as_array().map(Vec::len)]),
     };
@@ -61,12 +85,20 @@ fn every_lesson_settles_the_same_with_a_fast_start() {
         let mut surplus = BTreeMap::<_, i32>::new();
         for is_fast in [false, true] {
             let cluster = settled(&scenario, is_fast);
-            for object in Kind::all().filter(|kind| *kind != Kind::Event).flat_map(|kind| cluster.objects(kind)) {
-                *surplus.entry(essence(&cluster, &object)).or_default() += if is_fast { 1 } else { -1 };
+            for object in Kind::all()
+                .filter(|kind| *kind != Kind::Event)
+                .flat_map(|kind| cluster.objects(kind))
+            {
+                *surplus.entry(essence(&cluster, &object)).or_default() +=
+                    if is_fast { 1 } else { -1 };
             }
         }
         surplus.retain(|_, count| *count != 0);
-        differences.extend(surplus.iter().map(|(text, count)| format!("{} {count:+} {text:.130}", scenario.name())));
+        differences.extend(
+            surplus
+                .iter()
+                .map(|(text, count)| format!("{} {count:+} {text:.130}", scenario.name())),
+        );
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
@@ -77,7 +109,10 @@ fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one(
     let scenario = bench::scenario(120, 1, 0).unwrap();
     let (ordinary, fast) = (settled(&scenario, false), settled(&scenario, true));
     let values = |cluster: &Cluster, field: &str| {
-        let output = kubectl(&mut cluster.clone(), &format!("get nodes --no-headers -o 'custom-columns=F:{field}'"));
+        let output = kubectl(
+            &mut cluster.clone(),
+            &format!("get nodes --no-headers -o 'custom-columns=F:{field}'"),
+        );
         output.lines().map(str::to_owned).collect::<BTreeSet<_>>()
     };
     assert_eq!(values(&fast, ".spec.podCIDR").len(), 120);
@@ -90,14 +125,16 @@ fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one(
 fn a_node_of_a_fast_start_is_written_only_to_register_it() {
     let cluster = settled(&bench::scenario(120, 1, 0).unwrap(), true);
     let nodes = podlab::etcd::KeyRange::prefix("/registry/minions/");
-    let versions: Vec<_> = cluster.store().unwrap().iter(&nodes).map(|entry| entry.version).collect();
+    let versions: Vec<_> =
+        cluster.store().unwrap().iter(&nodes).map(|entry| entry.version).collect();
     assert_eq!(versions, [1; 120]);
 }
 
 #[test]
 fn a_node_of_a_fast_start_has_reported_its_images() {
     let mut cluster = settled(&bench::scenario(8, 1, 8).unwrap(), true);
-    let images = kubectl(&mut cluster, "get nodes -o 'jsonpath={.items[*].status.images[*].names[*]}'");
+    let images =
+        kubectl(&mut cluster, "get nodes -o 'jsonpath={.items[*].status.images[*].names[*]}'");
     assert_eq!(images.matches("registry.k8s.io/pause:3.10").count(), 8, "{images}");
 }
 
@@ -106,10 +143,17 @@ fn a_fast_start_keeps_warnings_and_ends_when_the_learner_arrives() {
     // The node has room for forty.
     let mut cluster = settled(&bench::scenario(1, 1, 41).unwrap(), true);
     assert_eq!(cluster.count(Pod::is_ready), 40);
-    let reasons: Vec<_> = cluster.all::<Event>().iter().filter_map(|event| event.reason.clone()).collect();
-    assert!(!reasons.is_empty() && reasons.iter().all(|reason| reason == "FailedScheduling"), "{reasons:?}");
+    let reasons: Vec<_> =
+        cluster.all::<Event>().iter().filter_map(|event| event.reason.clone()).collect();
+    assert!(
+        !reasons.is_empty() && reasons.iter().all(|reason| reason == "FailedScheduling"),
+        "{reasons:?}"
+    );
     let why = podlab::session::why::why(&cluster, &cluster.objects(Kind::Pod)[0].key());
-    assert_eq!(why.chain[0].sentence(), "podlab set up the cluster with fastStart, which records no causes");
+    assert_eq!(
+        why.chain[0].sentence(),
+        "podlab set up the cluster with fastStart, which records no causes"
+    );
 
     kubectl(&mut cluster, "run late --image=nginx");
     cluster.run_until(cluster.now() + SimDuration::from_millis(200));

@@ -1,4 +1,5 @@
-//! Files as users bring them: other encodings and line ends, binary content, YAML tags, and more than podlab takes on.
+//! Files as users bring them: other encodings and line ends, binary content, YAML tags, and more
+//! than podlab takes on.
 //!
 //! The objects that `podlab kubectl` makes of them are those that the real kubectl makes.
 
@@ -84,13 +85,17 @@ fn assert_has(output: &str, parts: &[&str]) {
 fn bytes_that_are_no_text_are_told_with_place_and_remedy() {
     let message = |bytes: &[u8]| text::decode(bytes).unwrap_err().to_string();
 
-    assert_eq!(message(b"a\r\nb\rcaf\xe9 au lait"), "3:4: the byte 0xE9 is not UTF-8; save it as UTF-8");
+    assert_eq!(
+        message(b"a\r\nb\rcaf\xe9 au lait"),
+        "3:4: the byte 0xE9 is not UTF-8; save it as UTF-8"
+    );
     assert_has(&message(b"\xff\xfea\0\x00\xd8b\0"), &["1:2: 0xD800 is only half"]);
     assert_has(&message(b"\xfe\xff\0a\0"), &["1:2: the text ends in the middle of a character"]);
     assert_has(&message(&little_endian("kind")[2..]), &["UTF-16 without a byte order mark"]);
     assert_has(&message(b"\xff\xfe\0\0a\0\0\0"), &["UTF-32"]);
 
-    let folder = Folder::new().with("latin.yaml", b"a: 1\nb: caf\xe9\n").with("stdin", b"a: \xe9\n");
+    let folder =
+        Folder::new().with("latin.yaml", b"a: 1\nb: caf\xe9\n").with("stdin", b"a: \xe9\n");
     assert_has(&folder.podlab("lint latin.yaml"), &["latin.yaml:2:7: the byte 0xE9"]);
     assert_has(&folder.podlab("serve --cluster latin.yaml"), &["latin.yaml:2:7: the byte 0xE9"]);
     assert_has(&folder.kubectl("apply -f latin.yaml"), &["latin.yaml:2:7: the byte 0xE9"]);
@@ -99,7 +104,9 @@ fn bytes_that_are_no_text_are_told_with_place_and_remedy() {
 
 #[test]
 fn kubectl_reads_utf_16() {
-    let manifest = |name: &str| format!("{CONFIG_MAP}  word: é😀\n").replace("name: a", name).replace('\n', "\r\n");
+    let manifest = |name: &str| {
+        format!("{CONFIG_MAP}  word: é😀\n").replace("name: a", name).replace('\n', "\r\n")
+    };
     let folder = Folder::new()
         .with("all/a.yaml", little_endian(&manifest("name: a")))
         .with("all/b.yaml", big_endian(&manifest("name: b")))
@@ -108,9 +115,18 @@ fn kubectl_reads_utf_16() {
         .with("a.env", little_endian("A=é\r\nB=2\r\n"))
         .with("patch.yaml", little_endian("metadata: {labels: {a: b}}"));
 
-    assert_eq!(folder.kubectl("create -f all -f - -o jsonpath-file=template"), "a=é😀 b=é😀 c=é😀 ");
-    assert_eq!(folder.created("configmap a --from-env-file=a.env")["data"], json!({"A": "é", "B": "2"}));
-    assert_eq!(folder.kubectl("patch namespace default --patch-file patch.yaml"), "namespace/default patched\n");
+    assert_eq!(
+        folder.kubectl("create -f all -f - -o jsonpath-file=template"),
+        "a=é😀 b=é😀 c=é😀 "
+    );
+    assert_eq!(
+        folder.created("configmap a --from-env-file=a.env")["data"],
+        json!({"A": "é", "B": "2"})
+    );
+    assert_eq!(
+        folder.kubectl("patch namespace default --patch-file patch.yaml"),
+        "namespace/default patched\n"
+    );
 }
 
 #[test]
@@ -123,10 +139,19 @@ fn from_file_keeps_every_byte() {
 
     let config_map = folder.created("configmap a --from-file=all");
     assert_eq!(config_map["binaryData"], json!({"logo.png": "iVBORw==", "wide.txt": "//5BAA=="}));
-    assert_eq!(config_map["data"], json!({"marked.txt": "\u{feff}hi\r\n", "odd.txt": "\0base64:aGk="}));
+    assert_eq!(
+        config_map["data"],
+        json!({"marked.txt": "\u{feff}hi\r\n", "odd.txt": "\0base64:aGk="})
+    );
 
-    assert_eq!(folder.created("secret generic a --from-file=k=all/logo.png")["data"], json!({"k": "iVBORw=="}));
-    assert_has(&folder.kubectl("cp all/logo.png web:/"), &["all/logo.png, which is not UTF-8 text, is not modelled"]);
+    assert_eq!(
+        folder.created("secret generic a --from-file=k=all/logo.png")["data"],
+        json!({"k": "iVBORw=="})
+    );
+    assert_has(
+        &folder.kubectl("cp all/logo.png web:/"),
+        &["all/logo.png, which is not UTF-8 text, is not modelled"],
+    );
 }
 
 #[test]
@@ -142,12 +167,16 @@ secretGenerator: [{name: s, files: [le.env]}]
         .with("k/le.env", little_endian("A=é\r\nB=2\r\n"));
 
     let bytes = "binaryData:\n  le.env: //5BAD0A6QANAAoAQgA9ADIADQAKAA==\n";
-    assert_has(&folder.kubectl("kustomize k"), &["word: é", "A: é", bytes, "h-957gbk668m", "s-dd74g9hk95"]);
+    assert_has(
+        &folder.kubectl("kustomize k"),
+        &["word: é", "A: é", bytes, "h-957gbk668m", "s-dd74g9hk95"],
+    );
 }
 
 #[test]
 fn lessons_scripts_and_attempts_may_be_utf_16() {
-    let attempt = Header::new(&load("small.yaml", LESSON).unwrap(), 1).line() + "{\"at\":\"1s\"}\n{\"at";
+    let attempt =
+        Header::new(&load("small.yaml", LESSON).unwrap(), 1).line() + "{\"at\":\"1s\"}\n{\"at";
     let cut_in_a_character = big_endian(&attempt).split_last().unwrap().1.to_vec();
     let folder = Folder::new()
         .with("small.yaml", big_endian(LESSON))
@@ -159,7 +188,13 @@ fn lessons_scripts_and_attempts_may_be_utf_16() {
     assert_has(&folder.podlab("run small.yaml --do do.txt"), &["namespace/made created"]);
     assert_has(&folder.podlab("run own"), &["goals reached"]);
     assert_has(&folder.podlab("sh hello.sh"), &["héllo"]);
-    assert_eq!(podlab::cli::attempt_file::read(&folder.0.path().join("attempt.jsonl")).unwrap().lines().count(), 2);
+    assert_eq!(
+        podlab::cli::attempt_file::read(&folder.0.path().join("attempt.jsonl"))
+            .unwrap()
+            .lines()
+            .count(),
+        2
+    );
 }
 
 #[test]
@@ -180,27 +215,42 @@ fn the_plain_mode_reads_utf_16_with_any_line_ends() {
 
     for bytes in [little_endian(script), big_endian(script)] {
         let output = Folder::new().with("stdin", bytes).podlab("play small.yaml --plain");
-        assert_has(&output, &["namespace/a created", "namespace/b created", "cat: 上: No such file"]);
+        assert_has(
+            &output,
+            &["namespace/a created", "namespace/b created", "cat: 上: No such file"],
+        );
     }
 }
 
 #[test]
 fn the_tag_binary_is_decoded() {
-    let value = |scalar: &str| yaml::read("a", &format!("a: {scalar}")).map(|read| read[0].value["a"].clone());
+    let value = |scalar: &str| {
+        yaml::read("a", &format!("a: {scalar}")).map(|read| read[0].value["a"].clone())
+    };
 
     assert_eq!(value("!!binary |\n  aGVs\n  bG8=\n"), Ok(json!("hello")));
     assert_eq!(value("!!binary aGVsbG9="), Ok(json!("hello")));
     assert_eq!(value("!!binary /+8AgOKC"), Ok(json!("\u{fffd}\u{fffd}\0\u{fffd}\u{fffd}\u{fffd}")));
-    assert_has(&value("!!binary 'aGVs bG8='").unwrap_err().message, &["!!binary value contains invalid base64 data"]);
+    assert_has(
+        &value("!!binary 'aGVs bG8='").unwrap_err().message,
+        &["!!binary value contains invalid base64 data"],
+    );
 }
 
 #[test]
 fn kubectl_ignores_an_unknown_tag_and_says_so() {
     let folder = Folder::new()
-        .with("a.yaml", format!("{CONFIG_MAP}  !Sub {{a: !include 5, b: !!str 6, c: !!binary /w==}}\n"))
+        .with(
+            "a.yaml",
+            format!("{CONFIG_MAP}  !Sub {{a: !include 5, b: !!str 6, c: !!binary /w==}}\n"),
+        )
         .with("kustomization.yaml", "resources: [a.yaml]");
 
-    let warnings = ["a.yaml:5:3: the YAML tag `!Sub` has no effect", "a.yaml:5:12: the YAML tag `!include`", "U+FFFD"];
+    let warnings = [
+        "a.yaml:5:3: the YAML tag `!Sub` has no effect",
+        "a.yaml:5:12: the YAML tag `!include`",
+        "U+FFFD",
+    ];
     for line in ["create -f a.yaml -o yaml", "kustomize ."] {
         let output = folder.kubectl(line);
         assert_has(&output, &warnings);
@@ -212,9 +262,13 @@ fn kubectl_ignores_an_unknown_tag_and_says_so() {
 #[test]
 fn podlabs_own_formats_refuse_an_unknown_tag() {
     let error = load("a.yaml", &LESSON.replace("Café", "!include title.txt")).unwrap_err();
-    assert_has(&error.to_string(), &["a.yaml:5:10: the YAML tag `!include` has no effect\n  write the value itself"]);
+    assert_has(
+        &error.to_string(),
+        &["a.yaml:5:10: the YAML tag `!include` has no effect\n  write the value itself"],
+    );
 
-    let error = podlab::wire::bare::read("cluster.yaml", "nodes:\n- name: !env NAME\n").unwrap_err();
+    let error =
+        podlab::wire::bare::read("cluster.yaml", "nodes:\n- name: !env NAME\n").unwrap_err();
     assert_has(&error.to_string(), &["cluster.yaml:2:9: the YAML tag `!env`"]);
 }
 
@@ -238,12 +292,18 @@ fn a_text_that_aliases_make_too_large_is_refused() {
 
     let third = format!("{CONFIG_MAP}{}", repeated(120));
     assert!(yaml::read("a", &third).is_ok());
-    assert_has(&yaml::read("a", &[third.as_str(); 3].join("---\n")).unwrap_err().message, &[refusal]);
+    assert_has(
+        &yaml::read("a", &[third.as_str(); 3].join("---\n")).unwrap_err().message,
+        &[refusal],
+    );
 
-    let folder = Folder::new().with("a.yaml", &third).with("kustomization.yaml", "resources: [a.yaml, a.yaml, a.yaml]");
+    let folder = Folder::new()
+        .with("a.yaml", &third)
+        .with("kustomization.yaml", "resources: [a.yaml, a.yaml, a.yaml]");
     assert_has(&folder.kubectl("kustomize ."), &[refusal]);
 
-    let nested_anchors = format!("{}{}{}", "&a [".repeat(100), "x".repeat(700_000), "]".repeat(100));
+    let nested_anchors =
+        format!("{}{}{}", "&a [".repeat(100), "x".repeat(700_000), "]".repeat(100));
     assert_has(&yaml::read("a", &nested_anchors).unwrap_err().message, &[refusal]);
 }
 
@@ -257,15 +317,26 @@ fn a_text_of_too_many_values_is_refused() {
 fn a_file_that_is_too_large_is_refused() {
     let folder = Folder::new();
     for name in ["big.yaml", "stdin"] {
-        File::create(folder.0.path().join(name)).unwrap().set_len(DOCUMENT_BYTES as u64 + 1).unwrap();
+        File::create(folder.0.path().join(name))
+            .unwrap()
+            .set_len(DOCUMENT_BYTES as u64 + 1)
+            .unwrap();
     }
 
-    for line in ["lint big.yaml", "run small.yaml --do big.yaml", "sh big.yaml", "serve --cluster big.yaml"] {
-        assert_has(&folder.podlab(line), &["big.yaml: too large for podlab, which reads 64 MiB at most"]);
+    for line in
+        ["lint big.yaml", "run small.yaml --do big.yaml", "sh big.yaml", "serve --cluster big.yaml"]
+    {
+        assert_has(
+            &folder.podlab(line),
+            &["big.yaml: too large for podlab, which reads 64 MiB at most"],
+        );
     }
     assert_has(&folder.kubectl("apply -f -"), &["STDIN: too large for podlab"]);
 
     if cfg!(unix) {
-        assert_has(&folder.kubectl("create configmap a --from-file=/dev/zero"), &["/dev/zero: too large for podlab"]);
+        assert_has(
+            &folder.kubectl("create configmap a --from-file=/dev/zero"),
+            &["/dev/zero: too large for podlab"],
+        );
     }
 }

@@ -6,7 +6,8 @@ use crate::app::podlab;
 
 fn assert_seeds_pass(first: u64) {
     let folder = tempfile::tempdir().unwrap();
-    let (_, printed) = podlab(folder.path(), &format!("fuzz --seed {first} --seeds 12 --jobs 1 --timeout 5m"));
+    let (_, printed) =
+        podlab(folder.path(), &format!("fuzz --seed {first} --seeds 12 --jobs 1 --timeout 5m"));
     assert_eq!(printed, "12 of 12 seeds passed\n");
 }
 
@@ -36,11 +37,17 @@ fn a_panic_is_shrunk_to_the_step_that_causes_it_and_no_file_is_replaced() {
 
     assert_eq!(code, 1, "{printed}");
     assert!(printed.starts_with("seed 7 in hello-pod: panic at src"), "{printed}");
-    assert!(printed.contains("shrunk from 3 steps to 1: podlab fuzz hello-pod --seed 7 --do "), "{printed}");
+    assert!(
+        printed.contains("shrunk from 3 steps to 1: podlab fuzz hello-pod --seed 7 --do "),
+        "{printed}"
+    );
     assert!(printed.ends_with("0 of 1 seeds passed\n"), "{printed}");
 
     let shrunk = fs::read_to_string(folder.path().join("fuzz-7-2.do")).unwrap();
-    assert!(shrunk.ends_with(": a panic for the tests\nkubectl get podlab-test-panic\n"), "{shrunk}");
+    assert!(
+        shrunk.ends_with(": a panic for the tests\nkubectl get podlab-test-panic\n"),
+        "{shrunk}"
+    );
     assert_eq!(fs::read_to_string(folder.path().join("fuzz-7.do")).unwrap(), script);
 }
 
@@ -50,7 +57,10 @@ fn bad_input_is_refused_before_anything_is_played() {
     fs::write(folder.path().join("a.do"), "hint\nrewind soon\n").unwrap();
 
     let refusal = |line: &str| podlab(folder.path(), line);
-    assert_eq!(refusal("fuzz hello-pod --do a.do"), (2, "error: a.do:2: write it like `rewind 10s`\n".into()));
+    assert_eq!(
+        refusal("fuzz hello-pod --do a.do"),
+        (2, "error: a.do:2: write it like `rewind 10s`\n".into())
+    );
     assert_eq!(
         refusal("fuzz helo-pod"),
         (2, "error: there is no scenario \"helo-pod\"; did you mean hello-pod?\n".into())

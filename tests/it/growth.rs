@@ -25,7 +25,11 @@ fn work(nodes: u32) -> [u64; 3] {
     assert_eq!(cluster.count(Pod::is_ready), 0);
     inject_everywhere(&mut cluster, |node| Fault::NodeUp { node }, 20);
     assert_eq!(cluster.count(Pod::is_ready), nodes as usize * 2);
-    [cluster.steps(), cluster.revision(), cluster.control_plane_nodes()[0].server.evaluated_objects()]
+    [
+        cluster.steps(),
+        cluster.revision(),
+        cluster.control_plane_nodes()[0].server.evaluated_objects(),
+    ]
 }
 
 #[test]
@@ -34,7 +38,10 @@ fn a_further_node_is_no_more_work_in_a_larger_cluster() {
     for (index, counter) in COUNTERS.into_iter().enumerate() {
         // Differences leave out what the control plane does anyway.
         let (eight, sixteen) = (medium[index] - small[index], large[index] - medium[index]);
-        assert!(sixteen * 10 <= eight * 22, "{counter}: 8 more nodes add {eight}, 16 more add {sixteen}");
+        assert!(
+            sixteen * 10 <= eight * 22,
+            "{counter}: 8 more nodes add {eight}, 16 more add {sixteen}"
+        );
     }
 }
 
@@ -51,9 +58,17 @@ fn a_condition_that_changes_at_the_end_of_a_second_is_not_reported_for_ever() {
 #[test]
 fn bench_measures_the_app_at_three_sizes() {
     let (mut out, mut errors) = (Vec::new(), Vec::new());
-    let args = "podlab bench --app --growth --nodes 4 --pods 8 -o json".split(' ').map(std::ffi::OsString::from);
-    assert_eq!(podlab::cli::main(args, &mut out, &mut errors), 0, "{}", String::from_utf8_lossy(&errors));
-    let sizes: Vec<Value> = serde_json::Deserializer::from_slice(&out).into_iter().map(Result::unwrap).collect();
+    let args = "podlab bench --app --growth --nodes 4 --pods 8 -o json"
+        .split(' ')
+        .map(std::ffi::OsString::from);
+    assert_eq!(
+        podlab::cli::main(args, &mut out, &mut errors),
+        0,
+        "{}",
+        String::from_utf8_lossy(&errors)
+    );
+    let sizes: Vec<Value> =
+        serde_json::Deserializer::from_slice(&out).into_iter().map(Result::unwrap).collect();
     assert_eq!(sizes.iter().map(|size| size["running"].clone()).collect::<Vec<_>>(), [2, 4, 8]);
     assert!(sizes[2]["growth"]["openSeconds"].is_number());
 }
@@ -63,12 +78,16 @@ fn bench_refuses_pods_that_cannot_fit() {
     let bench = |flags: &str| {
         let (mut out, mut errors) = (Vec::new(), Vec::new());
         let line = format!("podlab bench {flags}");
-        let code = podlab::cli::main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);
+        let code =
+            podlab::cli::main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);
         (code, String::from_utf8(errors).unwrap())
     };
     assert_eq!(bench("--nodes 1 --pods 40"), (0, String::new()));
     let (code, errors) = bench("--nodes 1 --pods 41");
-    assert!(code == 1 && errors.contains("a node holds 40; use --nodes 2 or more"), "{code}: {errors}");
+    assert!(
+        code == 1 && errors.contains("a node holds 40; use --nodes 2 or more"),
+        "{code}: {errors}"
+    );
     for flags in ["--pods 99999999", "--app --pods 200001"] {
         let (code, errors) = bench(flags);
         assert!(code == 2 && errors.contains("ask for at most 200000"), "{code}: {errors}");

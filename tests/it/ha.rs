@@ -1,4 +1,5 @@
-//! High-availability tests (control-plane nodes fail and recover), and cluster helpers shared with other tests.
+//! High-availability tests (control-plane nodes fail and recover), and cluster helpers shared with
+//! other tests.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -44,7 +45,9 @@ pub(crate) fn kubectl_with_stdin(cluster: &mut Cluster, line: &str, stdin: Optio
     while cluster.outcome_of(number).is_none() && cluster.now() < end {
         assert!(cluster.step());
     }
-    cluster.outcome_of(number).map_or_else(|| "(no answer)\n".to_owned(), |(_, text)| text.to_owned())
+    cluster
+        .outcome_of(number)
+        .map_or_else(|| "(no answer)\n".to_owned(), |(_, text)| text.to_owned())
 }
 
 fn wait(cluster: &mut Cluster, secs: u64) {
@@ -94,14 +97,23 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
     let lost_at = cluster.now();
     let refused = kubectl(&mut cluster, "create configmap x --from-literal=a=b");
     assert_eq!(refused, "error: failed to create configmap: etcdserver: request timed out\n");
-    assert_eq!(kubectl(&mut cluster, "get pods"), "Error from server: etcdserver: request timed out\n");
+    assert_eq!(
+        kubectl(&mut cluster, "get pods"),
+        "Error from server: etcdserver: request timed out\n"
+    );
     wait(&mut cluster, 30);
     let meanwhile = cluster.loads()[0].since(lost_at);
-    assert!(meanwhile.total() > 500 && meanwhile.lost() == 0, "Pods answer without a control plane: {meanwhile:?}");
+    assert!(
+        meanwhile.total() > 500 && meanwhile.lost() == 0,
+        "Pods answer without a control plane: {meanwhile:?}"
+    );
 
     cluster.submit(Input::Fault(Fault::NodeUp { node: "master-1".into() }));
     wait(&mut cluster, 60);
-    assert_eq!(kubectl(&mut cluster, "create configmap x --from-literal=a=b"), "configmap/x created\n");
+    assert_eq!(
+        kubectl(&mut cluster, "create configmap x --from-literal=a=b"),
+        "configmap/x created\n"
+    );
     kubectl(&mut cluster, "scale deployment web --replicas=4");
     wait(&mut cluster, 40);
     assert_eq!(count_running(&kubectl(&mut cluster, "get pods")), 4);

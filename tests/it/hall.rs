@@ -13,7 +13,8 @@ fn hall(mut fields: Value) -> Cluster {
         fields[field] = 1.into();
     }
     fields["rows"] = 2.into();
-    let mut cluster = cluster_with(1, 0, 1, |spec| spec.hall = serde_json::from_value(fields).unwrap());
+    let mut cluster =
+        cluster_with(1, 0, 1, |spec| spec.hall = serde_json::from_value(fields).unwrap());
     play(&mut cluster, "wait 6s");
     cluster
 }
@@ -33,7 +34,10 @@ fn play(cluster: &mut Cluster, script: &str) {
             other => panic!("{other}"),
         }
         cluster.run_until(cluster.now());
-        assert!(output.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{line}\n{output}");
+        assert!(
+            output.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected),
+            "{line}\n{output}"
+        );
     }
 }
 

@@ -1,10 +1,11 @@
-//! Property tests: quotas and disruption budgets hold under any interleaving of several API servers that share one etcd.
+//! Property tests: quotas and disruption budgets hold under any interleaving of several API servers
+//! that share one etcd.
 
 use std::sync::Arc;
 
 use podlab::apiserver::{
-    ApiServer, Body, CallId, Caller, Ctx, DeleteOptions, Effect, Inbound, Outcome, Request, Standalone, Stored,
-    Subresource, Verb,
+    ApiServer, Body, CallId, Caller, Ctx, DeleteOptions, Effect, Inbound, Outcome, Request,
+    Standalone, Stored, Subresource, Verb,
 };
 use podlab::engine::{CauseId, Seed, SimTime, Trace};
 use podlab::etcd::{Event, RequestId, Store, Txn};
@@ -39,7 +40,10 @@ struct World {
 impl World {
     fn new(initial: &Standalone, servers: usize, skips_compare: bool) -> Self {
         let server = |number: usize| Server {
-            server: ApiServer::new(format!("server-{number}"), Seed(7).stream(&format!("server {number}"))),
+            server: ApiServer::new(
+                format!("server-{number}"),
+                Seed(7).stream(&format!("server {number}")),
+            ),
             view: initial.store().clone(),
             applied: 0,
         };
@@ -64,11 +68,18 @@ impl World {
     fn drive(&mut self, number: usize, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) {
         let mut effects = Vec::new();
         let Server { server, view, .. } = &mut self.servers[number];
-        let mut ctx = Ctx { now: SimTime::from_secs(100), store: view, trace: &mut self.trace, effects: &mut effects };
+        let mut ctx = Ctx {
+            now: SimTime::from_secs(100),
+            store: view,
+            trace: &mut self.trace,
+            effects: &mut effects,
+        };
         call(server, &mut ctx);
         for effect in effects {
             match effect {
-                Effect::Propose { request, txn } => self.waiting.push((number, EtcdOp::Write(request, txn))),
+                Effect::Propose { request, txn } => {
+                    self.waiting.push((number, EtcdOp::Write(request, txn)))
+                }
                 Effect::ReadIndex { request } => self.waiting.push((number, EtcdOp::Read(request))),
                 Effect::Respond { outcome, .. } => self.outcomes.push(outcome),
                 _ => {}
@@ -77,15 +88,21 @@ impl World {
     }
 
     fn send(&mut self, server: usize, number: u64, request: Request) {
-        let inbound =
-            Inbound { caller: Caller(1), ticket: CallId(number), actor: "test".into(), cause: CauseId::NONE, request };
+        let inbound = Inbound {
+            caller: Caller(1),
+            ticket: CallId(number),
+            actor: "test".into(),
+            cause: CauseId::NONE,
+            request,
+        };
         self.drive(server, |server, ctx| server.handle(inbound, ctx));
     }
 
     /// Completes one pending request, or lets a lagging server apply one log entry.
     fn step(&mut self, choice: usize) {
-        let behind: Vec<_> =
-            (0..self.servers.len()).filter(|&one| self.servers[one].applied < self.log.len()).collect();
+        let behind: Vec<_> = (0..self.servers.len())
+            .filter(|&one| self.servers[one].applied < self.log.len())
+            .collect();
         let choice = choice % (self.waiting.len() + behind.len());
         if choice >= self.waiting.len() {
             let server = behind[choice - self.waiting.len()];
@@ -131,7 +148,10 @@ impl World {
 
     fn pods(&self) -> Vec<Arc<Pod>> {
         let range = podlab::etcd::KeyRange::prefix("/registry/pods/");
-        self.committed.iter(&range).filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned()).collect()
+        self.committed
+            .iter(&range)
+            .filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned())
+            .collect()
     }
 }
 
@@ -143,7 +163,8 @@ fn pod(name: &str) -> Object {
 }
 
 fn put_status(cluster: &mut Standalone, object: Object) {
-    let request = Standalone::request(Verb::Patch, object.kind(), "default", object.name()).part(Subresource::Status);
+    let request = Standalone::request(Verb::Patch, object.kind(), "default", object.name())
+        .part(Subresource::Status);
     cluster.call(request.body(Body::StatusOf(object))).unwrap();
 }
 
@@ -151,9 +172,14 @@ fn object_from(kind: Kind, manifest: serde_json::Value) -> Object {
     Object::from_value(kind, manifest, &mut Vec::new()).unwrap()
 }
 
-/// Creates `count` Pods through three servers at once, under a quota of 3 Pods and `milli` millicores. Returns how many were
-/// admitted and how many the quota allows.
-fn race_creations(count: usize, milli: usize, choices: &[usize], skips_compare: bool) -> (usize, usize) {
+/// Creates `count` Pods through three servers at once, under a quota of 3 Pods and `milli`
+/// millicores. Returns how many were admitted and how many the quota allows.
+fn race_creations(
+    count: usize,
+    milli: usize,
+    choices: &[usize],
+    skips_compare: bool,
+) -> (usize, usize) {
     let mut initial = Standalone::new(SimTime::from_secs(10));
     let hard = json!({"pods": "3", "requests.cpu": format!("{milli}m")});
     let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": "default"},
@@ -163,7 +189,11 @@ fn race_creations(count: usize, milli: usize, choices: &[usize], skips_compare: 
     let mut world = World::new(&initial, 3, skips_compare);
     for number in 0..count {
         let request = Standalone::request(Verb::Create, Kind::Pod, "default", "");
-        world.send(number % 3, number as u64, request.body(Body::Object(pod(&format!("web-{number}")))));
+        world.send(
+            number % 3,
+            number as u64,
+            request.body(Body::Object(pod(&format!("web-{number}")))),
+        );
     }
     let mut peak = 0;
     world.run(choices, |world| peak = peak.max(world.pods().len()));
@@ -173,7 +203,8 @@ fn race_creations(count: usize, milli: usize, choices: &[usize], skips_compare: 
     (peak, count.min(3).min(milli / 200))
 }
 
-/// Evicts `count` Pods through three servers at once, under a budget of `allowed` disruptions. Returns how many were evicted.
+/// Evicts `count` Pods through three servers at once, under a budget of `allowed` disruptions.
+/// Returns how many were evicted.
 fn race_evictions(count: usize, allowed: usize, choices: &[usize], skips_compare: bool) -> usize {
     let mut initial = Standalone::new(SimTime::from_secs(10));
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
@@ -186,19 +217,23 @@ fn race_evictions(count: usize, allowed: usize, choices: &[usize], skips_compare
     for number in 0..count {
         let name = format!("web-{number}");
         initial.create(pod(&name));
-        let bind = Standalone::request(Verb::Create, Kind::Pod, "default", &name).part(Subresource::Binding);
+        let bind = Standalone::request(Verb::Create, Kind::Pod, "default", &name)
+            .part(Subresource::Binding);
         initial.call(bind.body(Body::Binding("n1".into()))).unwrap();
         let mut value = initial.get(Kind::Pod, "default", &name).unwrap().to_value();
-        value["status"] = json!({"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]});
+        value["status"] =
+            json!({"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]});
         put_status(&mut initial, object_from(Kind::Pod, value));
     }
     let mut world = World::new(&initial, 3, skips_compare);
     for number in 0..count {
         let name = format!("web-{number}");
-        let request = Standalone::request(Verb::Create, Kind::Pod, "default", &name).part(Subresource::Eviction);
+        let request = Standalone::request(Verb::Create, Kind::Pod, "default", &name)
+            .part(Subresource::Eviction);
         world.send(number % 3, number as u64, request.body(Body::Delete(DeleteOptions::default())));
     }
-    let disrupted = |world: &World| world.pods().iter().filter(|pod| pod.metadata.is_terminating()).count();
+    let disrupted =
+        |world: &World| world.pods().iter().filter(|pod| pod.metadata.is_terminating()).count();
     let mut peak = 0;
     world.run(choices, |world| peak = peak.max(disrupted(world)));
     peak

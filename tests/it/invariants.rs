@@ -39,13 +39,16 @@ impl InvariantChecker {
         for node in nodes {
             let name = node.metadata.name();
             let here = || pods.iter().filter(|pod| pod.node_name() == name && !pod.is_terminal());
-            let allocatable = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+            let allocatable =
+                Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
             let has_new = here().any(|pod| !self.bound_nodes.contains_key(pod.metadata.uid()));
             let requested = sum(here().map(|pod| pod_requests(&pod.spec)));
             for resource in ["cpu", "memory", "pods"] {
-                let (requested, allocatable) = (requested.amount(resource), allocatable.amount(resource));
+                let (requested, allocatable) =
+                    (requested.amount(resource), allocatable.amount(resource));
                 if has_new && requested > allocatable {
-                    self.violations.push(format!("{name}: {requested} of {allocatable} {resource} bound"));
+                    self.violations
+                        .push(format!("{name}: {requested} of {allocatable} {resource} bound"));
                 }
             }
         }
@@ -56,11 +59,16 @@ impl InvariantChecker {
         let pods = cluster.all::<Pod>();
         for node in cluster.all::<Node>() {
             let name = node.metadata.name();
-            let allocatable = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+            let allocatable =
+                Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
             let here = pods.iter().filter(|pod| pod.node_name() == name && !pod.is_terminal());
             let allocated = sum(here.filter_map(|pod| allocated(pod)));
-            if allocated.milli_cpu > allocatable.milli_cpu || allocated.memory > allocatable.memory {
-                self.violations.push(format!("{name}: {} of {}m promised", allocated.milli_cpu, allocatable.milli_cpu));
+            if allocated.milli_cpu > allocatable.milli_cpu || allocated.memory > allocatable.memory
+            {
+                self.violations.push(format!(
+                    "{name}: {} of {}m promised",
+                    allocated.milli_cpu, allocatable.milli_cpu
+                ));
             }
         }
     }
@@ -71,7 +79,8 @@ impl InvariantChecker {
             let node = pod.node_name().to_owned();
             let before = self.bound_nodes.insert(pod.metadata.uid().to_owned(), node.clone());
             if before.as_ref().is_some_and(|before| *before != node) {
-                self.violations.push(format!("{} went from {before:?} to {node}", pod.metadata.name()));
+                self.violations
+                    .push(format!("{} went from {before:?} to {node}", pod.metadata.name()));
             }
         }
     }
@@ -80,19 +89,22 @@ impl InvariantChecker {
     fn check_min_available(&mut self, deployments: &[Arc<Deployment>], pods: &[Arc<Pod>]) {
         for deployment in deployments {
             let name = deployment.metadata.name();
-            let replicas = i64::from(deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1));
+            let replicas =
+                i64::from(deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1));
             let min_available = replicas - max_unavailable(deployment, replicas);
             let mine = pods.iter().filter(|pod| pod.metadata.label("app") == Some(name));
             let (mut available, mut gone_now) = (0, false);
             for pod in mine {
-                let is_ready = pod.condition("Ready").is_some_and(|condition| condition.status == "True");
+                let is_ready =
+                    pod.condition("Ready").is_some_and(|condition| condition.status == "True");
                 let is_terminating = pod.metadata.is_terminating();
                 available += i64::from(is_ready && !is_terminating);
                 let before = self.terminating.insert(pod.metadata.uid().to_owned(), is_terminating);
                 gone_now |= is_terminating && is_ready && before == Some(false);
             }
             if gone_now && available < min_available {
-                self.violations.push(format!("{name}: {available} available where {min_available} must be"));
+                self.violations
+                    .push(format!("{name}: {available} available where {min_available} must be"));
             }
             self.available_counts.insert(name.to_owned(), available);
         }
@@ -111,8 +123,10 @@ fn sum(all: impl Iterator<Item = Resources>) -> Resources {
 fn allocated(pod: &Pod) -> Option<Resources> {
     let mut spec = (*pod.spec).clone();
     for container in &mut spec.containers {
-        let status = pod.container_statuses().iter().find(|status| status.name == container.name)?;
-        container.resources.get_or_insert_default().requests = Some(status.allocated_resources.clone()?);
+        let status =
+            pod.container_statuses().iter().find(|status| status.name == container.name)?;
+        container.resources.get_or_insert_default().requests =
+            Some(status.allocated_resources.clone()?);
     }
     Some(pod_requests(&spec))
 }
@@ -121,8 +135,12 @@ fn allocated(pod: &Pod) -> Option<Resources> {
 fn max_unavailable(deployment: &Deployment, replicas: i64) -> i64 {
     let strategy = deployment.spec.as_ref().and_then(|spec| spec.strategy.as_ref());
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
-    let text = rolling.and_then(|rolling| rolling.max_unavailable.as_ref()).map(|value| format!("{value:?}"));
-    let digits = |text: &str| text.chars().filter(char::is_ascii_digit).collect::<String>().parse().unwrap_or(0);
+    let text = rolling
+        .and_then(|rolling| rolling.max_unavailable.as_ref())
+        .map(|value| format!("{value:?}"));
+    let digits = |text: &str| {
+        text.chars().filter(char::is_ascii_digit).collect::<String>().parse().unwrap_or(0)
+    };
     match text {
         Some(text) if text.contains('%') => replicas * digits(&text) / 100,
         Some(text) => digits(&text),
@@ -133,7 +151,12 @@ fn max_unavailable(deployment: &Deployment, replicas: i64) -> i64 {
 fn booted_cluster(seed: u64) -> Cluster {
     let nodes = vec![
         NodePool { count: 2, allocatable: amounts("2", "4Gi", "6"), ..NodePool::default() },
-        NodePool { name: "large-1".into(), count: 1, allocatable: amounts("4", "8Gi", "8"), ..NodePool::default() },
+        NodePool {
+            name: "large-1".into(),
+            count: 1,
+            allocatable: amounts("4", "8Gi", "8"),
+            ..NodePool::default()
+        },
     ];
     let mut cluster = cluster_with(1, 2, seed, |spec| spec.nodes = nodes);
     cluster.run_until(SimTime::from_secs(20));
@@ -146,7 +169,13 @@ fn amounts(cpu: &str, memory: &str, pods: &str) -> BTreeMap<String, String> {
 }
 
 /// Starts a command and runs for `secs` seconds, checking after every step.
-fn run_command(cluster: &mut Cluster, checker: &mut InvariantChecker, line: &str, stdin: Option<String>, secs: u64) {
+fn run_command(
+    cluster: &mut Cluster,
+    checker: &mut InvariantChecker,
+    line: &str,
+    stdin: Option<String>,
+    secs: u64,
+) {
     let (invocation, files) = (cluster.steps() + 1, Arc::new(BTreeMap::new()));
     cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files, stdin });
     run_checked(cluster, checker, secs);
@@ -184,18 +213,46 @@ spec:
 const CLASS: &str = "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: urgent}\nvalue: 1000\n";
 
 /// Runs one random command or injects one fault.
-fn random_action(cluster: &mut Cluster, checker: &mut InvariantChecker, random: &mut Stream, turn: u64) {
+fn random_action(
+    cluster: &mut Cluster,
+    checker: &mut InvariantChecker,
+    random: &mut Stream,
+    turn: u64,
+) {
     let node = ["node-1", "node-2", "large-1"][random.below(3) as usize];
     let name = ["web", "api", "batch"][random.below(3) as usize];
     let secs = 2 + random.below(12);
     match random.below(12) {
         0..3 => {
-            let text = deployment(name, 1 + random.below(9), [100, 400, 900][random.below(3) as usize], "{}");
+            let text = deployment(
+                name,
+                1 + random.below(9),
+                [100, 400, 900][random.below(3) as usize],
+                "{}",
+            );
             run_command(cluster, checker, "apply -f -", Some(text), secs);
         }
-        3 => run_command(cluster, checker, &format!("scale deploy {name} --replicas={}", random.below(12)), None, secs),
-        4 => run_command(cluster, checker, &format!("set image deploy {name} app=nginx:1.2{}", turn % 8), None, secs),
-        5 => run_command(cluster, checker, &format!("delete pod -l app={name} --wait=false"), None, secs),
+        3 => run_command(
+            cluster,
+            checker,
+            &format!("scale deploy {name} --replicas={}", random.below(12)),
+            None,
+            secs,
+        ),
+        4 => run_command(
+            cluster,
+            checker,
+            &format!("set image deploy {name} app=nginx:1.2{}", turn % 8),
+            None,
+            secs,
+        ),
+        5 => run_command(
+            cluster,
+            checker,
+            &format!("delete pod -l app={name} --wait=false"),
+            None,
+            secs,
+        ),
         6 => run_command(cluster, checker, &format!("cordon {node}"), None, secs),
         7 => run_command(cluster, checker, &format!("uncordon {node}"), None, secs),
         8 => {
@@ -213,17 +270,24 @@ fn random_action(cluster: &mut Cluster, checker: &mut InvariantChecker, random: 
         }
         10 => {
             let pods = cluster.all::<Pod>();
-            let Some(pod) = pods.get(random.below(pods.len().max(1) as u64) as usize) else { return };
+            let Some(pod) = pods.get(random.below(pods.len().max(1) as u64) as usize) else {
+                return;
+            };
             let cpu = 100 + random.below(20) * 100;
             let patch = format!(
                 "{{\"spec\":{{\"containers\":[{{\"name\":\"app\",\"resources\":{{\"requests\":{{\"cpu\":\"{cpu}m\"}}}}}}]}}}}"
             );
-            let line = format!("patch pod {} --subresource resize -p '{patch}'", pod.metadata.name());
+            let line =
+                format!("patch pod {} --subresource resize -p '{patch}'", pod.metadata.name());
             run_command(cluster, checker, &line, None, secs);
         }
-        _ => {
-            run_command(cluster, checker, &format!("drain {node} --force --ignore-daemonsets --timeout=5s"), None, secs)
-        }
+        _ => run_command(
+            cluster,
+            checker,
+            &format!("drain {node} --force --ignore-daemonsets --timeout=5s"),
+            None,
+            secs,
+        ),
     }
 }
 
@@ -242,10 +306,17 @@ fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
             random_action(&mut cluster, &mut checker, &mut random, turn);
             checker.check_allocations(&cluster);
         }
-        let violations: Vec<_> =
-            checker.violations.iter().filter(|violation| !violation.contains(" available where ")).collect();
+        let violations: Vec<_> = checker
+            .violations
+            .iter()
+            .filter(|violation| !violation.contains(" available where "))
+            .collect();
         assert!(violations.is_empty(), "seed {seed}: {violations:#?}");
-        assert!(checker.bound_nodes.len() > 30, "seed {seed}: something went on: {}", checker.bound_nodes.len());
+        assert!(
+            checker.bound_nodes.len() > 30,
+            "seed {seed}: something went on: {}",
+            checker.bound_nodes.len()
+        );
     }
 }
 
@@ -277,8 +348,16 @@ fn a_deployment_never_goes_below_its_floor_by_its_own_doing() {
         (3, "{rollingUpdate: {maxSurge: 3, maxUnavailable: 0}}"),
     ] {
         let checker = random_rollouts(seed, strategy);
-        assert!(checker.violations.is_empty(), "seed {seed}, {strategy}: {:#?}", checker.violations);
-        assert!(checker.terminating.len() > 15, "seed {seed}: Pods were replaced: {}", checker.terminating.len());
+        assert!(
+            checker.violations.is_empty(),
+            "seed {seed}, {strategy}: {:#?}",
+            checker.violations
+        );
+        assert!(
+            checker.terminating.len() > 15,
+            "seed {seed}: Pods were replaced: {}",
+            checker.terminating.len()
+        );
     }
 }
 
@@ -290,7 +369,8 @@ fn the_watch_sees_what_it_watches_for() {
         "{:?}",
         checker.violations
     );
-    // Setting `nodeName` bypasses the scheduler's capacity check; the kubelet rejects the Pod only later.
+    // Setting `nodeName` bypasses the scheduler's capacity check; the kubelet rejects the Pod only
+    // later.
     let (mut cluster, mut checker) = (booted_cluster(1), InvariantChecker::default());
     let pods = (0..3).map(|number| {
         format!(

@@ -19,7 +19,12 @@ struct Prompt {
 impl Prompt {
     fn new(nodes: u32) -> Self {
         let nodes = vec![NodePool { count: nodes, ..NodePool::default() }];
-        let spec = ClusterSpec { control_planes: 1, control_plane_nodes: false, nodes, ..ClusterSpec::default() };
+        let spec = ClusterSpec {
+            control_planes: 1,
+            control_plane_nodes: false,
+            nodes,
+            ..ClusterSpec::default()
+        };
         let catalogue = Arc::new(Catalogue::built_in().unwrap());
         let mut cluster = Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap();
         cluster.run_until(SimTime::from_secs(30));
@@ -67,7 +72,10 @@ spec:
 fn logs_and_exec_reach_the_container() {
     let mut prompt = Prompt::new(1);
     assert_eq!(prompt.pipe("apply -f -", Some(TALK)), "pod/talk created\n");
-    assert_eq!(prompt.run("wait --for=condition=Ready pod/talk --timeout=30s"), "pod/talk condition met\n");
+    assert_eq!(
+        prompt.run("wait --for=condition=Ready pod/talk --timeout=30s"),
+        "pod/talk condition met\n"
+    );
     let chosen = "Defaulted container \"a\" out of: a, b\n";
     for (line, output) in [
         ("logs talk", format!("{chosen}line 1\nline 2\nline 3\noops\n")),
@@ -80,8 +88,14 @@ fn logs_and_exec_reach_the_container() {
                 "{chosen}Error from server (BadRequest): previous terminated container \"a\" in pod \"talk\" not found\n[exit 1]\n"
             ),
         ),
-        ("logs talk -c none", "error: container none is not valid for pod talk out of: a, b\n[exit 1]\n".into()),
-        ("exec talk -- sh -c 'exit 5'", format!("{chosen}command terminated with exit code 5\n[exit 5]\n")),
+        (
+            "logs talk -c none",
+            "error: container none is not valid for pod talk out of: a, b\n[exit 1]\n".into(),
+        ),
+        (
+            "exec talk -- sh -c 'exit 5'",
+            format!("{chosen}command terminated with exit code 5\n[exit 5]\n"),
+        ),
         ("exec talk -c b -- hostname", "talk\n".into()),
         ("delete pod talk --now", "pod \"talk\" deleted from default namespace\n".into()),
         ("get pods", "No resources found in default namespace.\n".into()),
@@ -94,10 +108,16 @@ fn logs_and_exec_reach_the_container() {
 fn a_rollout_is_followed_undone_and_drained() {
     let mut prompt = Prompt::new(2);
     let last = |text: String| text.lines().last().unwrap().to_owned();
-    assert_eq!(prompt.run("create deployment web --image=nginx:1.26 --replicas=4"), "deployment.apps/web created\n");
+    assert_eq!(
+        prompt.run("create deployment web --image=nginx:1.26 --replicas=4"),
+        "deployment.apps/web created\n"
+    );
     let done = "deployment \"web\" successfully rolled out";
     assert_eq!(last(prompt.run("rollout status deployment/web")), done);
-    assert_eq!(prompt.run("set image deployment/web nginx=nginx:1.27"), "deployment.apps/web image updated\n");
+    assert_eq!(
+        prompt.run("set image deployment/web nginx=nginx:1.27"),
+        "deployment.apps/web image updated\n"
+    );
     assert_eq!(last(prompt.run("rollout status deployment/web")), done);
     assert_eq!(
         prompt.run("rollout history deployment/web"),
@@ -105,7 +125,10 @@ fn a_rollout_is_followed_undone_and_drained() {
     );
     assert_eq!(prompt.run("rollout undo deployment/web"), "deployment.apps/web rolled back\n");
     assert_eq!(last(prompt.run("rollout status deployment/web")), done);
-    assert_eq!(prompt.run("get deploy web -o jsonpath='{.spec.template.spec.containers[0].image}'"), "nginx:1.26");
+    assert_eq!(
+        prompt.run("get deploy web -o jsonpath='{.spec.template.spec.containers[0].image}'"),
+        "nginx:1.26"
+    );
     prompt.wait(30);
     let drained = prompt.run("drain node-1");
     assert!(drained.starts_with("node/node-1 cordoned\nevicting pod default/web-"), "{drained}");
@@ -115,7 +138,9 @@ fn a_rollout_is_followed_undone_and_drained() {
         prompt.run("get pods --field-selector spec.nodeName=node-1"),
         "No resources found in default namespace.\n"
     );
-    assert!(prompt.run("describe node node-2").contains("Non-terminated Pods:          (4 in total)"));
+    assert!(
+        prompt.run("describe node node-2").contains("Non-terminated Pods:          (4 in total)")
+    );
 }
 
 #[test]
@@ -129,7 +154,8 @@ fn a_watch_prints_every_step_of_a_pod() {
     prompt.run("run web --image=nginx:1.27");
     prompt.wait(10);
     let shown = prompt.cluster.invocation(invocation).unwrap().output().to_owned();
-    let states: Vec<&str> = shown.lines().skip(1).filter_map(|line| line.split_whitespace().nth(2)).collect();
+    let states: Vec<&str> =
+        shown.lines().skip(1).filter_map(|line| line.split_whitespace().nth(2)).collect();
     assert!(states.starts_with(&["Pending", "Pending", "ContainerCreating"]), "{shown}");
     assert_eq!(states.last(), Some(&"Running"), "{shown}");
     prompt.cluster.submit(Input::Interrupt { invocation });
@@ -152,7 +178,9 @@ fn files_go_into_containers_and_out_of_them() {
     let mut prompt = Prompt::new(1);
     prompt.run("run web --image=nginx");
     prompt.run("wait --for=condition=Ready pod/web --timeout=60s");
-    for (name, text) in [("site/index.html", "a page\n"), ("site/deep/note", "x\n"), ("one.txt", "1\n")] {
+    for (name, text) in
+        [("site/index.html", "a page\n"), ("site/deep/note", "x\n"), ("one.txt", "1\n")]
+    {
         prompt.files.insert(name.into(), text.into());
     }
     let removing = "tar: Removing leading `/' from member names\n";
@@ -164,7 +192,10 @@ fn files_go_into_containers_and_out_of_them() {
         ("cp web:/tmp/site back", removing),
         ("cp default/web:/etc/nginx/nginx.conf .", removing),
         ("cp none web:/tmp/", "error: none doesn't exist in local filesystem\n[exit 1]\n"),
-        ("cp one.txt two.txt", "error: one of src or dest must be a remote file specification\n[exit 1]\n"),
+        (
+            "cp one.txt two.txt",
+            "error: one of src or dest must be a remote file specification\n[exit 1]\n",
+        ),
         (
             "cp one.txt :/tmp",
             "error: filespec must match the canonical format: [[namespace/]pod:]file/path\n[exit 1]\n",
@@ -178,7 +209,10 @@ fn files_go_into_containers_and_out_of_them() {
     );
     assert!(prompt.files["nginx.conf"].contains("worker_processes"));
     let missing = prompt.run("cp web:/none here");
-    assert!(missing.contains("Cannot stat") && missing.ends_with("exit code 2\n[exit 2]\n"), "{missing}");
+    assert!(
+        missing.contains("Cannot stat") && missing.ends_with("exit code 2\n[exit 2]\n"),
+        "{missing}"
+    );
 }
 
 #[test]
@@ -186,7 +220,8 @@ fn containers_are_attached_to_and_looked_into() {
     let mut prompt = Prompt::new(1);
     prompt.run("run web --image=nginx");
     prompt.run("wait --for=condition=Ready pod/web --timeout=60s");
-    let looked = prompt.run("debug web --image=busybox --target=web -i -c looker -- sh -c 'sleep 2; ps'");
+    let looked =
+        prompt.run("debug web --image=busybox --target=web -i -c looker -- sh -c 'sleep 2; ps'");
     assert!(looked.starts_with("Targeting container \"web\"."), "{looked}");
     assert!(looked.contains("nginx -g daemon off;"), "{looked}");
     prompt.wait(2);
@@ -201,7 +236,8 @@ fn containers_are_attached_to_and_looked_into() {
     prompt.run("wait --for=condition=Ready pod/echo --timeout=60s");
     let output = prompt.pipe("attach -i -q echo", Some("hello\n"));
     assert_eq!(output, "<hello>\n");
-    let done = "error: cannot attach a container in a completed pod; current phase is Failed\n[exit 1]\n";
+    let done =
+        "error: cannot attach a container in a completed pod; current phase is Failed\n[exit 1]\n";
     prompt.wait(4);
     assert_eq!(prompt.run("attach echo"), done);
     let forward = prompt.run("port-forward pod/web 8080:80");
@@ -213,7 +249,11 @@ impl Prompt {
     fn at_terminal(&mut self, line: &str, typed: &[&str]) -> String {
         self.number += 1;
         let invocation = self.number;
-        self.cluster.submit(Input::AtTerminal { invocation, line: line.to_owned(), files: Arc::default() });
+        self.cluster.submit(Input::AtTerminal {
+            invocation,
+            line: line.to_owned(),
+            files: Arc::default(),
+        });
         self.wait(10);
         for text in typed {
             self.cluster.submit(Input::Typed { invocation, bytes: text.as_bytes().to_vec() });

@@ -15,9 +15,13 @@ fn components_goals_and_tables_leave_a_running_pod_compact() {
     session.run_for(SimDuration::from_secs(60));
     let mut cluster = session.cluster().clone();
     assert_eq!(kubectl(&mut cluster, "get pods").matches(" Running ").count(), 160);
-    let is_compact =
-        |pod: &Pod| pod.status.compact().is_some() && pod.metadata.compact().is_some() && !pod.is_expanded();
-    assert_eq!(cluster.count::<Pod>(|pod| pod.metadata.namespace() == "default" && is_compact(pod)), 160);
+    let is_compact = |pod: &Pod| {
+        pod.status.compact().is_some() && pod.metadata.compact().is_some() && !pod.is_expanded()
+    };
+    assert_eq!(
+        cluster.count::<Pod>(|pod| pod.metadata.namespace() == "default" && is_compact(pod)),
+        160
+    );
     let pods = cluster.all::<Pod>();
     assert!(pods.iter().all(|pod| pod.metadata.shares_common(&pods[0].metadata)));
 }
@@ -29,8 +33,10 @@ fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
     bench.run().unwrap();
     let (checkpoint, mut cluster) = (bench.cluster().clone(), bench.cluster().clone());
     let (store, everything) = (checkpoint.store().unwrap(), KeyRange::prefix(""));
-    let read = || store.iter(&everything).filter_map(|entry| Stored::read(entry)).collect::<Vec<_>>();
-    let managers = || kubectl(&mut checkpoint.clone(), "get node node-1 -o yaml --show-managed-fields");
+    let read =
+        || store.iter(&everything).filter_map(|entry| Stored::read(entry)).collect::<Vec<_>>();
+    let managers =
+        || kubectl(&mut checkpoint.clone(), "get node node-1 -o yaml --show-managed-fields");
     let (before, managers_before) = (read(), managers());
 
     cluster.run_until(cluster.now() + SimDuration::from_secs(11));
@@ -42,7 +48,13 @@ fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
     let after = read();
     assert_eq!((&after, managers()), (&before, managers_before));
     let unpacked = before.iter().zip(&after).filter(|(before, after)| !before.same(after));
-    let kinds: std::collections::BTreeSet<_> = unpacked.map(|(object, _)| object.kind().name()).collect();
-    assert_eq!(Vec::from_iter(kinds), ["Deployment", "Event", "Lease", "Node", "Pod", "ReplicaSet"]);
-    assert!(kubectl(&mut cluster, "describe pod late").contains("Successfully assigned default/late"));
+    let kinds: std::collections::BTreeSet<_> =
+        unpacked.map(|(object, _)| object.kind().name()).collect();
+    assert_eq!(
+        Vec::from_iter(kinds),
+        ["Deployment", "Event", "Lease", "Node", "Pod", "ReplicaSet"]
+    );
+    assert!(
+        kubectl(&mut cluster, "describe pod late").contains("Successfully assigned default/late")
+    );
 }

@@ -1,5 +1,5 @@
-//! Every scenario that comes with podlab is solved by its solutions, not by doing nothing, and not by its wrong answers; and
-//! the same seed gives the same history.
+//! Every scenario that comes with podlab is solved by its solutions, not by doing nothing, and not
+//! by its wrong answers; and the same seed gives the same history.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -18,7 +18,12 @@ fn test_all_scenarios(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
         while let Some(scenario) = scenarios.get(next.fetch_add(1, Ordering::Relaxed)) {
             let report = test(scenario, seed);
             for check in report.checks.iter().filter(|check| check.outcome.is_err()) {
-                failures += &format!("{}: {}: {}\n", report.scenario, check.name, check.outcome.as_ref().unwrap_err());
+                failures += &format!(
+                    "{}: {}: {}\n",
+                    report.scenario,
+                    check.name,
+                    check.outcome.as_ref().unwrap_err()
+                );
             }
         }
         failures

@@ -15,12 +15,17 @@ fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
     let mut cluster = cluster_with(1, 1, 1, |spec| spec.control_plane_nodes = true);
     cluster.run_until(SimTime::from_secs(40));
     let move_manifest = |from: &str, to: &str| {
-        format!("debug node/master-1 --image=busybox -- mv /host{from}/kube-scheduler.yaml /host{to}/")
+        format!(
+            "debug node/master-1 --image=busybox -- mv /host{from}/kube-scheduler.yaml /host{to}/"
+        )
     };
     kubectl(&mut cluster, &move_manifest("/etc/kubernetes/manifests", "/tmp"));
     wait(&mut cluster, 20);
     let pods = kubectl(&mut cluster, "get pods -n kube-system -o name");
-    assert!(pods.contains("kube-controller-manager-master-1") && !pods.contains("kube-scheduler"), "{pods}");
+    assert!(
+        pods.contains("kube-controller-manager-master-1") && !pods.contains("kube-scheduler"),
+        "{pods}"
+    );
     kubectl(&mut cluster, "run web --image=nginx");
     wait(&mut cluster, 20);
     let web = kubectl(&mut cluster, "get pod web --no-headers");
@@ -36,7 +41,10 @@ fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
 #[test]
 fn a_machine_that_is_shut_down_lets_its_pods_end_and_then_goes_off() {
     let mut cluster = cluster_with(1, 2, 1, |spec| {
-        let kubelet = KubeletConfiguration { shutdown_grace_period: "20s".into(), ..KubeletConfiguration::default() };
+        let kubelet = KubeletConfiguration {
+            shutdown_grace_period: "20s".into(),
+            ..KubeletConfiguration::default()
+        };
         spec.nodes[0].kubelet = Some(kubelet);
     });
     cluster.run_until(SimTime::from_secs(25));

@@ -1,5 +1,5 @@
-//! The metrics pipeline under default RBAC: from a Pod's load through the kubelet and metrics-server to `kubectl top` and the
-//! HorizontalPodAutoscaler.
+//! The metrics pipeline under default RBAC: from a Pod's load through the kubelet and
+//! metrics-server to `kubectl top` and the HorizontalPodAutoscaler.
 
 use podlab::cluster::{Addon, Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
@@ -48,9 +48,16 @@ fn start_load(cluster: &mut Cluster) {
 
 /// What the autoscaler did, oldest first.
 fn rescales(cluster: &mut Cluster) -> Vec<String> {
-    let columns = "-o custom-columns=AT:.firstTimestamp,SAID:.message --no-headers --sort-by=.firstTimestamp";
-    let output = kubectl(cluster, &format!("get events --field-selector reason=SuccessfulRescale {columns}"));
-    output.lines().map(|line| line.split_whitespace().skip(1).collect::<Vec<_>>().join(" ")).collect()
+    let columns =
+        "-o custom-columns=AT:.firstTimestamp,SAID:.message --no-headers --sort-by=.firstTimestamp";
+    let output = kubectl(
+        cluster,
+        &format!("get events --field-selector reason=SuccessfulRescale {columns}"),
+    );
+    output
+        .lines()
+        .map(|line| line.split_whitespace().skip(1).collect::<Vec<_>>().join(" "))
+        .collect()
 }
 
 #[test]
@@ -86,7 +93,8 @@ fn without_a_metrics_server_nobody_knows_and_nothing_moves() {
     deploy_shop(&mut cluster);
     wait(&mut cluster, 40);
     assert_eq!(kubectl(&mut cluster, "top nodes"), "error: Metrics API not available\n");
-    let events = kubectl(&mut cluster, "get events --field-selector reason=FailedGetResourceMetric");
+    let events =
+        kubectl(&mut cluster, "get events --field-selector reason=FailedGetResourceMetric");
     let why = "failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: \
                the server could not find the requested resource (get pods.metrics.k8s.io)";
     assert!(events.contains(why), "{events}");
@@ -109,12 +117,17 @@ fn a_metrics_server_that_is_gone_leaves_its_api_unavailable() {
 fn kubelets_that_sign_their_own_certificates_are_not_believed_unless_told() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
     let patch = r#"[{"op":"replace","path":"/spec/strategy","value":{"type":"Recreate"}},{"op":"remove","path":"/spec/template/spec/containers/0/args/5"}]"#;
-    kubectl(&mut cluster, &format!("patch deployment metrics-server -n kube-system --type=json -p '{patch}'"));
+    kubectl(
+        &mut cluster,
+        &format!("patch deployment metrics-server -n kube-system --type=json -p '{patch}'"),
+    );
     wait(&mut cluster, 60);
-    let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=metrics-server --no-headers");
+    let pods =
+        kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=metrics-server --no-headers");
     assert!(pods.contains("0/1") && pods.contains("Running"), "{pods}");
     let logs = kubectl(&mut cluster, "logs -n kube-system deploy/metrics-server");
-    let why = "x509: cannot validate certificate for 10.0.1.1 because it doesn't contain any IP SANs";
+    let why =
+        "x509: cannot validate certificate for 10.0.1.1 because it doesn't contain any IP SANs";
     assert!(logs.contains(why), "{logs}");
 }
 
@@ -126,20 +139,28 @@ fn what_never_waits_burns_up_to_its_limit() {
             r#"{{"name":"{name}","image":"busybox:1.36","command":["sh","-c","while :; do :; done"]{limits}}}"#
         );
         let overrides = format!(r#"{{"spec":{{"containers":[{container}]}}}}"#);
-        kubectl(&mut cluster, &format!("run {name} --image=busybox:1.36 --overrides='{overrides}'"));
+        kubectl(
+            &mut cluster,
+            &format!("run {name} --image=busybox:1.36 --overrides='{overrides}'"),
+        );
     }
     wait(&mut cluster, 10);
     let early = kubectl(&mut cluster, "top pods");
     assert_eq!(early, "error: metrics not available yet\n");
     wait(&mut cluster, 50);
     let top = kubectl(&mut cluster, "top pods --no-headers");
-    assert_eq!(top.split_whitespace().collect::<Vec<_>>(), ["bound", "300m", "0Mi", "free", "1000m", "0Mi"], "{top}");
+    assert_eq!(
+        top.split_whitespace().collect::<Vec<_>>(),
+        ["bound", "300m", "0Mi", "free", "1000m", "0Mi"],
+        "{top}"
+    );
 }
 
 #[test]
 fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() {
     let mut cluster = cluster(vec![Addon::HeapsterStandalone]);
-    let output = kubectl(&mut cluster, "create deployment crowd --image=podlab/idle:1 --replicas=60");
+    let output =
+        kubectl(&mut cluster, "create deployment crowd --image=podlab/idle:1 --replicas=60");
     assert!(output.contains("created"), "{output}");
     kubectl(
         &mut cluster,
@@ -152,7 +173,10 @@ fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() 
     );
     assert!(ended.contains("OOMKilled"), "{ended}");
     let patch = r#"[{"op":"add","path":"/spec/template/spec/containers/0/command/-","value":"--cache_duration=2m"}]"#;
-    let output = kubectl(&mut cluster, &format!("patch deployment heapster -n kube-system --type=json -p '{patch}'"));
+    let output = kubectl(
+        &mut cluster,
+        &format!("patch deployment heapster -n kube-system --type=json -p '{patch}'"),
+    );
     assert!(output.contains("patched"), "{output}");
     wait(&mut cluster, 20 * 60);
     let restarts = "get pods -n kube-system -l k8s-app=heapster -o jsonpath={..restartCount}";
@@ -174,11 +198,16 @@ fn the_kubelet_tells_what_its_containers_use() {
     assert_eq!(web["containers"][0]["memory"]["workingSetBytes"], 16 << 20);
     let (_, text) = cluster.ask_kubelet_server(&node, "/metrics/resource").unwrap().unwrap();
     assert!(
-        text.contains("container_memory_working_set_bytes{container=\"web\",namespace=\"default\",pod=\"web-"),
+        text.contains(
+            "container_memory_working_set_bytes{container=\"web\",namespace=\"default\",pod=\"web-"
+        ),
         "{text}"
     );
     let (_, text) = cluster.ask_kubelet_server(&node, "/metrics/cadvisor").unwrap().unwrap();
-    assert!(text.contains("container_cpu_usage_seconds_total{container=\"web\",image=\"podlab/web:1\""), "{text}");
+    assert!(
+        text.contains("container_cpu_usage_seconds_total{container=\"web\",image=\"podlab/web:1\""),
+        "{text}"
+    );
     assert_eq!(cluster.ask_kubelet_server(&node, "/nothing"), Ok(None));
 }
 
@@ -196,7 +225,10 @@ fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     assert!(cluster.pages().iter().any(|page| &*page.name == "ShopErrors" && page.is_firing()));
     let query = "exec -n monitoring deploy/prometheus -c prometheus -- promtool query instant http://localhost:9090";
     let output = kubectl(&mut cluster, &format!("{query} ALERTS"));
-    assert!(output.contains("ALERTS{alertname=\"ShopErrors\", alertstate=\"firing\"} => 1 @["), "{output}");
+    assert!(
+        output.contains("ALERTS{alertname=\"ShopErrors\", alertstate=\"firing\"} => 1 @["),
+        "{output}"
+    );
     kubectl(&mut cluster, "scale deployment shop --replicas=1");
     wait(&mut cluster, 120);
     assert!(cluster.pages().iter().all(|page| !page.is_firing()));
@@ -213,5 +245,8 @@ fn a_metric_without_an_adapter_blocks_scaling_down_but_not_up() {
         kubectl patch hpa shop --type=json -p '[{"op": "add", "path": "/spec/metrics/0/resource/target/averageValue", "value": "100m"}]'
         wait 35s
         kubectl get hpa"#;
-    insta::assert_snapshot!(crate::control_plane::play(&mut cluster(vec![Addon::MetricsServer]), script));
+    insta::assert_snapshot!(crate::control_plane::play(
+        &mut cluster(vec![Addon::MetricsServer]),
+        script
+    ));
 }

@@ -1,4 +1,5 @@
-//! What the program prints is text: a stranger's scenario cannot command the terminal, and errors go to standard error.
+//! What the program prints is text: a stranger's scenario cannot command the terminal, and errors
+//! go to standard error.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +12,8 @@ use podlab::session::Session;
 use crate::app::podlab;
 use crate::shipped::program;
 
-/// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the one-character form.
+/// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the
+/// one-character form.
 const HOSTILE: &str = r#"apiVersion: podlab.dev/v1
 kind: Scenario
 metadata: {name: hostile}
@@ -27,7 +29,12 @@ spec:
 "#;
 
 fn run(folder: &Path, line: &str) -> Output {
-    Command::new(program()).args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder).output().unwrap()
+    Command::new(program())
+        .args(line.split(' '))
+        .current_dir(folder)
+        .env("PODLAB_DATA", folder)
+        .output()
+        .unwrap()
 }
 
 fn write_attempt(path: &Path, scenario: &str) {
@@ -39,7 +46,8 @@ fn write_attempt(path: &Path, scenario: &str) {
 fn no_command_passes_the_escape_sequences_of_a_scenario_on() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("hostile.yaml"), HOSTILE).unwrap();
-    fs::write(folder.path().join("broken.yaml"), HOSTILE.replace("settle:", r#""\e]0;title\a":"#)).unwrap();
+    fs::write(folder.path().join("broken.yaml"), HOSTILE.replace("settle:", r#""\e]0;title\a":"#))
+        .unwrap();
     write_attempt(&folder.path().join("a.jsonl"), HOSTILE);
 
     for line in [
@@ -55,7 +63,10 @@ fn no_command_passes_the_escape_sequences_of_a_scenario_on() {
     ] {
         let (_, printed) = podlab(folder.path(), line);
         assert!(printed.contains("]0;title"), "podlab {line}: {printed}");
-        assert!(!printed.contains(|sign: char| sign.is_control() && sign != '\n'), "podlab {line}: {printed:?}");
+        assert!(
+            !printed.contains(|sign: char| sign.is_control() && sign != '\n'),
+            "podlab {line}: {printed:?}"
+        );
     }
 }
 
@@ -68,14 +79,19 @@ fn json_keeps_its_meaning_and_redirected_data_its_bytes() {
     let json = run(folder.path(), "kubectl --in hostile.yaml -- get configmap odd -o json").stdout;
     assert_eq!(serde_json::from_slice::<serde_json::Value>(&json).unwrap()["data"]["text"], text);
 
-    let data = run(folder.path(), "kubectl --in hostile.yaml -- get configmap odd -o jsonpath={.data.text}").stdout;
+    let data = run(
+        folder.path(),
+        "kubectl --in hostile.yaml -- get configmap odd -o jsonpath={.data.text}",
+    )
+    .stdout;
     assert_eq!(data, text.as_bytes());
 }
 
 #[test]
 fn kubectl_writes_its_errors_to_standard_error() {
     let folder = tempfile::tempdir().unwrap();
-    let output = run(folder.path(), "kubectl --in hello-pod -- get namespace default absent -o name");
+    let output =
+        run(folder.path(), "kubectl --in hello-pod -- get namespace default absent -o name");
 
     assert_eq!(String::from_utf8(output.stdout).unwrap(), "namespace/default\n");
     assert_eq!(

@@ -1,5 +1,5 @@
-//! Tests of owner references: adoption of orphans, custom resources as owners, and disruption budgets for owners without a
-//! scale.
+//! Tests of owner references: adoption of orphans, custom resources as owners, and disruption
+//! budgets for owners without a scale.
 
 use crate::ha::{kubectl, kubectl_with_stdin};
 use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster, wait};
@@ -187,8 +187,13 @@ spec: {{maxUnavailable: 1, selector: {{matchLabels: {{app: agent}}}}}}
             "Failed to calculate the number of expected pods: daemonsets.apps does not implement the scale subresource",
         ],
     );
-    let condition = "get pdb agent -o jsonpath={.status.conditions[0].reason}/{.status.conditions[0].message}";
-    assert_output(&mut cluster, condition, &["SyncFailed/daemonsets.apps does not implement the scale subresource"]);
+    let condition =
+        "get pdb agent -o jsonpath={.status.conditions[0].reason}/{.status.conditions[0].message}";
+    assert_output(
+        &mut cluster,
+        condition,
+        &["SyncFailed/daemonsets.apps does not implement the scale subresource"],
+    );
     assert_output(
         &mut cluster,
         "drain node-1 --ignore-daemonsets=false --timeout=10s",

@@ -1,4 +1,5 @@
-//! Inputs on which parsers once panicked, overflowed the stack or took all memory. The targets of `fuzz/` look for more.
+//! Inputs on which parsers once panicked, overflowed the stack or took all memory. The targets of
+//! `fuzz/` look for more.
 
 use podlab::engine::SimDuration;
 use podlab::machine::command::filter::sed::Sed;
@@ -40,7 +41,9 @@ fn endless_chains_in_arithmetic_are_refused() {
 #[test]
 fn variables_that_double_the_work_of_arithmetic_are_refused() {
     let doubling = |levels| {
-        bash(&format!("for i in $(seq {levels}); do eval a$i=a$((i+1))+a$((i+1)); done; eval a$i=1; echo $((a1))"))
+        bash(&format!(
+            "for i in $(seq {levels}); do eval a$i=a$((i+1))+a$((i+1)); done; eval a$i=1; echo $((a1))"
+        ))
     };
 
     assert!(doubling(35).contains("expression recursion level exceeded"));
@@ -50,7 +53,8 @@ fn variables_that_double_the_work_of_arithmetic_are_refused() {
 #[test]
 fn endless_chains_in_awk_are_refused() {
     let links = ["+1", "*1", " 1", "&&1", "||1", "~1", " in a", "|getline"];
-    let script = links.map(|link| format!("awk 'BEGIN {{ x = 1{} }}'\n", link.repeat(DEEP / 3))).concat();
+    let script =
+        links.map(|link| format!("awk 'BEGIN {{ x = 1{} }}'\n", link.repeat(DEEP / 3))).concat();
     assert_eq!(
         bash(&script),
         "awk: line 1: podlab takes 500 operators in one statement; split it\n".repeat(links.len())
@@ -70,8 +74,14 @@ fn endless_prefixes_of_commands_overflow_no_stack() {
         assert!(output.contains("nested too deeply for podlab"), "{output}");
     }
 
-    assert!(bash(&format!("expr {}a", "length ".repeat(DEEP))).starts_with("expr: podlab reads no more"));
-    assert_eq!(bash(&format!("find /etc/hosts {}-name other", "! ".repeat(DEEP + 1))), "/etc/hosts\n");
+    assert!(
+        bash(&format!("expr {}a", "length ".repeat(DEEP)))
+            .starts_with("expr: podlab reads no more")
+    );
+    assert_eq!(
+        bash(&format!("find /etc/hosts {}-name other", "! ".repeat(DEEP + 1))),
+        "/etc/hosts\n"
+    );
 }
 
 /// What a script prints for one line before it has to pause, and whether it is out of memory then.

@@ -5,8 +5,9 @@ use std::ffi::OsString;
 fn podlab(line: &str) -> (u8, String, String) {
     // Single-quoted text is one argument.
     let pieces = line.split('\'').enumerate();
-    let words =
-        pieces.flat_map(|(index, piece)| if index % 2 == 1 { vec![piece] } else { piece.split_whitespace().collect() });
+    let words = pieces.flat_map(|(index, piece)| {
+        if index % 2 == 1 { vec![piece] } else { piece.split_whitespace().collect() }
+    });
     let arguments = words.map(OsString::from);
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = podlab::cli::main(arguments, &mut out, &mut err);
@@ -18,20 +19,24 @@ fn read_page(name: &str) -> String {
 }
 
 /// These exit with 1: a Pod stays Pending, a request is lost.
-const EXPECTED_TO_FAIL: [&str; 2] = ["podlab run pending-cpu", "podlab trace --in service --from pod/early http://web"];
+const EXPECTED_TO_FAIL: [&str; 2] =
+    ["podlab run pending-cpu", "podlab trace --in service --from pod/early http://web"];
 
 #[test]
 fn every_command_of_the_page_does_what_it_says() {
     let text = read_page("docs/commands.md");
     // Every second piece between fences is code.
     let code = text.split("```").skip(1).step_by(2);
-    let commands: Vec<&str> = code.flat_map(str::lines).filter(|line| line.starts_with("podlab ")).collect();
+    let commands: Vec<&str> =
+        code.flat_map(str::lines).filter(|line| line.starts_with("podlab ")).collect();
     assert!(commands.len() >= 8, "{commands:?}");
     let folder = tempfile::tempdir().unwrap();
     let picture = folder.path().join("lesson.svg").display().to_string();
     // `test` proves every scenario, which the module `lessons` does once already.
     for command in commands.iter().filter(|command| !command.starts_with("podlab test")) {
-        let smaller = command.replace("lesson.svg", &picture).replace("--nodes 100 --pods 3000", "--nodes 5 --pods 20");
+        let smaller = command
+            .replace("lesson.svg", &picture)
+            .replace("--nodes 100 --pods 3000", "--nodes 5 --pods 20");
         let (code, out, err) = podlab(&smaller);
         let expected = u8::from(EXPECTED_TO_FAIL.contains(command));
         assert_eq!(code, expected, "{command}\n{out}\n{err}");
@@ -43,7 +48,11 @@ fn every_command_of_the_page_does_what_it_says() {
 fn every_lesson_is_named() {
     let lessons = read_page("docs/lessons.md");
     for scenario in podlab::scenario::catalog::all().unwrap() {
-        assert!(lessons.contains(&format!("| `{}` |", scenario.name())), "{} is missing", scenario.name());
+        assert!(
+            lessons.contains(&format!("| `{}` |", scenario.name())),
+            "{} is missing",
+            scenario.name()
+        );
     }
 }
 
@@ -59,7 +68,10 @@ fn the_pending_pod_is_refused_in_the_words_of_kubernetes() {
 #[test]
 fn bad_input_is_told_on_standard_error_with_what_to_do() {
     let (code, _, err) = podlab("podlab run pending-cup");
-    assert_eq!((code, err.as_str()), (2, "error: there is no scenario \"pending-cup\"; did you mean pending-cpu?\n"));
+    assert_eq!(
+        (code, err.as_str()),
+        (2, "error: there is no scenario \"pending-cup\"; did you mean pending-cpu?\n")
+    );
     let (code, _, err) = podlab("podlab shot -o screen.gif");
     assert_eq!(code, 2);
     assert!(err.contains("a screen is saved as .svg, .png or .txt"), "{err}");
@@ -74,12 +86,20 @@ fn every_link_leads_somewhere() {
     let mut pages = vec!["README.md".to_owned()];
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/docs");
     pages.extend(
-        std::fs::read_dir(folder).unwrap().map(|entry| format!("docs/{}", entry.unwrap().file_name().display())),
+        std::fs::read_dir(folder)
+            .unwrap()
+            .map(|entry| format!("docs/{}", entry.unwrap().file_name().display())),
     );
     for name in &pages {
-        for link in read_page(name).split("](").skip(1).map(|rest| rest.split([')', '#']).next().unwrap()) {
-            let target = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(name).with_file_name(link);
-            assert!(link.is_empty() || link.starts_with("https://") || target.exists(), "{name} links to {link}");
+        for link in
+            read_page(name).split("](").skip(1).map(|rest| rest.split([')', '#']).next().unwrap())
+        {
+            let target =
+                std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(name).with_file_name(link);
+            assert!(
+                link.is_empty() || link.starts_with("https://") || target.exists(),
+                "{name} links to {link}"
+            );
         }
     }
     let readme = read_page("README.md");
@@ -92,7 +112,11 @@ fn every_link_leads_somewhere() {
 fn authors_find_every_function_and_fault() {
     let scenarios = read_page("docs/scenarios.md");
     for function in podlab::scenario::goal::FUNCTIONS {
-        assert!(scenarios.contains(&format!("| `{}` | {} |", function.usage, function.about)), "{}", function.usage);
+        assert!(
+            scenarios.contains(&format!("| `{}` | {} |", function.usage, function.about)),
+            "{}",
+            function.usage
+        );
     }
     let schema = podlab::scenario::schema();
     let schema: serde_json::Value = serde_json::from_str(&schema).unwrap();
@@ -107,7 +131,8 @@ fn the_scenario_of_the_page_works() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("first.yaml");
     let text = read_page("docs/scenarios.md");
-    std::fs::write(&file, text.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap()).unwrap();
+    std::fs::write(&file, text.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap())
+        .unwrap();
     let (code, out, err) = podlab(&format!("podlab test {}", file.display()));
     assert_eq!(code, 0, "{out}{err}");
 }

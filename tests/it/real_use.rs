@@ -1,5 +1,5 @@
-//! Scheduling by requests versus by measured usage (the `RealUse` plugin), with one node reserved but idle and one busy without
-//! requests.
+//! Scheduling by requests versus by measured usage (the `RealUse` plugin), with one node reserved
+//! but idle and one busy without requests.
 
 use podlab::cluster::{Addon, Cluster};
 use podlab::engine::{SimDuration, SimTime};
@@ -8,8 +8,7 @@ use serde_json::json;
 use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 fn two_schedulers() -> Cluster {
-    let by_use =
-        json!({"schedulerName": "by-use", "plugins": {"score": {"enabled": [{"name": "RealUse", "weight": 5}]}}});
+    let by_use = json!({"schedulerName": "by-use", "plugins": {"score": {"enabled": [{"name": "RealUse", "weight": 5}]}}});
     let configuration = json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
         "profiles": [{"schedulerName": "default-scheduler"}, by_use]});
     let mut cluster = cluster_with(1, 2, 1, |spec| {
@@ -39,12 +38,16 @@ fn wait(cluster: &mut Cluster, secs: u64) {
 
 fn create_pod(cluster: &mut Cluster, name: &str, spec: &str) {
     let text = format!("apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n");
-    assert_eq!(kubectl_with_stdin(cluster, "apply -f -", Some(&text)), format!("pod/{name} created\n"));
+    assert_eq!(
+        kubectl_with_stdin(cluster, "apply -f -", Some(&text)),
+        format!("pod/{name} created\n")
+    );
 }
 
 /// Creates a small Pod for `scheduler` and returns its node.
 fn schedule_pod(cluster: &mut Cluster, name: &str, scheduler: &str) -> String {
-    let container = "{name: app, image: podlab/idle, resources: {requests: {cpu: 100m, memory: 64Mi}}}";
+    let container =
+        "{name: app, image: podlab/idle, resources: {requests: {cpu: 100m, memory: 64Mi}}}";
     create_pod(cluster, name, &format!("schedulerName: {scheduler}, containers: [{container}]"));
     wait(cluster, 5);
     kubectl(cluster, &format!("get pod {name} -o jsonpath={{.spec.nodeName}}"))

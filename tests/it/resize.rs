@@ -7,7 +7,9 @@ use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 /// One node of four CPUs and 8Gi, and a Pod on it.
 fn cluster_with_pods(manifests: &str) -> Cluster {
-    let mut cluster = cluster_with(1, 1, 1, |spec| spec.nodes = vec![NodePool { count: 1, ..NodePool::default() }]);
+    let mut cluster = cluster_with(1, 1, 1, |spec| {
+        spec.nodes = vec![NodePool { count: 1, ..NodePool::default() }]
+    });
     cluster.run_until(SimTime::from_secs(25));
     let applied = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
     assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
@@ -28,8 +30,10 @@ fn pod(name: &str, resources: &str, more: &str) -> String {
 
 /// Resizes the container `app`.
 fn resize(cluster: &mut Cluster, name: &str, resources: &str) -> String {
-    let patch = format!("{{\"spec\":{{\"containers\":[{{\"name\":\"app\",\"resources\":{resources}}}]}}}}");
-    let output = kubectl(cluster, &format!("patch pod {name} --subresource resize --patch '{patch}'"));
+    let patch =
+        format!("{{\"spec\":{{\"containers\":[{{\"name\":\"app\",\"resources\":{resources}}}]}}}}");
+    let output =
+        kubectl(cluster, &format!("patch pod {name} --subresource resize --patch '{patch}'"));
     wait(cluster, 5);
     output
 }
@@ -40,8 +44,12 @@ fn field(cluster: &mut Cluster, name: &str, path: &str) -> String {
 
 fn events(cluster: &mut Cluster, reason: &str) -> String {
     let columns = "custom-columns=R:.reason,M:.message";
-    let all = kubectl(cluster, &format!("get events --no-headers --sort-by=.metadata.creationTimestamp -o {columns}"));
-    let lines = all.lines().filter(|line| line.starts_with(reason)).filter_map(|line| line.split_once(' '));
+    let all = kubectl(
+        cluster,
+        &format!("get events --no-headers --sort-by=.metadata.creationTimestamp -o {columns}"),
+    );
+    let lines =
+        all.lines().filter(|line| line.starts_with(reason)).filter_map(|line| line.split_once(' '));
     lines.fold(String::new(), |text, (reason, output)| text + reason + ": " + output.trim() + "\n")
 }
 
@@ -58,10 +66,14 @@ fn more_cpu_comes_without_a_restart() {
     let details = r#"{"containers":[{"name":"app","resources":{"limits":{"cpu":"1","memory":"128Mi"},"requests":{"cpu":"800m","memory":"64Mi"}}}],"generation":2}"#;
     assert_eq!(
         events(&mut cluster, "Resize"),
-        format!("ResizeStarted: Pod resize started: {details}\nResizeCompleted: Pod resize completed: {details}\n")
+        format!(
+            "ResizeStarted: Pod resize started: {details}\nResizeCompleted: Pod resize completed: {details}\n"
+        )
     );
     assert!(!field(&mut cluster, "web", ".status.conditions").contains("PodResize"));
-    assert!(kubectl(&mut cluster, "describe node node-1").contains("cpu                800m (20%)"));
+    assert!(
+        kubectl(&mut cluster, "describe node node-1").contains("cpu                800m (20%)")
+    );
 }
 
 #[test]
@@ -71,10 +83,17 @@ fn memory_may_need_a_restart_if_the_pod_says_so() {
     resize(&mut cluster, "web", r#"{"limits":{"memory":"256Mi"}}"#);
     assert_eq!(events(&mut cluster, "Killing"), "Killing: Container app resize requires restart\n");
     assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].restartCount"), "1");
-    assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].resources.limits.memory"), "256Mi");
+    assert_eq!(
+        field(&mut cluster, "web", ".status.containerStatuses[0].resources.limits.memory"),
+        "256Mi"
+    );
     assert_eq!(events(&mut cluster, "ResizeCompleted").lines().count(), 1);
     resize(&mut cluster, "web", r#"{"limits":{"cpu":"2"}}"#);
-    assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].restartCount"), "1", "CPU needs none");
+    assert_eq!(
+        field(&mut cluster, "web", ".status.containerStatuses[0].restartCount"),
+        "1",
+        "CPU needs none"
+    );
 }
 
 #[test]
@@ -86,22 +105,36 @@ fn what_does_not_fit_waits_until_somebody_leaves() {
     let condition = ".status.conditions[?(@.type==\"PodResizePending\")]";
     assert_eq!(field(&mut cluster, "web", &format!("{condition}.reason")), "Deferred");
     assert_eq!(field(&mut cluster, "web", &format!("{condition}.message")), why);
-    assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"), "500m");
-    assert!(events(&mut cluster, "ResizeDeferred").contains(&format!("\"generation\":2,\"error\":\"{why}\"}}")));
+    assert_eq!(
+        field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"),
+        "500m"
+    );
+    assert!(
+        events(&mut cluster, "ResizeDeferred")
+            .contains(&format!("\"generation\":2,\"error\":\"{why}\"}}"))
+    );
     // The scheduler counts the desired requests, so no other Pod takes the capacity.
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&pod("other", "{requests: {cpu: 100m}}", "")));
+    kubectl_with_stdin(
+        &mut cluster,
+        "apply -f -",
+        Some(&pod("other", "{requests: {cpu: 100m}}", "")),
+    );
     wait(&mut cluster, 5);
     assert_eq!(field(&mut cluster, "other", ".status.phase"), "Pending");
     kubectl(&mut cluster, "delete pod big");
     wait(&mut cluster, 10);
-    assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"), "2");
+    assert_eq!(
+        field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"),
+        "2"
+    );
     assert_eq!(field(&mut cluster, "web", condition), "");
     assert_eq!(field(&mut cluster, "other", ".status.phase"), "Running");
 }
 
 #[test]
 fn a_wish_that_is_taken_back_leaves_nothing_behind() {
-    let mut cluster = cluster_with_pods(&(pod("web", SMALL, "") + &pod("big", "{requests: {cpu: '3'}}", "")));
+    let mut cluster =
+        cluster_with_pods(&(pod("web", SMALL, "") + &pod("big", "{requests: {cpu: '3'}}", "")));
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"2"},"limits":{"cpu":"2"}}"#);
     assert!(field(&mut cluster, "web", ".status.conditions").contains("PodResizePending"));
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"500m"},"limits":{"cpu":"1"}}"#);
@@ -160,7 +193,11 @@ spec:
 ";
     let mut cluster = cluster_with_pods(hog);
     resize(&mut cluster, "hog", r#"{"limits":{"memory":"128Mi"}}"#);
-    let error = field(&mut cluster, "hog", ".status.conditions[?(@.type==\"PodResizeInProgress\")].message");
+    let error = field(
+        &mut cluster,
+        "hog",
+        ".status.conditions[?(@.type==\"PodResizeInProgress\")].message",
+    );
     assert_eq!(
         error,
         "cannot decrease memory limits: [attempting to set pod memory limit (134217728) below current usage (209715200), \
@@ -168,10 +205,16 @@ spec:
     );
     assert_eq!(events(&mut cluster, "ResizeError").lines().count(), 1);
     assert_eq!(field(&mut cluster, "hog", ".status.containerStatuses[0].restartCount"), "0");
-    assert_eq!(field(&mut cluster, "hog", ".status.containerStatuses[0].resources.limits.memory"), "512Mi");
+    assert_eq!(
+        field(&mut cluster, "hog", ".status.containerStatuses[0].resources.limits.memory"),
+        "512Mi"
+    );
     resize(&mut cluster, "hog", r#"{"limits":{"memory":"256Mi"}}"#);
     wait(&mut cluster, 20);
-    assert_eq!(field(&mut cluster, "hog", ".status.containerStatuses[0].resources.limits.memory"), "256Mi");
+    assert_eq!(
+        field(&mut cluster, "hog", ".status.containerStatuses[0].resources.limits.memory"),
+        "256Mi"
+    );
     assert!(!field(&mut cluster, "hog", ".status.conditions").contains("PodResize"));
 }
 

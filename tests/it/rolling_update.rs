@@ -86,7 +86,8 @@ fn mask_hashes(text: &str) -> String {
 #[test]
 fn another_image_under_the_old_name() {
     let mut cluster = cluster_with_old_controller();
-    let output = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=10s");
+    let output =
+        run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=10s");
     assert_eq!(
         output,
         "\
@@ -105,9 +106,16 @@ replicationcontroller/my-nginx rolling updated
     let left = kubectl(&mut cluster, "get rc -o wide");
     let plain = left.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(plain.contains("my-nginx 2 2 2") && plain.contains("nginx:1.27"), "{left}");
-    assert_eq!(kubectl(&mut cluster, "get pods -o name").lines().count(), 2, "its Pods were adopted");
+    assert_eq!(
+        kubectl(&mut cluster, "get pods -o name").lines().count(),
+        2,
+        "its Pods were adopted"
+    );
     let annotations = kubectl(&mut cluster, "get rc my-nginx -o jsonpath={.metadata.annotations}");
-    assert!(!annotations.contains("update-source-id") && !annotations.contains("desired-replicas"), "{annotations}");
+    assert!(
+        !annotations.contains("update-source-id") && !annotations.contains("desired-replicas"),
+        "{annotations}"
+    );
 }
 
 #[test]
@@ -129,13 +137,18 @@ fn no_request_is_lost_when_every_step_waits_for_readiness() {
     let since = cluster.now();
     let patch = "patch rc my-nginx -p {\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"nginx\",\
                  \"lifecycle\":{\"preStop\":{\"sleep\":{\"seconds\":5}}}}]}}}}";
-    assert_eq!(kubectl(&mut cluster, &patch.replace('"', "\\\"")), "replicationcontroller/my-nginx patched\n");
-    let hasty = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=1s");
+    assert_eq!(
+        kubectl(&mut cluster, &patch.replace('"', "\\\"")),
+        "replicationcontroller/my-nginx patched\n"
+    );
+    let hasty =
+        run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=1s");
     assert!(hasty.ends_with("replicationcontroller/my-nginx rolling updated\n"), "{hasty}");
     let lost_at_first = cluster.loads()[load].since(since).lost();
     // The first Pods had no preStop hook; these wait until every kube-proxy has removed them.
     let since = cluster.now();
-    let output = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.26 --update-period=10s");
+    let output =
+        run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.26 --update-period=10s");
     assert!(output.ends_with("replicationcontroller/my-nginx rolling updated\n"), "{output}");
     wait(&mut cluster, 40);
     let run = cluster.loads()[load].since(since);
@@ -185,14 +198,20 @@ replicationcontroller/my-nginx rolling updated
 "
     );
     wait(&mut fork, 20);
-    assert!(kubectl(&mut fork, "get pods -o jsonpath={..image}").split(' ').all(|image| !image.contains("1.27")));
+    assert!(
+        kubectl(&mut fork, "get pods -o jsonpath={..image}")
+            .split(' ')
+            .all(|image| !image.contains("1.27"))
+    );
 }
 
 #[test]
 fn an_image_that_does_not_exist_stops_the_update_before_anything_is_lost() {
     let mut cluster = cluster_with_old_controller();
-    let output =
-        run_command(&mut cluster, "rolling-update my-nginx web-v2 --image=nginx:nope --update-period=5s --timeout=20s");
+    let output = run_command(
+        &mut cluster,
+        "rolling-update my-nginx web-v2 --image=nginx:nope --update-period=5s --timeout=20s",
+    );
     assert_eq!(
         output,
         "\
@@ -220,9 +239,15 @@ fn a_controller_from_a_file_must_differ_in_a_label() {
     };
     let new = OLD.split("---").next().unwrap().replace("my-nginx", "v2");
     let same = refused("rolling-update my-nginx -f -", Some(&new));
-    assert_eq!(same, "error: - must specify a matching key with non-equal value in Selector for my-nginx\n");
+    assert_eq!(
+        same,
+        "error: - must specify a matching key with non-equal value in Selector for my-nginx\n"
+    );
     let dry = new.replace("app: nginx", "app: other").replace("replicas: 2", "");
-    assert_eq!(refused("rolling-update my-nginx -f - --dry-run", Some(&dry)), "Rolling from:\nmy-nginx\nTo:\nv2\n");
+    assert_eq!(
+        refused("rolling-update my-nginx -f - --dry-run", Some(&dry)),
+        "Rolling from:\nmy-nginx\nTo:\nv2\n"
+    );
     let see = "See 'kubectl rolling-update -h' for help and examples";
     assert_eq!(
         refused("rolling-update my-nginx", None),
@@ -237,5 +262,8 @@ fn a_controller_from_a_file_must_differ_in_a_label() {
         "error: --image-pull-policy (Always|Never|IfNotPresent) must be provided when --image is the same as existing \
          container image\n"
     );
-    assert_eq!(refused("rolling-update my-nginx --rollback", None), "error: Could not find  to rollback.\n");
+    assert_eq!(
+        refused("rolling-update my-nginx --rollback", None),
+        "error: Could not find  to rollback.\n"
+    );
 }

@@ -1,4 +1,5 @@
-//! Transcript tests of the shipped binary, and a check that dev-dependencies enable no extra Cargo features.
+//! Transcript tests of the shipped binary, and a check that dev-dependencies enable no extra Cargo
+//! features.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -7,19 +8,24 @@ use std::process::Command;
 /// `PODLAB_SHIPPED` names a binary that was built without dev-dependencies.
 #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
 pub(crate) fn program() -> PathBuf {
-    std::env::var_os("PODLAB_SHIPPED").map_or_else(|| PathBuf::from(env!("CARGO_BIN_EXE_podlab")), PathBuf::from)
+    std::env::var_os("PODLAB_SHIPPED")
+        .map_or_else(|| PathBuf::from(env!("CARGO_BIN_EXE_podlab")), PathBuf::from)
 }
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]
 fn assert_transcript(transcript: &str) {
     let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join("rewrite.yaml"), include_str!("shipped/rewrite.yaml")).unwrap();
+    std::fs::write(folder.path().join("rewrite.yaml"), include_str!("shipped/rewrite.yaml"))
+        .unwrap();
     std::os::unix::fs::symlink(program(), folder.path().join("podlab")).unwrap();
     let mut printed = String::new();
     for line in transcript.lines().filter_map(|line| line.strip_prefix("$ ")) {
-        let output =
-            Command::new("sh").args(["-c", &format!("PATH=.:$PATH; {line}")]).current_dir(&folder).output().unwrap();
+        let output = Command::new("sh")
+            .args(["-c", &format!("PATH=.:$PATH; {line}")])
+            .current_dir(&folder)
+            .output()
+            .unwrap();
         let text = [output.stdout, output.stderr].concat();
         printed += &format!("$ {line}\n{}", String::from_utf8(text).unwrap());
     }
@@ -138,8 +144,12 @@ fn the_signing_key_of_a_served_cluster_does_not_follow_from_the_seed() {
 
 #[test]
 fn the_help_of_serve_names_every_addon() {
-    let help = String::from_utf8(Command::new(program()).args(["serve", "--help"]).output().unwrap().stdout).unwrap();
-    let schema: serde_json::Value = serde_json::from_str(include_str!("../../assets/scenario.schema.json")).unwrap();
+    let help = String::from_utf8(
+        Command::new(program()).args(["serve", "--help"]).output().unwrap().stdout,
+    )
+    .unwrap();
+    let schema: serde_json::Value =
+        serde_json::from_str(include_str!("../../assets/scenario.schema.json")).unwrap();
     for addon in schema["$defs"]["Addon"]["oneOf"].as_array().unwrap() {
         assert!(help.contains(addon["const"].as_str().unwrap()), "{addon}");
     }
@@ -166,13 +176,16 @@ fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for line in String::from_utf8(output.stdout).unwrap().lines() {
-        let Some((package, features)) = line.trim_end_matches(" (*)").split_once('|') else { continue };
+        let Some((package, features)) = line.trim_end_matches(" (*)").split_once('|') else {
+            continue;
+        };
         found.entry(package.to_owned()).or_default().extend(features.split(',').map(str::to_owned));
     }
     found
 }
 
-/// Otherwise the tests would exercise a different build, and `cargo test` would recompile what `cargo run` compiled.
+/// Otherwise the tests would exercise a different build, and `cargo test` would recompile what
+/// `cargo run` compiled.
 #[test]
 fn tests_add_no_features_to_what_is_shipped() {
     let (shipped, tested) = (features("normal,build"), features("normal,build,dev"));

@@ -44,8 +44,12 @@ impl Harness {
     fn with_stdin(&mut self, line: &str, stdin: Option<String>) -> String {
         let number = self.next;
         self.next += 1;
-        let input =
-            Input::Kubectl { invocation: number, line: line.to_owned(), files: Arc::new(BTreeMap::new()), stdin };
+        let input = Input::Kubectl {
+            invocation: number,
+            line: line.to_owned(),
+            files: Arc::new(BTreeMap::new()),
+            stdin,
+        };
         self.cluster.submit(input);
         let end = self.cluster.now() + SimDuration::from_secs(60);
         while self.cluster.outcome_of(number).is_none() && self.cluster.now() < end {
@@ -90,7 +94,8 @@ fn a_disk_is_made_attached_filled_and_moved_with_what_lies_on_it() {
     harness.apply(CLAIM);
     harness.wait(5);
     let nodes = harness.kubectl("get nodes -o name");
-    let names: Vec<String> = nodes.lines().map(|line| line.trim_start_matches("node/").to_owned()).collect();
+    let names: Vec<String> =
+        nodes.lines().map(|line| line.trim_start_matches("node/").to_owned()).collect();
     let mut transcript = harness.kubectl("get pvc");
     harness.apply(&pod(
         "one",
@@ -113,7 +118,8 @@ fn a_disk_is_made_attached_filled_and_moved_with_what_lies_on_it() {
         );
         transcript += &harness.kubectl(&events);
     }
-    let volume = transcript.split_whitespace().find(|word| word.starts_with("pvc-")).unwrap().to_owned();
+    let volume =
+        transcript.split_whitespace().find(|word| word.starts_with("pvc-")).unwrap().to_owned();
     insta::assert_snapshot!(transcript.replace(&volume, "pvc-<uid>"), @r#"
     NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   VOLUMEATTRIBUTESCLASS   AGE
     data   Pending                                      disk           <unset>                 5s
@@ -199,7 +205,10 @@ fn what_a_redis_was_told_through_its_service_outlives_its_pod() {
     assert_eq!(harness.kubectl("exec client -- redis-cli -h cache incr visits"), "2\n");
     // The client is a Redis image without a server.
     let refused = harness.kubectl("exec client -- redis-cli ping");
-    assert!(refused.starts_with("Could not connect to Redis at 127.0.0.1:6379: Connection refused\n"), "{refused}");
+    assert!(
+        refused.starts_with("Could not connect to Redis at 127.0.0.1:6379: Connection refused\n"),
+        "{refused}"
+    );
 }
 
 const DATABASE: &str = r#"
@@ -233,10 +242,17 @@ fn a_postgres_wants_a_folder_of_its_own_on_a_disk_and_keeps_its_rows_there() {
     harness.apply(DATABASE);
     harness.wait(40);
     let log = harness.kubectl("logs db");
-    assert!(log.contains("It contains a lost+found directory, perhaps due to it being a mount point."), "{log}");
-    let below =
-        DATABASE.replace("value: secret}", "value: secret}, {name: PGDATA, value: /var/lib/postgresql/data/pgdata}");
-    for (sql, output) in [("create table a(n int)", "CREATE TABLE\n"), ("select * from a", " n \n---\n(0 rows)\n\n")] {
+    assert!(
+        log.contains("It contains a lost+found directory, perhaps due to it being a mount point."),
+        "{log}"
+    );
+    let below = DATABASE.replace(
+        "value: secret}",
+        "value: secret}, {name: PGDATA, value: /var/lib/postgresql/data/pgdata}",
+    );
+    for (sql, output) in
+        [("create table a(n int)", "CREATE TABLE\n"), ("select * from a", " n \n---\n(0 rows)\n\n")]
+    {
         harness.kubectl("delete pod db --now");
         harness.apply(&below);
         harness.wait(40);

@@ -24,7 +24,8 @@ struct FinalTerminal {
     settings: [String; 2],
 }
 
-/// Runs a program in a terminal; types each of `keys` when the text before it can be read on the screen.
+/// Runs a program in a terminal; types each of `keys` when the text before it can be read on the
+/// screen.
 fn run_in_pty(program: PathBuf, arguments: &[&str], keys: &[(&str, &str)]) -> FinalTerminal {
     let pair = native_pty_system().openpty(SIZE).unwrap();
     let settings = |master: &dyn portable_pty::MasterPty| format!("{:?}", master.get_termios());
@@ -40,7 +41,8 @@ fn run_in_pty(program: PathBuf, arguments: &[&str], keys: &[(&str, &str)]) -> Fi
     // As large as SIZE.
     let mut parser = Parser::default();
     parser.process(BEFORE.as_bytes());
-    let (mut output, mut input) = (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
+    let (mut output, mut input) =
+        (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
     let (mut keys, mut was_taken_over, mut buffer) = (keys.iter(), false, [0; 4096]);
     let mut next = keys.next();
     // Only the child holds the other end now: when it ends, so does the output.
@@ -81,7 +83,8 @@ fn after_a_panic_the_terminal_is_as_before_and_the_panic_can_be_read() {
     let terminal = run_test_in_pty("an_app_that_panics", &[("Scenarios", "P")]);
     assert_restored(&terminal);
     let shown = terminal.screen.contents();
-    let (panic, result) = (shown.find("provoked in the middle of a frame"), shown.find("test result: FAILED"));
+    let (panic, result) =
+        (shown.find("provoked in the middle of a frame"), shown.find("test result: FAILED"));
     // Later output appears below the panic message and does not overwrite it.
     assert!(panic.is_some() && panic < result, "{shown}");
     assert_ne!(terminal.exit_code, 0);
@@ -91,7 +94,11 @@ fn after_a_panic_the_terminal_is_as_before_and_the_panic_can_be_read() {
 fn after_an_error_the_terminal_is_as_before_and_the_error_can_be_read() {
     let terminal = run_test_in_pty("an_app_whose_keyboard_breaks", &[("Scenarios", "E")]);
     assert_restored(&terminal);
-    assert!(terminal.screen.contents().contains("the keyboard broke"), "{}", terminal.screen.contents());
+    assert!(
+        terminal.screen.contents().contains("the keyboard broke"),
+        "{}",
+        terminal.screen.contents()
+    );
 }
 
 #[test]
@@ -144,7 +151,11 @@ fn run_with_failure(key: char, fail: fn() -> io::Result<Next>) {
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
     let mut app = app(None, options).unwrap();
     let mut screen = TerminalGuard::take_over().unwrap();
-    let ended = run(&mut app, screen.terminal(), &mut FailingInput { keyboard: Keyboard::new(), key, fail });
+    let ended = run(
+        &mut app,
+        screen.terminal(),
+        &mut FailingInput { keyboard: Keyboard::new(), key, fail },
+    );
     drop(screen);
     ended.unwrap();
 }

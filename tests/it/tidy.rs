@@ -4,7 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The parts of a cluster that talk to each other through the API server alone.
-const COMPONENTS: &[&str] = &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
+const COMPONENTS: &[&str] =
+    &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
 
 /// Split a file by topic well before it reaches this length.
 const LINES_MAX: usize = 500;
@@ -14,7 +15,8 @@ const LONG_FILES: &[(&str, &str)] = &[];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
-    let mut entries: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut entries: Vec<_> =
+        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     entries.sort();
     for path in entries {
         if path.is_dir() {
@@ -34,7 +36,10 @@ fn root() -> PathBuf {
 fn dependencies(name: &str) -> Vec<String> {
     let manifest = fs::read_to_string(root().join("src").join(name).join("Cargo.toml")).unwrap();
     let tables = manifest.split("\n[").filter(|table| table.starts_with("dependencies]"));
-    tables.flat_map(str::lines).filter_map(|line| Some(line.split_once(".workspace")?.0.to_owned())).collect()
+    tables
+        .flat_map(str::lines)
+        .filter_map(|line| Some(line.split_once(".workspace")?.0.to_owned()))
+        .collect()
 }
 
 fn assert_no_violations(violations: &[String]) {
@@ -46,7 +51,10 @@ fn components_never_use_each_other() {
     let mut violations = Vec::new();
     for name in COMPONENTS {
         let used = dependencies(name);
-        assert!(used.contains(&"podlab-model".to_owned()), "the manifest of {name} is read wrongly: {used:?}");
+        assert!(
+            used.contains(&"podlab-model".to_owned()),
+            "the manifest of {name} is read wrongly: {used:?}"
+        );
         for other in COMPONENTS.iter().filter(|other| used.contains(&format!("podlab-{other}"))) {
             violations.push(format!("src/{name} may not use {other}; talk through the API"));
         }
@@ -59,7 +67,10 @@ fn only_the_model_uses_the_wire_types() {
     let mut violations = Vec::new();
     for entry in fs::read_dir(root().join("src")).unwrap().map(|entry| entry.unwrap()) {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if entry.path().is_dir() && name != "model" && dependencies(&name).contains(&"k8s-openapi".to_owned()) {
+        if entry.path().is_dir()
+            && name != "model"
+            && dependencies(&name).contains(&"k8s-openapi".to_owned())
+        {
             violations.push(format!("src/{name}: say podlab_model::core::…, not k8s_openapi"));
         }
     }
@@ -77,7 +88,9 @@ fn a_file_says_what_it_is_and_stays_small() {
         }
         let lines = text.lines().count();
         if lines > LINES_MAX && !LONG_FILES.iter().any(|(name, _)| *name == relative) {
-            violations.push(format!("{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"));
+            violations.push(format!(
+                "{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"
+            ));
         }
     }
     assert_no_violations(&violations);

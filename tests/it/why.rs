@@ -1,4 +1,5 @@
-//! Tests of the `why` explanations: rollout status, deletion order, preemption and absent components.
+//! Tests of the `why` explanations: rollout status, deletion order, preemption and absent
+//! components.
 
 use podlab::cluster::{Cluster, ComponentName, Fault, Input};
 use podlab::engine::SimDuration;
@@ -6,7 +7,8 @@ use podlab::model::{Kind, ObjectKey, Pod, Resource};
 use podlab::session::pod_termination::pod_terminations;
 use podlab::session::why::why;
 use podlab::session::{
-    AbsentComponent, DeletionCriterion, PreemptionCriterion, RolloutStatus, TerminationEvent, TimedEvent, Why,
+    AbsentComponent, DeletionCriterion, PreemptionCriterion, RolloutStatus, TerminationEvent,
+    TimedEvent, Why,
 };
 
 use crate::ha::kubectl;
@@ -26,7 +28,12 @@ fn explain(cluster: &Cluster, kind: Kind, name: &str) -> Why {
 }
 
 fn pods(cluster: &Cluster) -> Vec<String> {
-    cluster.objects(Kind::Pod).iter().filter_map(Pod::of).filter_map(|pod| pod.metadata.name.clone()).collect()
+    cluster
+        .objects(Kind::Pod)
+        .iter()
+        .filter_map(Pod::of)
+        .filter_map(|pod| pod.metadata.name.clone())
+        .collect()
 }
 
 #[test]
@@ -35,7 +42,9 @@ fn a_rollout_says_what_it_waits_for() {
     assert_eq!(explain(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Complete));
     kubectl(&mut cluster, "set image deployment/web web=nginx:nope");
     wait(&mut cluster, 20);
-    let Some(RolloutStatus::WaitsForNewPods(waiting)) = explain(&cluster, Kind::Deployment, "web").standing else {
+    let Some(RolloutStatus::WaitsForNewPods(waiting)) =
+        explain(&cluster, Kind::Deployment, "web").standing
+    else {
         panic!("a rollout with an image that does not exist waits");
     };
     assert_eq!((waiting.updated, waiting.total, waiting.available), ((1, 3), (4, 4), (3, 3)));
@@ -50,11 +59,18 @@ fn a_rollout_says_what_it_waits_for() {
 fn who_goes_first_is_known_before_and_after() {
     let mut cluster = settled_cluster(WEB);
     let names = pods(&cluster);
-    kubectl(&mut cluster, &format!("annotate pod {} controller.kubernetes.io/pod-deletion-cost=-5", names[1]));
+    kubectl(
+        &mut cluster,
+        &format!("annotate pod {} controller.kubernetes.io/pod-deletion-cost=-5", names[1]),
+    );
     wait(&mut cluster, 2);
     for (kind, name) in [(Kind::Deployment, "web"), (Kind::Pod, &*names[0])] {
         let order = explain(&cluster, kind, name).order;
-        assert_eq!(order[0], (names[1].clone(), Some(DeletionCriterion::DeletionCost)), "{order:?}");
+        assert_eq!(
+            order[0],
+            (names[1].clone(), Some(DeletionCriterion::DeletionCost)),
+            "{order:?}"
+        );
         assert_eq!((order.len(), order[2].1), (3, None));
     }
     kubectl(&mut cluster, "scale deployment web --replicas=2");
@@ -92,21 +108,33 @@ metadata: {name: high}
 value: 30
 ---
 ";
-    let manifests = format!("{classes}{}{}{}", full("a", "middle"), full("b", "low"), full("c", "middle"));
+    let manifests =
+        format!("{classes}{}{}{}", full("a", "middle"), full("b", "low"), full("c", "middle"));
     let mut cluster = settled_cluster(&manifests);
     let nodes = cluster.nodes().len();
     assert_eq!(nodes, 3);
     crate::ha::kubectl_with_stdin(&mut cluster, "apply -f -", Some(&full("vip", "high")));
     wait(&mut cluster, 3);
     for name in ["b", "vip"] {
-        let (preemptor, preemption) =
-            explain(&cluster, Kind::Pod, name).room.unwrap_or_else(|| panic!("{name} knows of room"));
-        assert_eq!((&*preemptor, &preemption.victims[..]), ("default/vip", &[("default/b".to_owned(), 10)][..]));
+        let (preemptor, preemption) = explain(&cluster, Kind::Pod, name)
+            .room
+            .unwrap_or_else(|| panic!("{name} knows of room"));
+        assert_eq!(
+            (&*preemptor, &preemption.victims[..]),
+            ("default/vip", &[("default/b".to_owned(), 10)][..])
+        );
         assert_eq!(preemption.rivals.len(), 2);
-        assert!(preemption.rivals.iter().all(|rival| rival.measure == PreemptionCriterion::HighestPriority));
+        assert!(
+            preemption
+                .rivals
+                .iter()
+                .all(|rival| rival.measure == PreemptionCriterion::HighestPriority)
+        );
     }
     assert!(
-        explain(&cluster, Kind::Pod, "b").state.starts_with("PreemptionByScheduler: default-scheduler: preempting")
+        explain(&cluster, Kind::Pod, "b")
+            .state
+            .starts_with("PreemptionByScheduler: default-scheduler: preempting")
     );
 }
 
@@ -158,7 +186,9 @@ spec:
 ",
     );
     let status = |kind, name| explain(&cluster, kind, name).standing;
-    assert!(matches!(status(Kind::Job, "never"), Some(RolloutStatus::BacksOff(3, at)) if at > cluster.now()));
+    assert!(
+        matches!(status(Kind::Job, "never"), Some(RolloutStatus::BacksOff(3, at)) if at > cluster.now())
+    );
     match status(Kind::StatefulSet, "db") {
         Some(RolloutStatus::WaitsForPod(blocked)) => assert_eq!(blocked.pod, "db-0"),
         other => panic!("{other:?}"),
@@ -200,10 +230,18 @@ fn an_end_is_told_in_the_order_of_causes() {
     kubectl(&mut cluster, "delete pod deaf --wait=false");
     wait(&mut cluster, 8);
     let end = pod_terminations(&cluster).remove(0);
-    let position = |is_it: fn(&TimedEvent<TerminationEvent>) -> bool| end.moments.iter().position(is_it).unwrap();
+    let position = |is_it: fn(&TimedEvent<TerminationEvent>) -> bool| {
+        end.moments.iter().position(is_it).unwrap()
+    };
     let killed = position(TimedEvent::is_kill);
-    assert!(killed < position(|moment| matches!(moment.what, TerminationEvent::Exited { .. })), "{:?}", end.moments);
-    let TerminationEvent::Signalled(_, outcome) = &end.moments[killed].what else { panic!("{:?}", end.moments) };
+    assert!(
+        killed < position(|moment| matches!(moment.what, TerminationEvent::Exited { .. })),
+        "{:?}",
+        end.moments
+    );
+    let TerminationEvent::Signalled(_, outcome) = &end.moments[killed].what else {
+        panic!("{:?}", end.moments)
+    };
     // SIGKILL reaches every process.
     assert!(outcome.not_forwarded_to.is_empty(), "{outcome:?}");
 }

@@ -1,5 +1,5 @@
-//! Tests of every workload kind in a whole cluster under default RBAC, where each controller has only the role of its
-//! ServiceAccount.
+//! Tests of every workload kind in a whole cluster under default RBAC, where each controller has
+//! only the role of its ServiceAccount.
 
 use podlab::cluster::Cluster;
 use podlab::engine::{SimDuration, SimTime};
@@ -26,8 +26,13 @@ pub(crate) fn wait(cluster: &mut Cluster, secs: u64) {
 pub(crate) fn assert_no_failing_controllers(cluster: &Cluster) {
     for control_plane_node in cluster.control_plane_nodes() {
         for runner in control_plane_node.manager.1.runners() {
-            let failing: Vec<_> = runner.failing().map(|(key, times)| format!("{} {times}x", key.path())).collect();
-            assert!(failing.is_empty(), "{} keeps failing: {failing:?}", runner.controller().name());
+            let failing: Vec<_> =
+                runner.failing().map(|(key, times)| format!("{} {times}x", key.path())).collect();
+            assert!(
+                failing.is_empty(),
+                "{} keeps failing: {failing:?}",
+                runner.controller().name()
+            );
         }
     }
 }
@@ -61,19 +66,36 @@ spec:
         "rollout history ds/agent",
         &["daemonset.apps/agent REVISION CHANGE-CAUSE 1 <none> 2 <none>"],
     );
-    assert_output(&mut cluster, "rollout history ds/agent --revision=1", &["with revision #1", "Image: nginx"]);
+    assert_output(
+        &mut cluster,
+        "rollout history ds/agent --revision=1",
+        &["with revision #1", "Image: nginx"],
+    );
     assert_output(&mut cluster, "rollout undo ds/agent", &["daemonset.apps/agent rolled back"]);
     assert_output(&mut cluster, "rollout status ds/agent", &["successfully rolled out"]);
-    assert_output(&mut cluster, "rollout history ds/agent", &["REVISION CHANGE-CAUSE 2 <none> 3 <none>"]);
-    assert_output(&mut cluster, "describe ds agent", &["Number of Nodes Scheduled with Up-to-date Pods: 3"]);
+    assert_output(
+        &mut cluster,
+        "rollout history ds/agent",
+        &["REVISION CHANGE-CAUSE 2 <none> 3 <none>"],
+    );
+    assert_output(
+        &mut cluster,
+        "describe ds agent",
+        &["Number of Nodes Scheduled with Up-to-date Pods: 3"],
+    );
     assert_output(&mut cluster, "taint node node-2 only=others:NoExecute", &["tainted"]);
     wait(&mut cluster, 20);
     assert_output(&mut cluster, "get ds", &["agent 2 2 2 2 2 <none>"]);
-    // A NoSchedule taint does not evict the Pod, and a tainted node without a Pod does not block the update.
+    // A NoSchedule taint does not evict the Pod, and a tainted node without a Pod does not block
+    // the update.
     assert_output(&mut cluster, "taint node node-3 no=news:NoSchedule", &["tainted"]);
     wait(&mut cluster, 5);
     assert_output(&mut cluster, "get ds", &["agent 2 2 2 2 2 <none>"]);
-    assert_output(&mut cluster, "delete pod -l app=agent --field-selector spec.nodeName=node-3", &["deleted"]);
+    assert_output(
+        &mut cluster,
+        "delete pod -l app=agent --field-selector spec.nodeName=node-3",
+        &["deleted"],
+    );
     assert_output(&mut cluster, "set image ds/agent agent=nginx:1.28", &["image updated"]);
     assert_output(&mut cluster, "rollout status ds/agent", &["successfully rolled out"]);
     assert_output(&mut cluster, "get ds", &["agent 1 1 1 1 1 <none>"]);
@@ -109,13 +131,18 @@ spec:
     assert_output(
         &mut cluster,
         "get events --field-selector=involvedObject.kind=StatefulSet",
-        &["Create Claim data-db-0 Pod db-0 in StatefulSet db success", "Create Pod db-1 in StatefulSet db successful"],
+        &[
+            "Create Claim data-db-0 Pod db-0 in StatefulSet db success",
+            "Create Pod db-1 in StatefulSet db successful",
+        ],
     );
     assert_output(&mut cluster, "delete pod db-1", &["deleted"]);
     assert_output(&mut cluster, "rollout status sts/db", &["partitioned roll out complete"]);
     assert_output(&mut cluster, "rollout restart sts/db", &["statefulset.apps/db restarted"]);
-    let expected =
-        ["Waiting for 1 pods to be ready...", "partitioned roll out complete: 2 new pods have been updated..."];
+    let expected = [
+        "Waiting for 1 pods to be ready...",
+        "partitioned roll out complete: 2 new pods have been updated...",
+    ];
     assert_output(&mut cluster, "rollout status sts/db", &expected);
     assert_output(
         &mut cluster,
@@ -160,10 +187,14 @@ spec:
 #[test]
 fn a_stateful_set_renews_several_pods_at_a_time_where_the_feature_is_on() {
     assert_eq!(terminating_during_update(FeatureGates::default()), ["db-3"]);
-    assert_eq!(terminating_during_update(FeatureGates { max_unavailable_stateful_set: true }), ["db-2", "db-3"]);
+    assert_eq!(
+        terminating_during_update(FeatureGates { max_unavailable_stateful_set: true }),
+        ["db-2", "db-3"]
+    );
 }
 
-/// The scheduler is quicker than adoption: the surplus Pod has a node by then, whose kubelet takes its time.
+/// The scheduler is quicker than adoption: the surplus Pod has a node by then, whose kubelet takes
+/// its time.
 #[test]
 fn a_replica_set_adopts_a_stray_pod_and_takes_its_leave_of_it() {
     let mut cluster = settled_cluster(
@@ -176,7 +207,11 @@ spec:
   template: {metadata: {labels: {app: trio}}, spec: {containers: [{name: app, image: nginx}]}}
 ",
     );
-    assert_output(&mut cluster, "run stray --image=nginx --labels=app=trio", &["pod/stray created"]);
+    assert_output(
+        &mut cluster,
+        "run stray --image=nginx --labels=app=trio",
+        &["pod/stray created"],
+    );
     cluster.run_until(cluster.now() + SimDuration::from_millis(100));
     assert_output(&mut cluster, "get pods stray", &["stray 0/1 Terminating 0 0s"]);
     assert_output(&mut cluster, "describe rs trio", &["SuccessfulDelete", "Deleted pod: stray"]);
@@ -213,10 +248,22 @@ spec:
   template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: [sh, -c, 'exit 3']}]}}
 ",
     );
-    assert_output(&mut cluster, "get jobs", &["good Complete 3/3", "numbered Complete 3/3", "doomed Failed 0/1"]);
-    assert_output(&mut cluster, "get job numbered -o jsonpath={.status.completedIndexes}", &["0-2"]);
+    assert_output(
+        &mut cluster,
+        "get jobs",
+        &["good Complete 3/3", "numbered Complete 3/3", "doomed Failed 0/1"],
+    );
+    assert_output(
+        &mut cluster,
+        "get job numbered -o jsonpath={.status.completedIndexes}",
+        &["0-2"],
+    );
     assert_eq!(kubectl(&mut cluster, "get job doomed -o jsonpath={.status.failed}"), "3");
-    assert_output(&mut cluster, "logs -l batch.kubernetes.io/job-name=numbered", &["at 0", "at 1", "at 2"]);
+    assert_output(
+        &mut cluster,
+        "logs -l batch.kubernetes.io/job-name=numbered",
+        &["at 0", "at 1", "at 2"],
+    );
     assert_output(&mut cluster, "describe job doomed", &["Warning BackoffLimitExceeded"]);
     assert_output(&mut cluster, "delete jobs --all", &["deleted"]);
     wait(&mut cluster, 10);
@@ -241,11 +288,18 @@ spec:
     wait(&mut cluster, 240);
     let jobs = kubectl(&mut cluster, "get jobs");
     assert_eq!(jobs.matches("Complete").count(), 2, "{jobs}");
-    assert_output(&mut cluster, "describe cj tick", &["SuccessfulCreate", "SawCompletedJob", "SuccessfulDelete"]);
+    assert_output(
+        &mut cluster,
+        "describe cj tick",
+        &["SuccessfulCreate", "SawCompletedJob", "SuccessfulDelete"],
+    );
     // Only a manually created Job causes an UnexpectedJob event.
     assert_output(&mut cluster, "create job extra --from=cj/tick", &["created"]);
     wait(&mut cluster, 1);
-    let events = kubectl(&mut cluster, "get events --field-selector reason=UnexpectedJob -o custom-columns=M:.message");
+    let events = kubectl(
+        &mut cluster,
+        "get events --field-selector reason=UnexpectedJob -o custom-columns=M:.message",
+    );
     assert_eq!(
         events.lines().skip(1).collect::<Vec<_>>(),
         ["Saw a job that the controller did not create or forgot: extra"]
@@ -304,7 +358,8 @@ fn every_controller_acts_as_an_account_that_has_a_role() {
     let bound = kubectl(&mut cluster, "get clusterrolebindings -o name");
     for controller in podlab::controllers::all(&podlab::controllers::Options::default()) {
         let account = controller.account();
-        let binding = format!("clusterrolebinding.rbac.authorization.k8s.io/system:controller:{account}");
+        let binding =
+            format!("clusterrolebinding.rbac.authorization.k8s.io/system:controller:{account}");
         assert!(
             account.is_empty() || bound.lines().any(|line| line == binding),
             "{} acts as {account}",

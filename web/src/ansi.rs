@@ -1,4 +1,5 @@
-//! Turns frames into escape sequences for xterm.js. ratatui's own backends need an operating system.
+//! Turns frames into escape sequences for xterm.js. ratatui's own backends need an operating
+//! system.
 
 use ratatui::buffer::{Buffer, Cell};
 use ratatui::layout::{Position, Rect};
@@ -26,11 +27,13 @@ impl AnsiScreen {
         Self { shown: Buffer::empty(Rect::new(0, 0, columns, rows)), cursor: None, is_new: true }
     }
 
-    /// `draw` fills a frame and returns the cursor. Only cells that differ from the last frame are written.
+    /// `draw` fills a frame and returns the cursor. Only cells that differ from the last frame are
+    /// written.
     pub(crate) fn draw(&mut self, draw: impl FnOnce(&mut Buffer) -> Option<Position>) -> String {
         let mut frame = Buffer::empty(self.shown.area);
         let cursor = draw(&mut frame);
-        let mut out = String::from(if std::mem::take(&mut self.is_new) { "\x1b[0m\x1b[2J" } else { "" });
+        let mut out =
+            String::from(if std::mem::take(&mut self.is_new) { "\x1b[0m\x1b[2J" } else { "" });
         let (mut next, mut style) = (None, None);
         for (column, row, cell) in self.shown.diff(&frame) {
             if next != Some((column, row)) {
@@ -40,12 +43,19 @@ impl AnsiScreen {
                 out += &rendition(cell);
             }
             // Text of a scenario or a container must not reach the terminal as a command.
-            out.extend(cell.symbol().chars().map(|character| if character.is_control() { ' ' } else { character }));
+            out.extend(
+                cell.symbol()
+                    .chars()
+                    .map(|character| if character.is_control() { ' ' } else { character }),
+            );
             // Beyond ASCII the terminal may count another width.
             next = (cell.symbol().len() == 1).then_some((column + 1, row));
         }
         if !out.is_empty() || cursor != self.cursor {
-            out += &cursor.map_or_else(|| "\x1b[?25l".to_owned(), |cursor| move_to(cursor.x, cursor.y) + "\x1b[?25h");
+            out += &cursor.map_or_else(
+                || "\x1b[?25l".to_owned(),
+                |cursor| move_to(cursor.x, cursor.y) + "\x1b[?25h",
+            );
         }
         (self.shown, self.cursor) = (frame, cursor);
         out
@@ -63,8 +73,11 @@ fn rendition(cell: &Cell) -> String {
         Color::LightBlue => format!(";{layer};5;12"),
         _ => String::new(),
     };
-    let modifiers: String =
-        MODIFIERS.iter().filter(|(modifier, _)| cell.modifier.contains(*modifier)).map(|(_, code)| *code).collect();
+    let modifiers: String = MODIFIERS
+        .iter()
+        .filter(|(modifier, _)| cell.modifier.contains(*modifier))
+        .map(|(_, code)| *code)
+        .collect();
     format!("\x1b[0{modifiers}{}{}m", colour(38, cell.fg), colour(48, cell.bg))
 }
 

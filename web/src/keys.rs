@@ -1,9 +1,11 @@
-//! Decodes what xterm.js sends for keys. It never splits an escape sequence, so a lone escape is the key.
+//! Decodes what xterm.js sends for keys. It never splits an escape sequence, so a lone escape is
+//! the key.
 
 use podlab_tui::event::{KeyCode, KeyEvent, KeyModifiers};
 
 /// Browsers close the tab on ctrl-w, so ctrl-backspace and alt-backspace stand for it.
-const DELETE_WORD: KeyEvent = KeyEvent { code: KeyCode::Char('w'), modifiers: KeyModifiers::CONTROL };
+const DELETE_WORD: KeyEvent =
+    KeyEvent { code: KeyCode::Char('w'), modifiers: KeyModifiers::CONTROL };
 
 /// `data` is one key, or the text of an input method. Keys that the app does not know are dropped.
 pub(crate) fn parse(data: &str) -> Vec<KeyEvent> {
@@ -12,7 +14,9 @@ pub(crate) fn parse(data: &str) -> Vec<KeyEvent> {
         Some("\x7f") => vec![DELETE_WORD],
         Some(rest) => match rest.strip_prefix(['[', 'O']) {
             None | Some("") => {
-                let with_alt = |key: KeyEvent| KeyEvent::new(key.code, KeyModifiers { alt: true, ..key.modifiers });
+                let with_alt = |key: KeyEvent| {
+                    KeyEvent::new(key.code, KeyModifiers { alt: true, ..key.modifiers })
+                };
                 rest.chars().filter_map(single).map(with_alt).collect()
             }
             Some(sequence) => control_sequence(sequence).into_iter().collect(),
@@ -28,7 +32,10 @@ fn single(character: char) -> Option<KeyEvent> {
         '\x7f' => KeyCode::Backspace,
         '\x08' => return Some(DELETE_WORD),
         '\x01'..='\x1a' => {
-            return Some(KeyEvent::new(KeyCode::Char(char::from(character as u8 | 0x60)), KeyModifiers::CONTROL));
+            return Some(KeyEvent::new(
+                KeyCode::Char(char::from(character as u8 | 0x60)),
+                KeyModifiers::CONTROL,
+            ));
         }
         _ if character.is_control() => return None,
         _ => KeyCode::Char(character),
@@ -36,7 +43,8 @@ fn single(character: char) -> Option<KeyEvent> {
     Some(KeyEvent::new(code, KeyModifiers::NONE))
 }
 
-/// `NUMBER;MODIFIERS` and a final character. Source: XTerm Control Sequences, "PC-Style Function Keys".
+/// `NUMBER;MODIFIERS` and a final character. Source: XTerm Control Sequences, "PC-Style Function
+/// Keys".
 fn control_sequence(sequence: &str) -> Option<KeyEvent> {
     let (parameters, last) = sequence.split_at_checked(sequence.len() - 1)?;
     let (number, modifiers) = parameters.split_once(';').unwrap_or((parameters, "1"));
@@ -53,7 +61,10 @@ fn control_sequence(sequence: &str) -> Option<KeyEvent> {
         _ => return None,
     };
     let bits = modifiers.parse::<u8>().ok()?.checked_sub(1)?;
-    Some(KeyEvent::new(code, KeyModifiers { shift: bits & 1 != 0, alt: bits & 2 != 0, ctrl: bits & 4 != 0 }))
+    Some(KeyEvent::new(
+        code,
+        KeyModifiers { shift: bits & 1 != 0, alt: bits & 2 != 0, ctrl: bits & 4 != 0 },
+    ))
 }
 
 #[cfg(test)]
@@ -63,7 +74,10 @@ mod tests {
     #[test]
     fn keys_and_composed_text_are_decoded() {
         let plain = |code| KeyEvent::new(code, KeyModifiers::NONE);
-        assert_eq!(parse("叢集\r"), [KeyCode::Char('叢'), KeyCode::Char('集'), KeyCode::Enter].map(plain));
+        assert_eq!(
+            parse("叢集\r"),
+            [KeyCode::Char('叢'), KeyCode::Char('集'), KeyCode::Enter].map(plain)
+        );
         assert_eq!(
             ["\x1b", "\x1bOA", "\x1b[6~"].map(parse).concat(),
             [KeyCode::Esc, KeyCode::Up, KeyCode::PageDown].map(plain)

@@ -17,12 +17,14 @@ pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
     format!("{header}\n{lines}")
 }
 
-/// Takes a shortened attempt or a whole one. If the lesson has changed since in a way that matters, the replay says so.
+/// Takes a shortened attempt or a whole one. If the lesson has changed since in a way that matters,
+/// the replay says so.
 pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Attempt, String> {
     let (first, lines) = text.split_once('\n').unwrap_or((text, ""));
     let mut header: Value = serde_json::from_str(first).unwrap_or_default();
     let Some(name) = header["lesson"].as_str() else { return Attempt::parse(file, text) };
     let scenario = lessons.find(name)?;
-    (header["scenario"], header["sha256"]) = ((*scenario.text).into(), scenario_hash(&scenario.text).into());
+    (header["scenario"], header["sha256"]) =
+        ((*scenario.text).into(), scenario_hash(&scenario.text).into());
     Attempt::parse(file, &format!("{header}\n{lines}"))
 }

@@ -1,4 +1,5 @@
-//! The page's storage and network, as the app sees them. What the app writes here leaves with the next response.
+//! The page's storage and network, as the app sees them. What the app writes here leaves with the
+//! next response.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};

@@ -15,7 +15,8 @@ pub(crate) enum Request {
         progress: Option<String>,
         language: String,
     },
-    /// From now on attempts are kept. These are the stored ones by lesson, and the lesson that was played last.
+    /// From now on attempts are kept. These are the stored ones by lesson, and the lesson that was
+    /// played last.
     KeepAttempts {
         attempts: BTreeMap<String, String>,
         last: Option<String>,

@@ -92,8 +92,11 @@ impl Runtime {
     fn execute(&mut self, request: Request, response: &mut Response) -> Result<(), String> {
         match request {
             Request::Start { progress, language } => {
-                let progress = progress.as_deref().map(Progress::from_json).transpose()?.unwrap_or_default();
-                self.app.set_language(Language::from_tag(progress.language.as_ref().unwrap_or(&language)));
+                let progress =
+                    progress.as_deref().map(Progress::from_json).transpose()?.unwrap_or_default();
+                self.app.set_language(Language::from_tag(
+                    progress.language.as_ref().unwrap_or(&language),
+                ));
                 self.app.set_progress(progress);
             }
             Request::TerminalView { columns, rows } => {
@@ -106,21 +109,30 @@ impl Runtime {
                 self.page.0.borrow_mut().lesson = last.unwrap_or_default();
                 self.app.keep_attempts_in(Box::new(self.page.clone()));
             }
-            Request::AttemptStored { lesson, text } => drop(self.page.0.borrow_mut().attempts.insert(lesson, text)),
+            Request::AttemptStored { lesson, text } => {
+                drop(self.page.0.borrow_mut().attempts.insert(lesson, text))
+            }
             Request::ViewAttempt { file, text } => {
-                self.app
-                    .load(link::parse(&file, complete_lines(&text), self.app.lesson_list())?, Opening::Viewed(None))?;
+                self.app.load(
+                    link::parse(&file, complete_lines(&text), self.app.lesson_list())?,
+                    Opening::Viewed(None),
+                )?;
             }
             Request::ExportAttempt { is_for_link: false } => {
                 response.exported = self.app.session().map(Session::attempt_text)
             }
             Request::ExportAttempt { is_for_link: true } => {
-                response.exported = self.app.session().map(|session| link::shortened(session, self.app.lesson_list()));
+                response.exported = self
+                    .app
+                    .session()
+                    .map(|session| link::shortened(session, self.app.lesson_list()));
             }
             Request::Join { seat, client } => self.join(&seat, client)?,
-            Request::Teach { secret, client } => {
-                self.app.teach_class(TeacherClient::new(Box::new(self.page.clone()), client, secret))
-            }
+            Request::Teach { secret, client } => self.app.teach_class(TeacherClient::new(
+                Box::new(self.page.clone()),
+                client,
+                secret,
+            )),
             Request::Reply(reply) => self.page.0.borrow_mut().replies.push_back(reply),
             Request::Open { name, at } => self.open(&name, at)?,
             Request::OpenFile { file, text } => {
@@ -130,21 +142,31 @@ impl Runtime {
             Request::Resume { attempt, rewind_seconds } => {
                 let mut attempt = Attempt::parse("the stored attempt", &attempt)?;
                 if let Some(seconds) = rewind_seconds {
-                    attempt.pause_at(attempt.duration().saturating_sub(SimDuration::from_secs(seconds)));
+                    attempt.pause_at(
+                        attempt.duration().saturating_sub(SimDuration::from_secs(seconds)),
+                    );
                 }
                 self.app.load(attempt, Opening::Continued)?;
             }
             Request::MergeProgress { file, text } => {
                 let mut progress = self.app.lesson_list().progress.clone();
-                progress.merge(&Progress::from_json(&text).map_err(|error| format!("{file}: {error}"))?);
+                progress.merge(
+                    &Progress::from_json(&text).map_err(|error| format!("{file}: {error}"))?,
+                );
                 self.app.set_progress(progress);
             }
-            Request::History { name, solution } => response.history = self.solution_history(&name, solution)?,
+            Request::History { name, solution } => {
+                response.history = self.solution_history(&name, solution)?
+            }
             Request::Tick { micros } => self.app.tick(micros),
-            Request::Keys { data } => keys::parse(&data).into_iter().for_each(|key| self.app.on(Event::Key(key))),
+            Request::Keys { data } => {
+                keys::parse(&data).into_iter().for_each(|key| self.app.on(Event::Key(key)))
+            }
             Request::Paste { text } => self.app.on(Event::Paste(text)),
             Request::Click { column, row } => self.app.on(Event::Click { column, row }),
-            Request::Scroll { up } => self.app.on(if up { Event::ScrollUp } else { Event::ScrollDown }),
+            Request::Scroll { up } => {
+                self.app.on(if up { Event::ScrollUp } else { Event::ScrollDown })
+            }
             Request::Line { text } => {
                 if let Some(View::Text(plain)) = &mut self.view {
                     response.blocks = plain.enter(&mut self.app, &text);
@@ -161,7 +183,10 @@ impl Runtime {
             page.0.borrow_mut().changed_seat = Some(text.to_owned());
             Ok(())
         };
-        self.app.join_class(SeatClient::new(Box::new(self.page.clone()), client, saved), Box::new(save));
+        self.app.join_class(
+            SeatClient::new(Box::new(self.page.clone()), client, saved),
+            Box::new(save),
+        );
         Ok(())
     }
 
@@ -169,7 +194,9 @@ impl Runtime {
         let mut attempt = Attempt::new(self.app.lesson_list().find(name)?, START.seed);
         if let Some(text) = at {
             let at = SimDuration::parse(&text).filter(|at| *at <= LINK_TIME_MAX);
-            attempt.pause_at(at.ok_or(format!("\"{text}\" is no instant; write it like 30s or 2m10s, 1h at most"))?);
+            attempt.pause_at(at.ok_or(format!(
+                "\"{text}\" is no instant; write it like 30s or 2m10s, 1h at most"
+            ))?);
         }
         self.app.load(attempt, Opening::New)
     }
@@ -184,12 +211,17 @@ impl Runtime {
 
     fn solution_history(&self, name: &str, solution: usize) -> Result<Vec<String>, String> {
         let scenario = self.app.lesson_list().find(name)?;
-        let solution = scenario.spec().solutions.get(solution).ok_or("there is no such solution")?;
-        let mut run = Run::open(Arc::clone(&scenario), START.seed).map_err(|error| error.to_string())?;
+        let solution =
+            scenario.spec().solutions.get(solution).ok_or("there is no such solution")?;
+        let mut run =
+            Run::open(Arc::clone(&scenario), START.seed).map_err(|error| error.to_string())?;
         run.run_all(&solution.run).map_err(|error| error.to_string())?;
         run.run_until_solved(SOLUTION_TIME_MAX);
         let history = history(run.cluster());
-        let causes = history.entries().iter().map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
+        let causes = history
+            .entries()
+            .iter()
+            .map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
         Ok(causes.chain(run.transcript().iter().map(|entry| entry.output.clone())).collect())
     }
 }

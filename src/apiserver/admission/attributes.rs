@@ -1,6 +1,8 @@
-//! Admission attributes as webhooks and CEL policies see them: the operation, the resource, and the objects as JSON.
+//! Admission attributes as webhooks and CEL policies see them: the operation, the resource, and the
+//! objects as JSON.
 //!
-//! Source: `apiserver/pkg/admission/attributes.go`, `plugin/webhook/request/admissionreview.go`, `plugin/cel/condition.go`.
+//! Source: `apiserver/pkg/admission/attributes.go`, `plugin/webhook/request/admissionreview.go`,
+//! `plugin/cel/condition.go`.
 
 use serde_json::{Map, Value, json};
 
@@ -29,7 +31,8 @@ impl<'a> Attributes<'a> {
         Self { request, operation, object: value(object), old: value(old) }
     }
 
-    /// Attributes for a subresource with its own body type: binding, eviction, scale or connection options.
+    /// Attributes for a subresource with its own body type: binding, eviction, scale or connection
+    /// options.
     pub(super) fn for_subresource(request: &'a Request, object: Value, old: Value) -> Self {
         let operation = match request.subresource {
             Subresource::Scale => "UPDATE",
@@ -67,7 +70,8 @@ impl<'a> Attributes<'a> {
         }
     }
 
-    /// The name for error messages: the `generateName` prefix if the name has not been generated yet.
+    /// The name for error messages: the `generateName` prefix if the name has not been generated
+    /// yet.
     pub(super) fn display_name(&self) -> &str {
         let name = self.name();
         let prefix = self.object["metadata"]["generateName"].as_str();
@@ -79,7 +83,8 @@ impl<'a> Attributes<'a> {
         let request = self.request;
         let info = request.kind.info();
         let (kind, user) = (self.kind(), &request.user);
-        let resource = json!({"group": info.group, "version": info.version, "resource": info.plural});
+        let resource =
+            json!({"group": info.group, "version": info.version, "resource": info.plural});
         let mut fields = json!({
             "kind": kind, "resource": resource, "requestKind": kind, "requestResource": resource,
             "operation": self.operation, "userInfo": {"username": user.name, "groups": user.groups},
@@ -91,7 +96,11 @@ impl<'a> Attributes<'a> {
         if !user.extra.is_empty() {
             fields["userInfo"]["extra"] = json!(user.extra);
         }
-        let texts = [("name", self.name()), ("namespace", &request.namespace), ("subResource", self.subresource())];
+        let texts = [
+            ("name", self.name()),
+            ("namespace", &request.namespace),
+            ("subResource", self.subresource()),
+        ];
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             fields[field] = text.into();
         }

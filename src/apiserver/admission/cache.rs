@@ -1,5 +1,6 @@
-//! What admission has decided before and would decide again. The server clears it when an object changes that a built-in
-//! plug-in may read, and does not use it while there are webhooks or policies.
+//! What admission has decided before and would decide again. The server clears it when an object
+//! changes that a built-in plug-in may read, and does not use it while there are webhooks or
+//! policies.
 
 use std::sync::Arc;
 
@@ -15,7 +16,8 @@ use crate::{registry, storage_key};
 const TEMPLATES_MAX: usize = 64;
 
 /// Most writes are of these kinds. Admission reads none of them for a Pod without a node.
-const UNREAD_KINDS: [Kind; 6] = [Kind::Pod, Kind::Event, Kind::Lease, Kind::ReplicaSet, Kind::Deployment, Kind::Node];
+const UNREAD_KINDS: [Kind; 6] =
+    [Kind::Pod, Kind::Event, Kind::Lease, Kind::ReplicaSet, Kind::Deployment, Kind::Node];
 
 /// Whether a change of this key leaves admission, flow control and the RBAC rules as they are.
 pub(crate) fn is_frequent_key(key: &str) -> bool {
@@ -48,7 +50,8 @@ impl AdmissionCache {
         self.active_namespaces.get(namespace) == Some(&false)
     }
 
-    /// Whether other Pods may be submitted exactly like this one. A controller sends its Pods with one shared spec.
+    /// Whether other Pods may be submitted exactly like this one. A controller sends its Pods with
+    /// one shared spec.
     pub(crate) fn may_repeat(pod: &Pod, request: &Request) -> bool {
         pod.metadata.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty())
             && pod.metadata.name().is_empty()
@@ -61,19 +64,24 @@ impl AdmissionCache {
     /// Keeps a creation if [`Self::admit_again`] can repeat it.
     pub(crate) fn insert(&mut self, pod: AdmittedPod) {
         let (before, after) = (&pod.submitted, &pod.admitted);
-        let has_new_token =
-            before.per_pod_spec().token_volume().is_none() && after.per_pod_spec().token_volume().is_some();
+        let has_new_token = before.per_pod_spec().token_volume().is_none()
+            && after.per_pod_spec().token_volume().is_some();
         // The condition of a gated Pod has a time.
-        if !has_new_token || after.status.conditions.is_some() || !same_meta(&before.metadata, &after.metadata) {
+        if !has_new_token
+            || after.status.conditions.is_some()
+            || !same_meta(&before.metadata, &after.metadata)
+        {
             return;
         }
         if self.templates.len() >= TEMPLATES_MAX {
             self.templates.clear();
         }
-        self.templates.insert(before.metadata.common().generate_name.clone().unwrap_or_default(), pod);
+        self.templates
+            .insert(before.metadata.common().generate_name.clone().unwrap_or_default(), pod);
     }
 
-    /// If an equal Pod has been admitted, makes the same of this one, with the same draws from `random`.
+    /// If an equal Pod has been admitted, makes the same of this one, with the same draws from
+    /// `random`.
     pub(crate) fn admit_again(
         &mut self,
         pod: &mut Arc<Pod>,
@@ -81,9 +89,11 @@ impl AdmissionCache {
         now: SimTime,
         random: &mut Stream,
     ) -> Option<Ownership> {
-        let (_, prefix, known) = self.templates.get_full_mut(pod.metadata.common().generate_name.as_deref()?)?;
+        let (_, prefix, known) =
+            self.templates.get_full_mut(pod.metadata.common().generate_name.as_deref()?)?;
         let metadata = known.admitted.metadata.compact()?;
-        let is_equal = Arc::ptr_eq(&known.user, &request.user) && Arc::ptr_eq(&known.submitted.spec, &pod.spec);
+        let is_equal = Arc::ptr_eq(&known.user, &request.user)
+            && Arc::ptr_eq(&known.submitted.spec, &pod.spec);
         if !is_equal
             || *request.namespace != *known.admitted.metadata.namespace()
             || !registry::pod::same_content(&known.submitted, pod)
@@ -91,8 +101,11 @@ impl AdmissionCache {
             return None;
         }
         let pod = Arc::make_mut(pod);
-        (pod.spec, pod.status) = (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
-        pod.set_token_volume([TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat());
+        (pod.spec, pod.status) =
+            (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
+        pod.set_token_volume(
+            [TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat(),
+        );
         let uid = random.uuid();
         pod.metadata = metadata.sibling(&registry::generate_name(prefix, random), &uid, now).into();
         known.ownership = known.ownership.created_again(now);

@@ -1,4 +1,5 @@
-//! CertificateApproval: whoever decides on a signing request needs the verb `approve` on its signer.
+//! CertificateApproval: whoever decides on a signing request needs the verb `approve` on its
+//! signer.
 //!
 //! Source: `plugin/pkg/admission/certificates/approval`.
 
@@ -15,7 +16,13 @@ pub(crate) fn validate_approval(
     let signer = &request.spec.signer_name;
     let whole_domain = format!("{}/*", signer.split('/').next().unwrap_or_default());
     let may_approve = |name: &str| {
-        let attributes = Attributes::resource(&ctx.request.user, "approve", "certificates.k8s.io", "signers", name);
+        let attributes = Attributes::resource(
+            &ctx.request.user,
+            "approve",
+            "certificates.k8s.io",
+            "signers",
+            name,
+        );
         ctx.authorizer.authorize(&attributes, ctx.store).is_ok()
     };
     if may_approve(signer) || may_approve(&whole_domain) {

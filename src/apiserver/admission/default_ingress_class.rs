@@ -18,7 +18,8 @@ pub(super) fn admit(ingress: &mut Ingress, ctx: &AdmissionCtx<'_>) {
         return;
     }
     let classes = lookup_all::<IngressClass>(ctx.store, "");
-    let default = newest_default(classes.iter().map(|class| &class.metadata), &[IS_DEFAULT_ANNOTATION]);
+    let default =
+        newest_default(classes.iter().map(|class| &class.metadata), &[IS_DEFAULT_ANNOTATION]);
     if let Some(name) = default {
         ingress.spec.get_or_insert_default().ingress_class_name = Some(name);
     }

@@ -1,6 +1,7 @@
 //! DefaultStorageClass: a claim that names no class gets the default one, if there is any.
 //!
-//! Source: `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`, `component-helpers/storage/volume`.
+//! Source:
+//! `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`, `component-helpers/storage/volume`.
 
 use podlab_model::Meta;
 use podlab_model::core::PersistentVolumeClaim;
@@ -9,8 +10,10 @@ use podlab_model::storage::StorageClass;
 
 use super::{AdmissionCtx, lookup_all};
 
-const IS_DEFAULT_ANNOTATIONS: [&str; 2] =
-    ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
+const IS_DEFAULT_ANNOTATIONS: [&str; 2] = [
+    "storageclass.kubernetes.io/is-default-class",
+    "storageclass.beta.kubernetes.io/is-default-class",
+];
 
 pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {
     let spec = claim.spec.get_or_insert_default();
@@ -18,7 +21,8 @@ pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {
         return;
     }
     let classes = lookup_all::<StorageClass>(ctx.store, "");
-    spec.storage_class_name = newest_default(classes.iter().map(|class| &class.metadata), &IS_DEFAULT_ANNOTATIONS);
+    spec.storage_class_name =
+        newest_default(classes.iter().map(|class| &class.metadata), &IS_DEFAULT_ANNOTATIONS);
 }
 
 /// The name of the newest default class; ties within one second go to the first by name.
@@ -26,7 +30,8 @@ pub(super) fn newest_default<'a>(
     classes: impl Iterator<Item = &'a ObjectMeta>,
     annotations: &[&str],
 ) -> Option<String> {
-    let is_default = |class: &&ObjectMeta| annotations.iter().any(|one| class.annotation(one) == Some("true"));
+    let is_default =
+        |class: &&ObjectMeta| annotations.iter().any(|one| class.annotation(one) == Some("true"));
     let newest = classes.filter(is_default).min_by(|one, other| {
         let age = other.created_at().cmp(&one.created_at());
         age.then_with(|| one.name().cmp(other.name()))

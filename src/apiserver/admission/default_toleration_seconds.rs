@@ -1,4 +1,5 @@
-//! DefaultTolerationSeconds: adds five-minute tolerations for the not-ready and unreachable taints to Pods that have none.
+//! DefaultTolerationSeconds: adds five-minute tolerations for the not-ready and unreachable taints
+//! to Pods that have none.
 //!
 //! Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 

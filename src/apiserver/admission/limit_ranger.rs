@@ -1,4 +1,5 @@
-//! LimitRanger: applies the defaults of a namespace's LimitRanges, and rejects Pods and claims that violate their constraints.
+//! LimitRanger: applies the defaults of a namespace's LimitRanges, and rejects Pods and claims that
+//! violate their constraints.
 //!
 //! Source: `plugin/pkg/admission/limitranger/admission.go`.
 
@@ -26,7 +27,10 @@ fn items(range: &LimitRange) -> impl Iterator<Item = &LimitRangeItem> {
     range.spec.iter().flat_map(|spec| &spec.limits)
 }
 
-fn items_of_type<'a>(range: &'a LimitRange, type_: &'a str) -> impl Iterator<Item = &'a LimitRangeItem> {
+fn items_of_type<'a>(
+    range: &'a LimitRange,
+    type_: &'a str,
+) -> impl Iterator<Item = &'a LimitRangeItem> {
     items(range).filter(move |item| item.type_ == type_)
 }
 
@@ -67,14 +71,19 @@ fn apply_defaults(
     resources.limits = resources.limits.take().filter(|all| !all.is_empty());
     for (set, field) in [(set_requests, "request"), (set_limits, "limit")] {
         if !set.is_empty() {
-            notes.push(format!("{} {field} for {container_type} {}", set.join(", "), container.name));
+            notes.push(format!(
+                "{} {field} for {container_type} {}",
+                set.join(", "),
+                container.name
+            ));
         }
     }
 }
 
 /// Adds what is missing; returns the names of what was added.
 fn merge(into: &mut ResourceList, from: &ResourceList) -> Vec<String> {
-    let missing: Vec<String> = from.keys().filter(|name| !into.contains_key(*name)).cloned().collect();
+    let missing: Vec<String> =
+        from.keys().filter(|name| !into.contains_key(*name)).cloned().collect();
     for name in &missing {
         into.insert(name.clone(), from[name].clone());
     }
@@ -95,7 +104,8 @@ pub(super) fn validate(object: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Bo
             [one] => one.clone(),
             several => format!("[{}]", several.join(", ")),
         };
-        let kind = if matches!(object, Object::Pod(_)) { Kind::Pod } else { Kind::PersistentVolumeClaim };
+        let kind =
+            if matches!(object, Object::Pod(_)) { Kind::Pod } else { Kind::PersistentVolumeClaim };
         return Err(Box::new(Status::forbidden(kind, display_name(object.meta()), &reason)));
     }
     Ok(())
@@ -105,20 +115,28 @@ fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
     let all = spec.containers.iter().chain(spec.init_containers.iter().flatten());
     for container in all {
         let resources = container.resources.clone().unwrap_or_default();
-        let (requests, limits) = (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
+        let (requests, limits) =
+            (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
         for item in items_of_type(range, "Container") {
             check(item, &requests, &limits, errors);
         }
     }
     for item in items_of_type(range, "Pod") {
-        let total = |pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>| total(spec, pick);
+        let total =
+            |pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>| total(spec, pick);
         check(item, &total(|all| all.requests.as_ref()), &total(|all| all.limits.as_ref()), errors);
     }
 }
 
-/// The Pod's total: the sum over its containers or the largest init container value, whichever is greater.
-fn total(spec: &PodSpec, pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>) -> ResourceList {
-    let amounts = |container: &Container| container.resources.as_ref().and_then(pick).cloned().unwrap_or_default();
+/// The Pod's total: the sum over its containers or the largest init container value, whichever is
+/// greater.
+fn total(
+    spec: &PodSpec,
+    pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>,
+) -> ResourceList {
+    let amounts = |container: &Container| {
+        container.resources.as_ref().and_then(pick).cloned().unwrap_or_default()
+    };
     let mut sums: BTreeMap<String, Quantity> = BTreeMap::new();
     for (name, amount) in spec.containers.iter().flat_map(amounts) {
         let Ok(amount) = Quantity::parse(&amount.0) else { continue };
@@ -132,7 +150,11 @@ fn total(spec: &PodSpec, pick: fn(&core::ResourceRequirements) -> Option<&Resour
 }
 
 fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut Vec<String>) {
-    let requests = claim.spec.as_ref().and_then(|spec| spec.resources.as_ref()?.requests.clone()).unwrap_or_default();
+    let requests = claim
+        .spec
+        .as_ref()
+        .and_then(|spec| spec.resources.as_ref()?.requests.clone())
+        .unwrap_or_default();
     for item in items_of_type(range, "PersistentVolumeClaim") {
         for (name, minimum) in item.min.iter().flatten() {
             check_min(&item.type_, name, minimum, requests.get(name), None, errors);
@@ -150,7 +172,12 @@ fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut V
     }
 }
 
-fn check(item: &LimitRangeItem, requests: &ResourceList, limits: &ResourceList, errors: &mut Vec<String>) {
+fn check(
+    item: &LimitRangeItem,
+    requests: &ResourceList,
+    limits: &ResourceList,
+    errors: &mut Vec<String>,
+) {
     for (name, minimum) in item.min.iter().flatten() {
         check_min(&item.type_, name, minimum, requests.get(name), limits.get(name), errors);
     }
@@ -176,7 +203,9 @@ fn check_min(
         (Some(request), _) if is_less(request, minimum) => {
             errors.push(format!("{prefix}, but request is {}", request.0))
         }
-        (_, Some(limit)) if is_less(limit, minimum) => errors.push(format!("{prefix}, but limit is {}", limit.0)),
+        (_, Some(limit)) if is_less(limit, minimum) => {
+            errors.push(format!("{prefix}, but limit is {}", limit.0))
+        }
         _ => {}
     }
 }
@@ -192,7 +221,9 @@ fn check_max(
     let prefix = format!("maximum {name} usage per {type_} is {}", maximum.0);
     match (request, limit) {
         (_, None) => errors.push(format!("{prefix}.  No limit is specified")),
-        (_, Some(limit)) if is_less(maximum, limit) => errors.push(format!("{prefix}, but limit is {}", limit.0)),
+        (_, Some(limit)) if is_less(maximum, limit) => {
+            errors.push(format!("{prefix}, but limit is {}", limit.0))
+        }
         (Some(request), _) if is_less(maximum, request) => {
             errors.push(format!("{prefix}, but request is {}", request.0))
         }

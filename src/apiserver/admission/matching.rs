@@ -1,4 +1,5 @@
-//! Matches requests against a webhook or policy: rules, namespace and object selectors, and CEL match conditions.
+//! Matches requests against a webhook or policy: rules, namespace and object selectors, and CEL
+//! match conditions.
 //!
 //! Source: `apiserver/pkg/admission/plugin/webhook/predicates`, `.../matchconditions/matcher.go`.
 
@@ -59,14 +60,16 @@ impl Rule<'_> {
     fn matches(&self, attrs: &Attributes<'_>, is_exact: bool) -> bool {
         let has = |list: &[String], value: &str| list.iter().any(|one| one == "*" || one == value);
         let info = attrs.request.kind.info();
-        let is_served = |(group, version): (&str, &str)| has(self.groups, group) && has(self.versions, version);
+        let is_served =
+            |(group, version): (&str, &str)| has(self.groups, group) && has(self.versions, version);
         let is_version = match is_exact {
             true => is_served((info.group, info.version)),
             false => info.served().any(is_served),
         };
         let is_resource = self.resources.iter().any(|wanted| {
             let (resource, subresource) = wanted.split_once('/').unwrap_or((wanted, ""));
-            (resource == "*" || resource == info.plural) && (subresource == "*" || subresource == attrs.subresource())
+            (resource == "*" || resource == info.plural)
+                && (subresource == "*" || subresource == attrs.subresource())
         });
         let is_scope = match self.scope {
             "Namespaced" => attrs.request.kind.is_namespaced(),
@@ -78,16 +81,25 @@ impl Rule<'_> {
     }
 }
 
-pub(super) fn matches_rules(rules: &[RuleWithOperations], policy: Option<&str>, attrs: &Attributes<'_>) -> bool {
+pub(super) fn matches_rules(
+    rules: &[RuleWithOperations],
+    policy: Option<&str>,
+    attrs: &Attributes<'_>,
+) -> bool {
     rules.iter().any(|rule| Rule::from(rule).matches(attrs, policy == Some("Exact")))
 }
 
-pub(super) fn matches_resources(wanted: &MatchResources, attrs: &Attributes<'_>, store: &Store<Stored>) -> bool {
+pub(super) fn matches_resources(
+    wanted: &MatchResources,
+    attrs: &Attributes<'_>,
+    store: &Store<Stored>,
+) -> bool {
     let is_exact = wanted.match_policy.as_deref() == Some("Exact");
     let any = |rules: &Option<Vec<NamedRuleWithOperations>>| {
         rules.iter().flatten().any(|rule| Rule::from(rule).matches(attrs, is_exact))
     };
-    let is_included = wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
+    let is_included =
+        wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
     is_included
         && !any(&wanted.exclude_resource_rules)
         && matches_namespace_selector(wanted.namespace_selector.as_ref(), attrs, store)
@@ -121,19 +133,27 @@ pub(super) fn matches_namespace_selector(
 }
 
 /// Matches if either the new or the old object does.
-pub(super) fn matches_object_selector(wanted: Option<&LabelSelector>, attrs: &Attributes<'_>) -> bool {
+pub(super) fn matches_object_selector(
+    wanted: Option<&LabelSelector>,
+    attrs: &Attributes<'_>,
+) -> bool {
     let Ok(selector) = Selector::from_typed(wanted) else { return false };
     if wanted.is_none() || selector.is_empty() {
         return true;
     }
-    [&attrs.object, &attrs.old].into_iter().any(|value| !value.is_null() && selector.matches(&labels_of(value)))
+    [&attrs.object, &attrs.old]
+        .into_iter()
+        .any(|value| !value.is_null() && selector.matches(&labels_of(value)))
 }
 
 /// Whether every condition is true. A false condition takes precedence over errors in the others.
 ///
 /// # Errors
 /// The evaluation errors, if no condition is false.
-pub(super) fn matches_conditions(conditions: &[MatchCondition], scope: &Scope) -> Result<bool, String> {
+pub(super) fn matches_conditions(
+    conditions: &[MatchCondition],
+    scope: &Scope,
+) -> Result<bool, String> {
     let mut errors = Vec::new();
     for condition in conditions {
         match cel::evaluate_condition(&condition.expression, scope) {
@@ -152,5 +172,8 @@ pub(super) fn matches_conditions(conditions: &[MatchCondition], scope: &Scope) -
 /// The CEL variables `object`, `oldObject` and `request`.
 pub(super) fn cel_scope(attrs: &Attributes<'_>) -> Scope {
     let request = attrs.to_value();
-    Scope::default().with("object", &attrs.object).with("oldObject", &attrs.old).with("request", &request)
+    Scope::default()
+        .with("object", &attrs.object)
+        .with("oldObject", &attrs.old)
+        .with("request", &request)
 }

@@ -1,8 +1,8 @@
-//! The admission chain. Mutating plug-ins run after authorisation and before validation. Validating plug-ins run afterwards,
-//! with ResourceQuota last because it charges for what it admits.
+//! The admission chain. Mutating plug-ins run after authorisation and before validation. Validating
+//! plug-ins run afterwards, with ResourceQuota last because it charges for what it admits.
 //!
-//! Source of the order: `pkg/kubeapiserver/options/plugins.go`. Not modelled: CertificateSigning and
-//! CertificateSubjectRestriction.
+//! Source of the order: `pkg/kubeapiserver/options/plugins.go`. Not modelled: CertificateSigning
+//! and CertificateSubjectRestriction.
 
 mod attributes;
 pub(super) mod cache;
@@ -66,8 +66,13 @@ pub(super) struct AdmissionCtx<'a> {
 }
 
 /// Runs mutating admission for a create, or (with `old`) an update.
-pub(super) fn mutate(object: &mut Object, old: Option<&Object>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let built_in = |object: &mut Object, ctx: &mut AdmissionCtx<'_>| mutate_built_in(object, old, ctx);
+pub(super) fn mutate(
+    object: &mut Object,
+    old: Option<&Object>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
+    let built_in =
+        |object: &mut Object, ctx: &mut AdmissionCtx<'_>| mutate_built_in(object, old, ctx);
     built_in(object, ctx)?;
     if !ctx.has_dynamic_admission() {
         return Ok(());
@@ -76,8 +81,8 @@ pub(super) fn mutate(object: &mut Object, old: Option<&Object>, ctx: &mut Admiss
     webhook::mutate(object, old, ctx, built_in)
 }
 
-/// Policies run before webhooks. If one changes the object, the built-in plug-ins and the policies that request reinvocation
-/// run again.
+/// Policies run before webhooks. If one changes the object, the built-in plug-ins and the policies
+/// that request reinvocation run again.
 fn mutate_by_policies(
     object: &mut Object,
     old: Option<&Object>,
@@ -91,7 +96,11 @@ fn mutate_by_policies(
     Ok(())
 }
 
-fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+fn mutate_built_in(
+    object: &mut Object,
+    old: Option<&Object>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     namespace_lifecycle::admit(object, ctx)?;
     if ctx.request.subresource != Subresource::None {
         return Ok(());
@@ -112,7 +121,9 @@ fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut Admissio
         (Object::Pod(pod), Some(_)) if default_toleration_seconds::is_missing(pod) => {
             default_toleration_seconds::admit(Arc::make_mut(pod));
         }
-        (Object::Ingress(ingress), None) => default_ingress_class::admit(Arc::make_mut(ingress), ctx),
+        (Object::Ingress(ingress), None) => {
+            default_ingress_class::admit(Arc::make_mut(ingress), ctx)
+        }
         (Object::Node(node), None) if ctx.is_fast_start && node.is_ready() => {}
         (Object::Node(node), None) => taint_nodes_by_condition::admit(Arc::make_mut(node)),
         (Object::PersistentVolumeClaim(claim), None) => {
@@ -120,7 +131,9 @@ fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut Admissio
             default_storage_class::admit(claim, ctx);
             storage_object_in_use::admit_claim(claim);
         }
-        (Object::PersistentVolume(volume), None) => storage_object_in_use::admit_volume(Arc::make_mut(volume)),
+        (Object::PersistentVolume(volume), None) => {
+            storage_object_in_use::admit_volume(Arc::make_mut(volume))
+        }
         (Object::PriorityClass(class), _) => priority::validate_class(class, ctx)?,
         _ => {}
     }
@@ -128,7 +141,11 @@ fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut Admissio
 }
 
 /// Runs validating admission, except ResourceQuota, for a create or (with `old`) an update.
-pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate(
+    object: &Object,
+    old: Option<&Object>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     let limit_ranges_apply = match (object, old) {
         (Object::Pod(_), old) => old.is_none() || ctx.request.subresource == Subresource::Resize,
         (Object::PersistentVolumeClaim(_), old) => !old.is_some_and(|old| old.is_terminating()),
@@ -138,7 +155,9 @@ pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut Admissio
         limit_ranger::validate(object, ctx)?;
     }
     pod_security::validate(object, old, ctx)?;
-    if let (Object::PersistentVolumeClaim(claim), Some(Object::PersistentVolumeClaim(old))) = (object, old) {
+    if let (Object::PersistentVolumeClaim(claim), Some(Object::PersistentVolumeClaim(old))) =
+        (object, old)
+    {
         persistent_volume_claim_resize::validate(claim, old, ctx)?;
     }
     if !ctx.has_dynamic_admission() {
@@ -166,7 +185,9 @@ const DYNAMIC_ADMISSION_KINDS: [Kind; 4] = [
 ];
 
 pub(super) fn has_webhooks_or_policies(store: &Store<Stored>) -> bool {
-    DYNAMIC_ADMISSION_KINDS.iter().any(|kind| store.iter(&storage_key::range(*kind, "")).next().is_some())
+    DYNAMIC_ADMISSION_KINDS
+        .iter()
+        .any(|kind| store.iter(&storage_key::range(*kind, "")).next().is_some())
 }
 
 /// Whether a change to this etcd key can affect `has_webhooks_or_policies`.
@@ -181,7 +202,8 @@ impl AdmissionCtx<'_> {
     }
 }
 
-/// Runs validating policies and webhooks for a subresource with its own body type: binding, eviction, scale or a connection.
+/// Runs validating policies and webhooks for a subresource with its own body type: binding,
+/// eviction, scale or a connection.
 pub(super) fn validate_subresource(
     new_and_old: impl FnOnce() -> (serde_json::Value, serde_json::Value),
     old: Option<&Object>,
@@ -199,7 +221,11 @@ pub(super) fn validate_subresource(
 }
 
 /// Validates an in-place Pod resize.
-pub(super) fn validate_resize(object: &Object, old: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate_resize(
+    object: &Object,
+    old: &Object,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     pod_resize_validator::validate(object, old, ctx)
 }
 
@@ -235,7 +261,11 @@ pub(super) fn admit_subresource(
     validate_dynamic(&attrs, Some(old), ctx)
 }
 
-pub(super) fn lookup<R: Resource>(store: &Store<Stored>, namespace: &str, name: &str) -> Option<Arc<R>> {
+pub(super) fn lookup<R: Resource>(
+    store: &Store<Stored>,
+    namespace: &str,
+    name: &str,
+) -> Option<Arc<R>> {
     Stored::read_as(store.get(&storage_key::text(R::KIND, namespace, name))?)
 }
 
@@ -248,7 +278,11 @@ pub(super) fn lookup_all<R: Resource>(store: &Store<Stored>, namespace: &str) ->
 /// The name for error messages: the `generateName` prefix if the name has not been generated yet.
 fn display_name(meta: &podlab_model::metav1::ObjectMeta) -> &str {
     use podlab_model::Meta;
-    if meta.name().is_empty() { meta.generate_name.as_deref().unwrap_or_default() } else { meta.name() }
+    if meta.name().is_empty() {
+        meta.generate_name.as_deref().unwrap_or_default()
+    } else {
+        meta.name()
+    }
 }
 
 fn is_create(request: &Request) -> bool {

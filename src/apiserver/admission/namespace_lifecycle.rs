@@ -1,4 +1,5 @@
-//! NamespaceLifecycle: rejects new objects in a missing or terminating namespace, and the deletion of system namespaces.
+//! NamespaceLifecycle: rejects new objects in a missing or terminating namespace, and the deletion
+//! of system namespaces.
 //!
 //! Source: `apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go`.
 
@@ -33,7 +34,8 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
         return Err(Box::new(terminating_error(object, request)));
     }
     if let Some(cache) = ctx.cache.as_mut().filter(|_| !is_terminating) {
-        let has_quotas = ctx.store.count(&storage_key::range(Kind::ResourceQuota, &request.namespace)) > 0;
+        let has_quotas =
+            ctx.store.count(&storage_key::range(Kind::ResourceQuota, &request.namespace)) > 0;
         cache.active_namespaces.insert(Arc::clone(&request.namespace), has_quotas);
     }
     Ok(())
@@ -50,7 +52,9 @@ pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
 fn terminating_error(object: &Object, request: &Request) -> Status {
     let namespace = &request.namespace;
     let name = if request.name.is_empty() { display_name(object.meta()) } else { &*request.name };
-    let detail = format!("unable to create new content in namespace {namespace} because it is being terminated");
+    let detail = format!(
+        "unable to create new content in namespace {namespace} because it is being terminated"
+    );
     let mut status = Status::forbidden(request.kind, name, &detail);
     if let Some(details) = &mut status.details {
         details.causes.push(FieldCause {

@@ -9,21 +9,33 @@ use podlab_model::resources::{Resources, pod_requests};
 
 use super::{AdmissionCtx, lookup};
 
-pub(super) fn validate(object: &Object, old: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate(
+    object: &Object,
+    old: &Object,
+    ctx: &AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     let Object::Pod(pod) = object else { return Ok(()) };
     let node = pod.node_name();
     if node.is_empty() || object.meta().generation == old.meta().generation {
         return Ok(());
     }
-    let forbidden = |reason: String| Err(Box::new(Status::forbidden(object.kind(), object.name(), &reason)));
+    let forbidden =
+        |reason: String| Err(Box::new(Status::forbidden(object.kind(), object.name(), &reason)));
     let Some(node_object) = lookup::<Node>(ctx.store, "", node) else {
         return forbidden(format!("node {node:?} not found"));
     };
-    let allocatable = Resources::of(node_object.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+    let allocatable =
+        Resources::of(node_object.status.as_ref().and_then(|status| status.allocatable.as_ref()));
     let requested = pod_requests(&pod.spec);
-    let exceeded = ["cpu", "memory"].into_iter().filter(|name| requested.amount(name) > allocatable.amount(name));
+    let exceeded = ["cpu", "memory"]
+        .into_iter()
+        .filter(|name| requested.amount(name) > allocatable.amount(name));
     let details = exceeded.map(|name| {
-        format!("{name}, requested: {}, allocatable: {}", requested.amount(name), allocatable.amount(name))
+        format!(
+            "{name}, requested: {}, allocatable: {}",
+            requested.amount(name),
+            allocatable.amount(name)
+        )
     });
     let details: Vec<String> = details.collect();
     if details.is_empty() {

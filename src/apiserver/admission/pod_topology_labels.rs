@@ -1,4 +1,5 @@
-//! PodTopologyLabels: copies the node's zone and region labels to a bound Pod, where its containers can read them.
+//! PodTopologyLabels: copies the node's zone and region labels to a bound Pod, where its containers
+//! can read them.
 //!
 //! Source: `plugin/pkg/admission/podtopologylabels/admission.go`.
 

@@ -20,13 +20,19 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
             Some(class) => (class.value.unwrap_or(0), class.preemption_policy.clone(), None),
             None => {
                 let reason = format!("no PriorityClass with name {name} was found");
-                return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
+                return Err(Box::new(Status::forbidden(
+                    Kind::Pod,
+                    display_name(&pod.metadata),
+                    &reason,
+                )));
             }
         },
         None => match default_class(ctx) {
-            Some(class) => {
-                (class.value.unwrap_or(0), class.preemption_policy.clone(), Some(class.metadata.name().to_owned()))
-            }
+            Some(class) => (
+                class.value.unwrap_or(0),
+                class.preemption_policy.clone(),
+                Some(class.metadata.name().to_owned()),
+            ),
             None => (0, None, None),
         },
     };
@@ -39,15 +45,21 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
     }
     let spec = pod.spec_mut();
     spec.priority = Some(value);
-    spec.preemption_policy.get_or_insert_with(|| policy.unwrap_or_else(|| DEFAULT_PREEMPTION_POLICY.into()));
+    spec.preemption_policy
+        .get_or_insert_with(|| policy.unwrap_or_else(|| DEFAULT_PREEMPTION_POLICY.into()));
     if class.is_some() {
         spec.priority_class_name = class;
     }
     Ok(())
 }
 
-pub(super) fn validate_class(class: &PriorityClass, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    if class.global_default != Some(true) || !matches!(ctx.request.verb, Verb::Create | Verb::Update | Verb::Patch) {
+pub(super) fn validate_class(
+    class: &PriorityClass,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
+    if class.global_default != Some(true)
+        || !matches!(ctx.request.verb, Verb::Create | Verb::Update | Verb::Patch)
+    {
         return Ok(());
     }
     match default_class(ctx).filter(|default| default.metadata.name() != class.metadata.name()) {
@@ -74,5 +86,8 @@ pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
 /// The default class; of several the one with the lowest value.
 fn default_class(ctx: &AdmissionCtx<'_>) -> Option<std::sync::Arc<PriorityClass>> {
     let classes = lookup_all::<PriorityClass>(ctx.store, "");
-    classes.into_iter().filter(|class| class.global_default == Some(true)).min_by_key(|class| class.value.unwrap_or(0))
+    classes
+        .into_iter()
+        .filter(|class| class.global_default == Some(true))
+        .min_by_key(|class| class.value.unwrap_or(0))
 }

@@ -1,6 +1,7 @@
 //! ResourceQuota scopes, which select the objects that a quota counts.
 //!
-//! Source: `pkg/quota/v1/evaluator/core/{pods,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic/evaluator.go`.
+//! Source:
+//! `pkg/quota/v1/evaluator/core/{pods,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic/evaluator.go`.
 
 use podlab_model::core::{PersistentVolumeClaim, PodAffinityTerm, ResourceQuota};
 use podlab_model::{Object, Pod};
@@ -16,8 +17,10 @@ struct Scope<'a> {
 #[must_use]
 pub fn applies(quota: &ResourceQuota, object: &Object) -> bool {
     let Some(spec) = &quota.spec else { return true };
-    let plain = spec.scopes.iter().flatten().map(|name| Scope { name, operator: "Exists", values: &[] });
-    let selected = spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
+    let plain =
+        spec.scopes.iter().flatten().map(|name| Scope { name, operator: "Exists", values: &[] });
+    let selected =
+        spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
     let selected = selected.map(|one| Scope {
         name: &one.scope_name,
         operator: &one.operator,
@@ -39,7 +42,8 @@ impl Scope<'_> {
             "NotTerminating" => !has_deadline,
             "BestEffort" => is_best_effort,
             "NotBestEffort" => !is_best_effort,
-            "PriorityClass" => self.selects(pod.spec.priority_class_name.as_deref().filter(|name| !name.is_empty())),
+            "PriorityClass" => self
+                .selects(pod.spec.priority_class_name.as_deref().filter(|name| !name.is_empty())),
             "CrossNamespacePodAffinity" => uses_cross_namespace_affinity(pod),
             _ => false,
         }
@@ -50,12 +54,19 @@ impl Scope<'_> {
         if self.name != "VolumeAttributesClass" {
             return false;
         }
-        let desired = claim.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_deref());
+        let desired =
+            claim.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_deref());
         let status = claim.status.as_ref();
-        let current = status.and_then(|status| status.current_volume_attributes_class_name.as_deref());
-        let target = status
-            .and_then(|status| status.modify_volume_status.as_ref()?.target_volume_attributes_class_name.as_deref());
-        let mut names = [desired, current, target].into_iter().flatten().filter(|name| !name.is_empty()).peekable();
+        let current =
+            status.and_then(|status| status.current_volume_attributes_class_name.as_deref());
+        let target = status.and_then(|status| {
+            status.modify_volume_status.as_ref()?.target_volume_attributes_class_name.as_deref()
+        });
+        let mut names = [desired, current, target]
+            .into_iter()
+            .flatten()
+            .filter(|name| !name.is_empty())
+            .peekable();
         if names.peek().is_none() {
             return self.selects(None);
         }
@@ -77,18 +88,26 @@ impl Scope<'_> {
 fn uses_cross_namespace_affinity(pod: &Pod) -> bool {
     let Some(affinity) = &pod.spec.affinity else { return false };
     let is_cross_namespace = |term: &PodAffinityTerm| {
-        term.namespaces.as_ref().is_some_and(|names| !names.is_empty()) || term.namespace_selector.is_some()
+        term.namespaces.as_ref().is_some_and(|names| !names.is_empty())
+            || term.namespace_selector.is_some()
     };
     let pod_affinity = affinity.pod_affinity.as_ref();
     let anti_affinity = affinity.pod_anti_affinity.as_ref();
-    let required =
-        pod_affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref()).into_iter();
-    let required_anti =
-        anti_affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref()).into_iter();
-    let preferred =
-        pod_affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()).into_iter();
-    let preferred_anti =
-        anti_affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()).into_iter();
+    let required = pod_affinity
+        .and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref())
+        .into_iter();
+    let required_anti = anti_affinity
+        .and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref())
+        .into_iter();
+    let preferred = pod_affinity
+        .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
+        .into_iter();
+    let preferred_anti = anti_affinity
+        .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
+        .into_iter();
     required.chain(required_anti).flatten().any(is_cross_namespace)
-        || preferred.chain(preferred_anti).flatten().any(|one| is_cross_namespace(&one.pod_affinity_term))
+        || preferred
+            .chain(preferred_anti)
+            .flatten()
+            .any(|one| is_cross_namespace(&one.pod_affinity_term))
 }

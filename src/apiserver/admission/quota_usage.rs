@@ -1,10 +1,13 @@
 //! Quota evaluators: the resource usage of an object. The quota controller uses them too.
 //!
-//! Source: `pkg/quota/v1/evaluator/core/{pods,services,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic`.
+//! Source:
+//! `pkg/quota/v1/evaluator/core/{pods,services,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic`.
 
 use std::collections::BTreeMap;
 
-use podlab_model::core::{Container, PersistentVolumeClaim, PodSpec, ResourceRequirements, Service};
+use podlab_model::core::{
+    Container, PersistentVolumeClaim, PodSpec, ResourceRequirements, Service,
+};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Object, Pod, Quantity};
 
@@ -52,7 +55,9 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
     usage.insert("pods".into(), Quantity::from_value(1));
     let (requests, limits) = pod_resources(&pod.spec);
     for (resource, amount) in requests {
-        if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage") || resource.starts_with("hugepages-") {
+        if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage")
+            || resource.starts_with("hugepages-")
+        {
             usage.insert(resource.clone(), amount);
         }
         usage.insert(format!("requests.{resource}"), amount);
@@ -62,7 +67,8 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
     }
 }
 
-/// Requests and limits of a whole Pod: its containers together, or the largest init container if that is more.
+/// Requests and limits of a whole Pod: its containers together, or the largest init container if
+/// that is more.
 fn pod_resources(spec: &PodSpec) -> (Usage, Usage) {
     let (mut requests, mut limits) = (Usage::new(), Usage::new());
     for container in &spec.containers {
@@ -105,7 +111,9 @@ fn container_quantities(
 }
 
 fn parse_quantities(map: Option<&BTreeMap<String, WireQuantity>>) -> Usage {
-    let read = |(name, amount): (&String, &WireQuantity)| Some((name.clone(), Quantity::parse(&amount.0).ok()?));
+    let read = |(name, amount): (&String, &WireQuantity)| {
+        Some((name.clone(), Quantity::parse(&amount.0).ok()?))
+    };
     map.into_iter().flatten().filter_map(read).collect()
 }
 
@@ -117,7 +125,10 @@ fn add_all(usage: &mut Usage, more: Usage) {
 
 fn max_into(usage: &mut Usage, other: &Usage) {
     for (resource, amount) in other {
-        usage.entry(resource.clone()).and_modify(|most| *most = (*most).max(*amount)).or_insert(*amount);
+        usage
+            .entry(resource.clone())
+            .and_modify(|most| *most = (*most).max(*amount))
+            .or_insert(*amount);
     }
 }
 
@@ -132,7 +143,8 @@ fn service_usage(service: &Service, usage: &mut Usage) {
 
 fn claim_usage(claim: &PersistentVolumeClaim, usage: &mut Usage) {
     let Some(spec) = &claim.spec else { return };
-    let requested = parse_quantities(spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()));
+    let requested =
+        parse_quantities(spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()));
     let storage = requested.get("storage").copied();
     if let Some(storage) = storage {
         usage.insert("requests.storage".into(), storage);

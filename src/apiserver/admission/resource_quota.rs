@@ -1,5 +1,6 @@
-//! ResourceQuota, the last plug-in. Before an object is stored, it increases `status.used` of every matching quota by
-//! compare-and-swap. If the write then fails, the quota controller's recount removes the excess.
+//! ResourceQuota, the last plug-in. Before an object is stored, it increases `status.used` of every
+//! matching quota by compare-and-swap. If the write then fails, the quota controller's recount
+//! removes the excess.
 //!
 //! Source: `apiserver/pkg/admission/plugin/resourcequota/controller.go`.
 
@@ -22,8 +23,13 @@ pub struct Charge {
     pub delta: Usage,
 }
 
-/// Computes the charges of a write against the quotas of its namespace, or the reason for rejecting it.
-pub(crate) fn charges(object: &Object, old: Option<&Object>, ctx: &AdmissionCtx<'_>) -> Result<Vec<Charge>, String> {
+/// Computes the charges of a write against the quotas of its namespace, or the reason for rejecting
+/// it.
+pub(crate) fn charges(
+    object: &Object,
+    old: Option<&Object>,
+    ctx: &AdmissionCtx<'_>,
+) -> Result<Vec<Charge>, String> {
     // Source: `ignoredResources` of `pkg/quota/v1/install/registry.go`.
     if object.kind() == Kind::Event
         || ctx.cache.as_ref().is_some_and(|cache| cache.lacks_quotas(&ctx.request.namespace))
@@ -41,7 +47,8 @@ pub(crate) fn charges(object: &Object, old: Option<&Object>, ctx: &AdmissionCtx<
         let hard = quota.status.as_ref().and_then(|status| status.hard.as_ref());
         let Some(hard) = hard.filter(|hard| !hard.is_empty()) else {
             if limits_any(quota, &usage) {
-                let resources = limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
+                let resources =
+                    limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
                 let names: Vec<_> = resources.keys().map(String::as_str).collect();
                 return Err(format!(
                     "status unknown for quota: {}, resources: {}",
@@ -72,7 +79,10 @@ pub(crate) fn charges(object: &Object, old: Option<&Object>, ctx: &AdmissionCtx<
 ///
 /// # Errors
 /// `exceeded quota: …`.
-pub(crate) fn apply_charge(quota: &ResourceQuota, charge: &Charge) -> Result<ResourceQuota, String> {
+pub(crate) fn apply_charge(
+    quota: &ResourceQuota,
+    charge: &Charge,
+) -> Result<ResourceQuota, String> {
     let mut charged = quota.clone();
     let status = charged.status.get_or_insert_default();
     let hard = status.hard.clone().unwrap_or_default();
@@ -109,19 +119,31 @@ fn amount(map: &BTreeMap<String, WireQuantity>, resource: &str) -> Option<Quanti
 
 fn limited_usage(hard: Option<&BTreeMap<String, WireQuantity>>, usage: &Usage) -> Usage {
     let is_limited = |resource: &String| hard.is_some_and(|hard| hard.contains_key(resource));
-    usage.iter().filter(|(resource, _)| is_limited(resource)).map(|(name, amount)| (name.clone(), *amount)).collect()
+    usage
+        .iter()
+        .filter(|(resource, _)| is_limited(resource))
+        .map(|(name, amount)| (name.clone(), *amount))
+        .collect()
 }
 
 fn limits_any(quota: &ResourceQuota, usage: &Usage) -> bool {
     !limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), usage).is_empty()
 }
 
-/// A quota on requests or limits requires every container to specify them. Source: `podEvaluator.Constraints`.
-fn check_required(quota: &ResourceQuota, hard: &BTreeMap<String, WireQuantity>, object: &Object) -> Result<(), String> {
+/// A quota on requests or limits requires every container to specify them. Source:
+/// `podEvaluator.Constraints`.
+fn check_required(
+    quota: &ResourceQuota,
+    hard: &BTreeMap<String, WireQuantity>,
+    object: &Object,
+) -> Result<(), String> {
     let Object::Pod(pod) = object else { return Ok(()) };
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for container in pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()) {
-        for resource in hard.keys().filter(|resource| must_be_specified(resource) && !specifies(container, resource)) {
+        for resource in hard
+            .keys()
+            .filter(|resource| must_be_specified(resource) && !specifies(container, resource))
+        {
             missing.entry(resource).or_default().push(&container.name);
         }
     }
@@ -137,7 +159,10 @@ fn check_required(quota: &ResourceQuota, hard: &BTreeMap<String, WireQuantity>, 
 }
 
 fn must_be_specified(resource: &str) -> bool {
-    matches!(resource, "cpu" | "memory" | "requests.cpu" | "requests.memory" | "limits.cpu" | "limits.memory")
+    matches!(
+        resource,
+        "cpu" | "memory" | "requests.cpu" | "requests.memory" | "limits.cpu" | "limits.memory"
+    )
 }
 
 fn specifies(container: &Container, resource: &str) -> bool {

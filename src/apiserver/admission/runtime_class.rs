@@ -8,14 +8,20 @@ use podlab_model::{Kind, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
 
-const OVERHEAD_MISMATCH: &str = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
-const UNEXPECTED_OVERHEAD: &str = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
+const OVERHEAD_MISMATCH: &str =
+    "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+const UNEXPECTED_OVERHEAD: &str =
+    "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     let name = display_name(&pod.metadata).to_owned();
     let forbidden = |reason: &str| Box::new(Status::forbidden(Kind::Pod, &name, reason));
     let Some(class) = pod.spec.runtime_class_name.clone().filter(|class| !class.is_empty()) else {
-        return if pod.spec.overhead.is_some() { Err(forbidden(UNEXPECTED_OVERHEAD)) } else { Ok(()) };
+        return if pod.spec.overhead.is_some() {
+            Err(forbidden(UNEXPECTED_OVERHEAD))
+        } else {
+            Ok(())
+        };
     };
     let Some(class) = lookup::<RuntimeClass>(ctx.store, "", &class) else {
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));

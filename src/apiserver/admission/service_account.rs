@@ -1,4 +1,5 @@
-//! ServiceAccount: defaults a Pod's ServiceAccount and mounts a projected API token into its containers.
+//! ServiceAccount: defaults a Pod's ServiceAccount and mounts a projected API token into its
+//! containers.
 //!
 //! Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 
@@ -6,9 +7,9 @@ use crate::request::Request;
 use crate::status::{Reason, Status};
 use podlab_engine::Stream;
 use podlab_model::core::{
-    ConfigMapProjection, Container, DownwardAPIProjection, DownwardAPIVolumeFile, KeyToPath, ObjectFieldSelector,
-    PodSpec, ProjectedVolumeSource, ServiceAccount, ServiceAccountTokenProjection, Volume, VolumeMount,
-    VolumeProjection,
+    ConfigMapProjection, Container, DownwardAPIProjection, DownwardAPIVolumeFile, KeyToPath,
+    ObjectFieldSelector, PodSpec, ProjectedVolumeSource, ServiceAccount,
+    ServiceAccountTokenProjection, Volume, VolumeMount, VolumeProjection,
 };
 use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
 use podlab_model::{Kind, Meta, Pod};
@@ -18,14 +19,20 @@ use super::{AdmissionCtx, display_name, lookup};
 const DEFAULT: &str = "default";
 /// Source: `DefaultAPITokenMountPath`.
 const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// The odd value distinguishes automounted tokens from others. Source: `serviceaccount.WarnOnlyBoundTokenExpirationPeriod`.
+/// The odd value distinguishes automounted tokens from others. Source:
+/// `serviceaccount.WarnOnlyBoundTokenExpirationPeriod`.
 const TOKEN_SECONDS: i64 = 60 * 60 + 7;
 /// File mode in the token volume. Source: `ProjectedVolumeSourceDefaultMode`.
 const MODE: i32 = 0o644;
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let is_mirror = pod.metadata.common().annotations.as_ref().is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
+    let is_mirror = pod
+        .metadata
+        .common()
+        .annotations
+        .as_ref()
+        .is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
     if is_mirror {
         return Ok(());
     }
@@ -37,8 +44,9 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
     spec.service_account_name = Some(name.clone());
     spec.service_account = Some(name.clone());
     let Some(account) = lookup::<ServiceAccount>(ctx.store, namespace, &name) else {
-        let reason =
-            format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found");
+        let reason = format!(
+            "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found"
+        );
         return Err(Box::new(Status::forbidden(Kind::Pod, &pod_name, &reason)));
     };
     if should_automount(spec, &account) {
@@ -46,13 +54,16 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         pod.extract_token_volume();
     }
     let spec = pod.spec_mut();
-    if spec.image_pull_secrets.as_ref().is_none_or(Vec::is_empty) && account.image_pull_secrets.is_some() {
+    if spec.image_pull_secrets.as_ref().is_none_or(Vec::is_empty)
+        && account.image_pull_secrets.is_some()
+    {
         spec.image_pull_secrets.clone_from(&account.image_pull_secrets);
     }
     Ok(())
 }
 
-/// Whether a Pod was rejected because the `default` ServiceAccount does not exist yet, which is worth a retry.
+/// Whether a Pod was rejected because the `default` ServiceAccount does not exist yet, which is
+/// worth a retry.
 pub(crate) fn is_default_missing(request: &Request, status: &Status) -> bool {
     request.kind == Kind::Pod
         && status.is(Reason::Forbidden)
@@ -64,11 +75,14 @@ fn should_automount(spec: &PodSpec, account: &ServiceAccount) -> bool {
 }
 
 fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
-    let is_token_volume = |volume: &&Volume| volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some();
-    let existing = spec.volumes.iter().flatten().find(is_token_volume).map(|volume| volume.name.clone());
-    let name = existing
-        .clone()
-        .unwrap_or_else(|| format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)));
+    let is_token_volume = |volume: &&Volume| {
+        volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some()
+    };
+    let existing =
+        spec.volumes.iter().flatten().find(is_token_volume).map(|volume| volume.name.clone());
+    let name = existing.clone().unwrap_or_else(|| {
+        format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH))
+    });
     let mut used = false;
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
         used |= mount(container, &name);
@@ -102,15 +116,22 @@ fn token_volume(name: String) -> Volume {
         expiration_seconds: Some(TOKEN_SECONDS),
         ..ServiceAccountTokenProjection::default()
     };
-    let certificate = KeyToPath { key: "ca.crt".into(), path: "ca.crt".into(), ..KeyToPath::default() };
+    let certificate =
+        KeyToPath { key: "ca.crt".into(), path: "ca.crt".into(), ..KeyToPath::default() };
     let roots = ConfigMapProjection {
         name: "kube-root-ca.crt".into(),
         items: Some(vec![certificate]),
         ..ConfigMapProjection::default()
     };
-    let field = ObjectFieldSelector { api_version: Some("v1".into()), field_path: "metadata.namespace".into() };
-    let file =
-        DownwardAPIVolumeFile { path: "namespace".into(), field_ref: Some(field), ..DownwardAPIVolumeFile::default() };
+    let field = ObjectFieldSelector {
+        api_version: Some("v1".into()),
+        field_path: "metadata.namespace".into(),
+    };
+    let file = DownwardAPIVolumeFile {
+        path: "namespace".into(),
+        field_ref: Some(field),
+        ..DownwardAPIVolumeFile::default()
+    };
     let sources = vec![
         VolumeProjection { service_account_token: Some(token), ..VolumeProjection::default() },
         VolumeProjection { config_map: Some(roots), ..VolumeProjection::default() },

@@ -1,4 +1,5 @@
-//! StorageObjectInUseProtection: adds finalizers that keep claims and volumes from being removed while in use.
+//! StorageObjectInUseProtection: adds finalizers that keep claims and volumes from being removed
+//! while in use.
 //!
 //! Source: `plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go`.
 

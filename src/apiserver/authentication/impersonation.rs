@@ -1,10 +1,11 @@
 //! User impersonation (`--as`, `--as-group`).
 //!
-//! Source: `apiserver/pkg/endpoints/filters/impersonation/{constrained_impersonation,mode}.go`. Since v1.36 there are
-//! constrained modes besides the verb `impersonate`: `impersonate:user-info` and similar verbs, combined with
-//! `impersonate-on:…`, allow impersonation for certain requests only. Every mode is tried; if none allows the request, the
-//! first error is returned.
-//! **Not modelled:** `impersonate:associated-node`, and the wildcard checks for many groups at once.
+//! Source: `apiserver/pkg/endpoints/filters/impersonation/{constrained_impersonation,mode}.go`.
+//! Since v1.36 there are constrained modes besides the verb `impersonate`: `impersonate:user-info`
+//! and similar verbs, combined with `impersonate-on:…`, allow impersonation for certain requests
+//! only. Every mode is tried; if none allows the request, the first error is returned.
+//! **Not modelled:** `impersonate:associated-node`, and the wildcard checks for many groups at
+//! once.
 
 use std::sync::Arc;
 
@@ -37,7 +38,8 @@ pub(crate) fn impersonate(
     Err(first_error.unwrap_or_else(|| request_attrs.forbidden("")))
 }
 
-/// Empty for a node or ServiceAccount with groups, a UID or extras, which no constrained mode covers.
+/// Empty for a node or ServiceAccount with groups, a UID or extras, which no constrained mode
+/// covers.
 fn constrained_mode(target: &User) -> &'static str {
     let only_name = target.groups.is_empty() && target.uid.is_empty() && target.extra.is_empty();
     if target.name.starts_with("system:node:") {
@@ -71,9 +73,16 @@ impl ModeCheck<'_> {
         let group = if self.mode.is_empty() { "" } else { GROUP };
         for one in &self.target.groups {
             if !self.mode.is_empty() && **one == *User::MASTERS {
-                let attributes =
-                    Attributes::resource(self.request_attrs.user, "impersonate:user-info", GROUP, "groups", one);
-                return Err(attributes.forbidden("impersonating the system:masters group is not allowed"));
+                let attributes = Attributes::resource(
+                    self.request_attrs.user,
+                    "impersonate:user-info",
+                    GROUP,
+                    "groups",
+                    one,
+                );
+                return Err(
+                    attributes.forbidden("impersonating the system:masters group is not allowed")
+                );
             }
             self.authorize(group, "groups", "", one)?;
         }
@@ -92,14 +101,22 @@ impl ModeCheck<'_> {
             }
             return self.authorize_in(group, "serviceaccounts", "", namespace, name);
         }
-        if let Some(node) = self.target.name.strip_prefix("system:node:").filter(|_| !self.mode.is_empty()) {
+        if let Some(node) =
+            self.target.name.strip_prefix("system:node:").filter(|_| !self.mode.is_empty())
+        {
             user.groups = vec!["system:nodes".into()];
             return self.authorize(group, "nodes", "", node);
         }
         self.authorize(group, "users", "", &self.target.name)
     }
 
-    fn authorize(&self, group: &str, resource: &str, subresource: &str, name: &str) -> Result<(), Box<Status>> {
+    fn authorize(
+        &self,
+        group: &str,
+        resource: &str,
+        subresource: &str,
+        name: &str,
+    ) -> Result<(), Box<Status>> {
         self.authorize_in(group, resource, subresource, "", name)
     }
 
@@ -113,7 +130,8 @@ impl ModeCheck<'_> {
     ) -> Result<(), Box<Status>> {
         let colon = if self.mode.is_empty() { "" } else { ":" };
         let verb = format!("impersonate{colon}{}", self.mode);
-        let attributes = Attributes::resource(self.request_attrs.user, &verb, group, resource, name);
+        let attributes =
+            Attributes::resource(self.request_attrs.user, &verb, group, resource, name);
         (self.authorizer)(&Attributes { subresource, namespace, ..attributes })
     }
 }

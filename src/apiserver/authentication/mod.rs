@@ -1,5 +1,6 @@
-//! Authentication. Components and kubectl use credentials issued by the cluster, so their connection already identifies the
-//! user. Other bearer tokens are verified here. [`impersonation`] is applied afterwards.
+//! Authentication. Components and kubectl use credentials issued by the cluster, so their
+//! connection already identifies the user. Other bearer tokens are verified here. [`impersonation`]
+//! is applied afterwards.
 //!
 //! Reading order: [`service_account`], [`tokens`], [`token_file`], [`impersonation`].
 
@@ -44,6 +45,7 @@ pub(super) fn authenticate(
     if let Some(user) = bearer.and_then(|token| options.token_file.user(token)) {
         return Ok(Arc::clone(user));
     }
-    let found = bearer.and_then(|token| tokens.authenticate(token, &[ISSUER.to_owned()], store, now).ok());
+    let found =
+        bearer.and_then(|token| tokens.authenticate(token, &[ISSUER.to_owned()], store, now).ok());
     found.map(|(user, _)| Arc::new(user)).ok_or_else(|| Box::new(Status::unauthorized()))
 }

@@ -18,7 +18,8 @@ fn token(server: &mut Standalone, spec: Value) -> Result<String, String> {
 
 fn whoami(server: &mut Standalone, token: &str) -> String {
     let unidentified = Arc::new(User::default());
-    let mut request = Request::new(&unidentified, &"curl".into(), Verb::Create, Kind::SelfSubjectReview, "");
+    let mut request =
+        Request::new(&unidentified, &"curl".into(), Verb::Create, Kind::SelfSubjectReview, "");
     request.bearer = Some(token.into());
     let review = Object::empty(Kind::SelfSubjectReview);
     match server.call(request.body(Body::Object(review))) {

@@ -26,7 +26,10 @@ impl TokenFile {
             let listed = rest.iter().take(1).flat_map(|groups| groups.split(','));
             let groups: Vec<&str> = listed.chain([User::AUTHENTICATED]).collect();
             if !token.is_empty() {
-                users.insert((*token).to_owned(), Arc::new(User { uid: (*uid).into(), ..User::new(name, &groups) }));
+                users.insert(
+                    (*token).to_owned(),
+                    Arc::new(User { uid: (*uid).into(), ..User::new(name, &groups) }),
+                );
             }
         }
         Ok(Self { users })

@@ -1,4 +1,5 @@
-//! Issues and verifies ServiceAccount tokens. A token is valid only while its account and its bound object exist.
+//! Issues and verifies ServiceAccount tokens. A token is valid only while its account and its bound
+//! object exist.
 //!
 //! Source: `pkg/registry/core/serviceaccount/storage/token.go`, `pkg/serviceaccount/claims.go`.
 
@@ -13,7 +14,9 @@ use podlab_engine::{SimDuration, SimTime, Stream};
 use podlab_etcd::Store;
 use podlab_model::authentication::{BoundObjectReference, TokenRequest, TokenRequestStatus};
 use podlab_model::core::Secret;
-use podlab_model::jwt::{AUTOMOUNT_TTL_SECONDS, EXTENDED_TTL_SECONDS, Key, LEGACY_CLAIMS, LEGACY_ISSUER};
+use podlab_model::jwt::{
+    AUTOMOUNT_TTL_SECONDS, EXTENDED_TTL_SECONDS, Key, LEGACY_CLAIMS, LEGACY_ISSUER,
+};
 use podlab_model::{Kind, Meta, Object, Pod, Resource, time};
 
 use super::ISSUER;
@@ -54,8 +57,11 @@ impl Tokens {
         let ttl = *spec.expiration_seconds.get_or_insert(DEFAULT_TTL_SECONDS);
         validate_ttl(ttl)?;
         let account = find(Kind::ServiceAccount, &request.namespace, &request.name, store)?;
-        let bound =
-            spec.bound_object_ref.as_mut().map(|bound| BoundObject::resolve(bound, request, store)).transpose()?;
+        let bound = spec
+            .bound_object_ref
+            .as_mut()
+            .map(|bound| BoundObject::resolve(bound, request, store))
+            .transpose()?;
         if spec.audiences.as_ref().is_none_or(Vec::is_empty) {
             spec.audiences = Some(vec![ISSUER.to_owned()]);
         }
@@ -135,10 +141,18 @@ fn decode_request(request: &Request) -> Result<TokenRequest, Box<Status>> {
 fn validate_ttl(ttl: i64) -> Result<(), Box<Status>> {
     let mut errors = Errors::default();
     if ttl < TTL_SECONDS_MIN {
-        errors.invalid("spec.expirationSeconds", ttl, "may not specify a duration less than 10 minutes");
+        errors.invalid(
+            "spec.expirationSeconds",
+            ttl,
+            "may not specify a duration less than 10 minutes",
+        );
     }
     if ttl > TTL_SECONDS_MAX {
-        errors.invalid("spec.expirationSeconds", ttl, "may not specify a duration larger than 2^32 seconds");
+        errors.invalid(
+            "spec.expirationSeconds",
+            ttl,
+            "may not specify a duration larger than 2^32 seconds",
+        );
     }
     if errors.is_empty() {
         Ok(())
@@ -147,9 +161,16 @@ fn validate_ttl(ttl: i64) -> Result<(), Box<Status>> {
     }
 }
 
-fn find(kind: Kind, namespace: &str, name: &str, store: &Store<Stored>) -> Result<Object, Box<Status>> {
+fn find(
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+    store: &Store<Stored>,
+) -> Result<Object, Box<Status>> {
     let entry = store.get(&storage_key::for_object(kind, namespace, name));
-    entry.and_then(|entry| Stored::read(entry)).ok_or_else(|| Box::new(Status::not_found(kind, name)))
+    entry
+        .and_then(|entry| Stored::read(entry))
+        .ok_or_else(|| Box::new(Status::not_found(kind, name)))
 }
 
 /// The object whose deletion invalidates a token.
@@ -169,8 +190,12 @@ impl BoundObject {
             Some("Secret") => (Kind::Secret, "secret"),
             Some("Node") => (Kind::Node, "node"),
             other => {
-                let (version, kind) = (reference.api_version.as_deref().unwrap_or_default(), other.unwrap_or_default());
-                let message = format!("cannot bind token to object of type /{version}, Kind={kind}");
+                let (version, kind) = (
+                    reference.api_version.as_deref().unwrap_or_default(),
+                    other.unwrap_or_default(),
+                );
+                let message =
+                    format!("cannot bind token to object of type /{version}, Kind={kind}");
                 return Err(Box::new(Status::bad_request(message)));
             }
         };
@@ -187,7 +212,9 @@ impl BoundObject {
             }
         }
         let uid = object.uid();
-        if let Some(given) = reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid) {
+        if let Some(given) =
+            reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid)
+        {
             let reason = format!(
                 "the UID in the bound object reference ({given}) does not match the UID in record. The object might have been \
                  deleted and then recreated"
@@ -231,10 +258,15 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     }
     let mut groups = groups_of(&namespace);
     groups.push(User::AUTHENTICATED.into());
-    let mut user =
-        User { name: user_name(&namespace, &name).into(), groups, uid: uid.as_str().into(), ..User::default() };
-    let mut add_extra =
-        |key: &str, value: &str| drop(user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]));
+    let mut user = User {
+        name: user_name(&namespace, &name).into(),
+        groups,
+        uid: uid.as_str().into(),
+        ..User::default()
+    };
+    let mut add_extra = |key: &str, value: &str| {
+        drop(user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]))
+    };
     add_extra("credential-id", &format!("JTI={}", text(&claims["jti"])));
     for (field, kind) in [("pod", Kind::Pod), ("secret", Kind::Secret), ("node", Kind::Node)] {
         let (name, uid) = (text(&private[field]["name"]), text(&private[field]["uid"]));
@@ -256,9 +288,11 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
 
 /// The user of a Secret-based token, which is valid only while the Secret contains it.
 fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<User, String> {
-    let [namespace, secret, name, uid] = LEGACY_CLAIMS.map(|claim| claims[claim].as_str().unwrap_or_default());
+    let [namespace, secret, name, uid] =
+        LEGACY_CLAIMS.map(|claim| claims[claim].as_str().unwrap_or_default());
     let secret = find(Kind::Secret, namespace, secret, store).ok();
-    let secret = secret.as_ref().and_then(Secret::of).filter(|secret| !secret.metadata.is_terminating());
+    let secret =
+        secret.as_ref().and_then(Secret::of).filter(|secret| !secret.metadata.is_terminating());
     let stored = secret.and_then(|secret| secret.data.as_ref()?.get("token"));
     if stored.is_none_or(|stored| stored.0 != token.as_bytes()) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
@@ -274,6 +308,7 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
 
 /// `["a" "b"]`, as Go prints lists.
 fn go_list(texts: &Value) -> String {
-    let texts: Vec<String> = texts.as_array().into_iter().flatten().map(ToString::to_string).collect();
+    let texts: Vec<String> =
+        texts.as_array().into_iter().flatten().map(ToString::to_string).collect();
     format!("[{}]", texts.join(" "))
 }

@@ -34,15 +34,19 @@ struct Line {
 impl Policy {
     pub(crate) fn parse(path: &str, text: &str) -> Result<Self, String> {
         let numbered = (1_u64..).zip(text.lines().map(str::trim));
-        let lines = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).map(|(number, line)| {
-            Line::parse(line)
-                .map_err(|error| format!("error reading policy file {path}, line {number}: {line}: {error}"))
-        });
+        let lines = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).map(
+            |(number, line)| {
+                Line::parse(line).map_err(|error| {
+                    format!("error reading policy file {path}, line {number}: {line}: {error}")
+                })
+            },
+        );
         Ok(Self { lines: lines.collect::<Result<_, _>>()? })
     }
 
     pub(super) fn decide(&self, attributes: &Attributes<'_>) -> (Decision, String) {
-        if self.lines.iter().any(|line| line.applies_to(attributes.user) && line.covers(attributes)) {
+        if self.lines.iter().any(|line| line.applies_to(attributes.user) && line.covers(attributes))
+        {
             (Decision::Allow, String::new())
         } else {
             (Decision::NoOpinion, "No policy matched.".into())
@@ -51,7 +55,10 @@ impl Policy {
 
     /// For `kubectl auth can-i --list`.
     pub(crate) fn rules_for(&self, user: &User, namespace: &str) -> Vec<PolicyRule> {
-        let lines = self.lines.iter().filter(|line| line.applies_to(user) && matches(&line.namespace, namespace));
+        let lines = self
+            .lines
+            .iter()
+            .filter(|line| line.applies_to(user) && matches(&line.namespace, namespace));
         lines.map(Line::to_rule).collect()
     }
 }
@@ -59,14 +66,24 @@ impl Policy {
 impl Line {
     fn parse(text: &str) -> Result<Self, String> {
         let value: Value = serde_json::from_str(text).map_err(|error| {
-            format!("couldn't get version/kind; json parse error: {}", json_error::describe(text, &error).1)
+            format!(
+                "couldn't get version/kind; json parse error: {}",
+                json_error::describe(text, &error).1
+            )
         })?;
         let decode = |value: &Value| Self::deserialize(value).map_err(|error| error.to_string());
-        let mut line = match (value["apiVersion"].as_str(), value["kind"].as_str().unwrap_or("Policy")) {
-            (Some(API_VERSION), "Policy") => value.get("spec").map(decode).transpose()?.unwrap_or_default(),
-            (None, _) => decode(&value)?.with_unversioned_defaults(),
-            (Some(version), kind) => return Err(format!("no kind \"{kind}\" is registered for version \"{version}\"")),
-        };
+        let mut line =
+            match (value["apiVersion"].as_str(), value["kind"].as_str().unwrap_or("Policy")) {
+                (Some(API_VERSION), "Policy") => {
+                    value.get("spec").map(decode).transpose()?.unwrap_or_default()
+                }
+                (None, _) => decode(&value)?.with_unversioned_defaults(),
+                (Some(version), kind) => {
+                    return Err(format!(
+                        "no kind \"{kind}\" is registered for version \"{version}\""
+                    ));
+                }
+            };
         if line.user == "*" || line.group == "*" {
             (line.user, line.group) = (String::new(), User::AUTHENTICATED.into());
         }
@@ -90,7 +107,9 @@ impl Line {
     fn applies_to(&self, user: &User) -> bool {
         match (self.user.as_str(), self.group.as_str()) {
             ("", "") => false,
-            (name, group) => (name.is_empty() || *name == *user.name) && (group.is_empty() || user.is_in(group)),
+            (name, group) => {
+                (name.is_empty() || *name == *user.name) && (group.is_empty() || user.is_in(group))
+            }
         }
     }
 
@@ -112,7 +131,11 @@ impl Line {
     fn to_rule(&self) -> PolicyRule {
         let listed = |text: &String| (!text.is_empty()).then(|| vec![text.clone()]);
         PolicyRule {
-            verbs: if self.readonly { READ_VERBS.map(String::from).to_vec() } else { vec!["*".into()] },
+            verbs: if self.readonly {
+                READ_VERBS.map(String::from).to_vec()
+            } else {
+                vec!["*".into()]
+            },
             api_groups: Some(vec![self.api_group.clone()]),
             resources: listed(&self.resource),
             non_resource_urls: listed(&self.non_resource_path),

@@ -1,6 +1,7 @@
 //! Authorisation attributes (`authorizer.Attributes`): the user, verb and resource of a request.
 //!
-//! Source: `apiserver/pkg/authorization/authorizer/interfaces.go`, `apiserver/pkg/endpoints/request/requestinfo.go`.
+//! Source:
+//! `apiserver/pkg/authorization/authorizer/interfaces.go`, `apiserver/pkg/endpoints/request/requestinfo.go`.
 
 use crate::request::{Request, User};
 use crate::status::Status;
@@ -36,7 +37,11 @@ impl<'a> Attributes<'a> {
     pub fn from_request(request: &'a Request, user: &'a User) -> Self {
         let info = request.kind.info();
         let fields = request.options.field_selector.as_deref().unwrap_or_default();
-        let name = if request.name.is_empty() { required_value(fields, "metadata.name") } else { &request.name };
+        let name = if request.name.is_empty() {
+            required_value(fields, "metadata.name")
+        } else {
+            &request.name
+        };
         // A Namespace counts as being in itself, so that a RoleBinding can grant access to it.
         let namespace = match request.kind {
             Kind::Namespace => name,
@@ -57,8 +62,24 @@ impl<'a> Attributes<'a> {
     }
 
     #[must_use]
-    pub fn resource(user: &'a User, verb: &'a str, group: &'a str, resource: &'a str, name: &'a str) -> Self {
-        Self { user, verb, group, resource, subresource: "", namespace: "", name, fields: "", path: "" }
+    pub fn resource(
+        user: &'a User,
+        verb: &'a str,
+        group: &'a str,
+        resource: &'a str,
+        name: &'a str,
+    ) -> Self {
+        Self {
+            user,
+            verb,
+            group,
+            resource,
+            subresource: "",
+            namespace: "",
+            name,
+            fields: "",
+            path: "",
+        }
     }
 
     /// Attributes of a non-resource request.
@@ -99,7 +120,10 @@ impl<'a> Attributes<'a> {
                 "" => "at the cluster scope".to_owned(),
                 namespace => format!("in the namespace \"{namespace}\""),
             };
-            format!("User \"{user}\" cannot {verb} resource \"{resource}\" in API group \"{}\" {scope}", self.group)
+            format!(
+                "User \"{user}\" cannot {verb} resource \"{resource}\" in API group \"{}\" {scope}",
+                self.group
+            )
         } else {
             format!("User \"{user}\" cannot {verb} path \"{}\"", self.path)
         };
@@ -111,9 +135,11 @@ impl<'a> Attributes<'a> {
     }
 }
 
-/// The value that a field selector in its string form requires of a field; empty when it requires none.
+/// The value that a field selector in its string form requires of a field; empty when it requires
+/// none.
 fn required_value<'a>(selector: &'a str, field: &str) -> &'a str {
-    let value = |part: &'a str| Some(part.strip_prefix(field)?.strip_prefix('=')?.trim_start_matches('='));
+    let value =
+        |part: &'a str| Some(part.strip_prefix(field)?.strip_prefix('=')?.trim_start_matches('='));
     selector.split(',').find_map(value).unwrap_or_default()
 }
 

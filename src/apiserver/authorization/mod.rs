@@ -1,5 +1,5 @@
-//! Authorisation. The modes of `--authorization-mode` run in order and the first with an opinion decides; if none has one, the
-//! request is denied. Members of `system:masters` are always allowed.
+//! Authorisation. The modes of `--authorization-mode` run in order and the first with an opinion
+//! decides; if none has one, the request is denied. Members of `system:masters` are always allowed.
 //!
 //! Reading order: [`attributes`], [`rbac`], [`node`], `abac`, `webhook`.
 
@@ -48,7 +48,8 @@ pub enum Mode {
 }
 
 impl Mode {
-    pub const ALL: [Self; 6] = [Self::AlwaysAllow, Self::AlwaysDeny, Self::Abac, Self::Webhook, Self::Node, Self::Rbac];
+    pub const ALL: [Self; 6] =
+        [Self::AlwaysAllow, Self::AlwaysDeny, Self::Abac, Self::Webhook, Self::Node, Self::Rbac];
 
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -107,15 +108,21 @@ pub(super) struct Authorizer {
     /// `None` after a role or binding has changed; rebuilt on demand.
     index: Option<Arc<rbac::Index>>,
     graph: node::Graph,
-    /// Cached decisions that hold for every namespace and name, keyed by the user's pointer. The entry keeps the `Arc` alive so
-    /// that the address cannot be reused.
+    /// Cached decisions that hold for every namespace and name, keyed by the user's pointer. The
+    /// entry keeps the `Arc` alive so that the address cannot be reused.
     allowed: BTreeMap<usize, (Arc<User>, Vec<AllowedAction>)>,
 }
 
 impl Authorizer {
     pub(super) fn new(options: ServerOptions) -> Self {
         let (options, graph) = (Arc::new(options), node::Graph::default());
-        Self { options, webhook_answers: webhook::Answers::default(), index: None, graph, allowed: BTreeMap::new() }
+        Self {
+            options,
+            webhook_answers: webhook::Answers::default(),
+            index: None,
+            graph,
+            allowed: BTreeMap::new(),
+        }
     }
 
     pub(super) fn allows_all(&self) -> bool {
@@ -156,7 +163,11 @@ impl Authorizer {
     }
 
     /// Like `authorize`, using the decision cache.
-    pub(super) fn authorize_request(&mut self, request: &Request, store: &Store<Stored>) -> Result<(), Box<Status>> {
+    pub(super) fn authorize_request(
+        &mut self,
+        request: &Request,
+        store: &Store<Stored>,
+    ) -> Result<(), Box<Status>> {
         let user = &request.user;
         let action = (request.kind, request.verb as u8, request.subresource);
         let address = Arc::as_ptr(user) as usize;
@@ -164,7 +175,10 @@ impl Authorizer {
             return Ok(());
         }
         let attributes = Attributes::from_request(request, user);
-        if self.index.is_none() && self.options.modes.contains(&Mode::Rbac) && node::node_identity(user).is_none() {
+        if self.index.is_none()
+            && self.options.modes.contains(&Mode::Rbac)
+            && node::node_identity(user).is_none()
+        {
             self.index = Some(self.index(store));
         }
         self.authorize(&attributes, store)?;
@@ -172,7 +186,11 @@ impl Authorizer {
             if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
             }
-            self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new())).1.push(action);
+            self.allowed
+                .entry(address)
+                .or_insert_with(|| (Arc::clone(user), Vec::new()))
+                .1
+                .push(action);
         }
         Ok(())
     }
@@ -181,11 +199,17 @@ impl Authorizer {
     fn is_unconditional(&self, attributes: &Attributes<'_>) -> bool {
         let index = self.index.as_ref().filter(|_| self.options.modes.contains(&Mode::Rbac));
         let anywhere = Attributes { namespace: "", name: "", ..*attributes };
-        node::node_identity(attributes.user).is_none() && index.is_some_and(|index| index.find(&anywhere).is_ok())
+        node::node_identity(attributes.user).is_none()
+            && index.is_some_and(|index| index.find(&anywhere).is_ok())
     }
 
-    /// Fails with 403 and the reasons of all modes if none allows the action, or with 500 if the webhook failed too.
-    pub(super) fn authorize(&self, attributes: &Attributes<'_>, store: &Store<Stored>) -> Result<(), Box<Status>> {
+    /// Fails with 403 and the reasons of all modes if none allows the action, or with 500 if the
+    /// webhook failed too.
+    pub(super) fn authorize(
+        &self,
+        attributes: &Attributes<'_>,
+        store: &Store<Stored>,
+    ) -> Result<(), Box<Status>> {
         match self.decide(attributes, store) {
             (Decision::Allow, _) => Ok(()),
             (_, reason) => Err(match self.webhook_error(attributes) {
@@ -196,7 +220,11 @@ impl Authorizer {
     }
 
     /// The decision of the chain and its reason.
-    pub(super) fn decide(&self, attributes: &Attributes<'_>, store: &Store<Stored>) -> (Decision, String) {
+    pub(super) fn decide(
+        &self,
+        attributes: &Attributes<'_>,
+        store: &Store<Stored>,
+    ) -> (Decision, String) {
         if attributes.user.is_in(User::MASTERS) {
             return (Decision::Allow, String::new());
         }
@@ -227,7 +255,11 @@ impl Authorizer {
     }
 
     /// The modes up to the one that decides; none for `system:masters`.
-    pub(super) fn opinions(&self, attributes: &Attributes<'_>, store: &Store<Stored>) -> Vec<Opinion> {
+    pub(super) fn opinions(
+        &self,
+        attributes: &Attributes<'_>,
+        store: &Store<Stored>,
+    ) -> Vec<Opinion> {
         let mut is_decided = attributes.user.is_in(User::MASTERS);
         let asked = self.options.modes.iter().map_while(|mode| {
             let opinion = (!is_decided).then(|| self.opinion(*mode, attributes, store))?;
@@ -237,14 +269,18 @@ impl Authorizer {
         asked.collect()
     }
 
-    /// The `spec` of the review to send, if the chain reaches the webhook and has no valid answer from it.
+    /// The `spec` of the review to send, if the chain reaches the webhook and has no valid answer
+    /// from it.
     pub(super) fn missing_review(
         &self,
         attributes: &Attributes<'_>,
         store: &Store<Stored>,
         now: SimTime,
     ) -> Option<serde_json::Value> {
-        let is_missing = self.opinions(attributes, store).iter().any(|opinion| opinion.mode == Mode::Webhook)
+        let is_missing = self
+            .opinions(attributes, store)
+            .iter()
+            .any(|opinion| opinion.mode == Mode::Webhook)
             && self.webhook_answers.get(attributes).is_none_or(|answer| answer.valid_until < now);
         is_missing.then(|| webhook::review_spec(attributes))
     }
@@ -256,7 +292,8 @@ impl Authorizer {
     /// Whether the user may grant what a new role or binding (or with `old`, a changed one) grants.
     ///
     /// # Errors
-    /// 403 with the list of what the user does not hold, 404 when the role that is to be bound is missing.
+    /// 403 with the list of what the user does not hold, 404 when the role that is to be bound is
+    /// missing.
     pub(super) fn check_escalation(
         &self,
         object: &Object,
@@ -266,9 +303,15 @@ impl Authorizer {
     ) -> Result<(), Box<Status>> {
         let is_rbac = matches!(
             object,
-            Object::Role(_) | Object::ClusterRole(_) | Object::RoleBinding(_) | Object::ClusterRoleBinding(_)
+            Object::Role(_)
+                | Object::ClusterRole(_)
+                | Object::RoleBinding(_)
+                | Object::ClusterRoleBinding(_)
         );
-        if !is_rbac || request.user.is_in(User::MASTERS) || !self.options.modes.contains(&Mode::Rbac) {
+        if !is_rbac
+            || request.user.is_in(User::MASTERS)
+            || !self.options.modes.contains(&Mode::Rbac)
+        {
             return Ok(());
         }
         rbac::escalation::check(object, old, request, self, store)

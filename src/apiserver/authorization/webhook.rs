@@ -1,5 +1,6 @@
-//! `--authorization-mode=Webhook`: the configuration, the SubjectAccessReviews and the cache of their answers. It is the only
-//! mode that can deny. The server makes the calls before it runs the chain, which then finds the answers here.
+//! `--authorization-mode=Webhook`: the configuration, the SubjectAccessReviews and the cache of
+//! their answers. It is the only mode that can deny. The server makes the calls before it runs the
+//! chain, which then finds the answers here.
 //!
 //! Source: `apiserver/plugin/pkg/authorizer/webhook`. **Not modelled:** retries of a failed call.
 
@@ -30,14 +31,18 @@ pub(crate) struct Config {
 impl Config {
     /// Reads the first cluster of a file in kubeconfig format.
     pub(crate) fn parse(path: &str, text: &str) -> Result<Self, String> {
-        let documents =
-            yaml::read(path, text).map_err(|error| format!("error loading config file \"{path}\": {error}"))?;
-        let cluster = documents.first().map_or(&Value::Null, |document| &document.value["clusters"][0]["cluster"]);
-        let url =
-            cluster["server"].as_str().ok_or_else(|| format!("invalid configuration: no server found in {path}"))?;
+        let documents = yaml::read(path, text)
+            .map_err(|error| format!("error loading config file \"{path}\": {error}"))?;
+        let cluster = documents
+            .first()
+            .map_or(&Value::Null, |document| &document.value["clusters"][0]["cluster"]);
+        let url = cluster["server"]
+            .as_str()
+            .ok_or_else(|| format!("invalid configuration: no server found in {path}"))?;
         let ca_bundle = serde_json::from_value(cluster["certificate-authority-data"].clone())
             .map_err(|error| format!("error loading config file \"{path}\": {error}"))?;
-        let client = WebhookClientConfig { ca_bundle, service: service_of(url), url: Some(url.to_owned()) };
+        let client =
+            WebhookClientConfig { ca_bundle, service: service_of(url), url: Some(url.to_owned()) };
         Ok(Self { client, authorized_ttl: AUTHORIZED_TTL, unauthorized_ttl: UNAUTHORIZED_TTL })
     }
 }
@@ -58,8 +63,10 @@ fn service_of(url: &str) -> Option<ServiceReference> {
 
 /// The `spec` of the SubjectAccessReview for an action.
 pub(super) fn review_spec(attributes: &Attributes<'_>) -> Value {
-    let Attributes { user, verb, group, resource, subresource, namespace, name, path, .. } = *attributes;
-    let mut spec = json!({"user": user.name, "groups": user.groups, "uid": user.uid, "extra": user.extra});
+    let Attributes { user, verb, group, resource, subresource, namespace, name, path, .. } =
+        *attributes;
+    let mut spec =
+        json!({"user": user.name, "groups": user.groups, "uid": user.uid, "extra": user.extra});
     if attributes.is_resource() {
         spec["resourceAttributes"] = json!({"verb": verb, "group": group, "resource": resource,
             "subresource": subresource, "namespace": namespace, "name": name});
@@ -75,7 +82,8 @@ pub(super) struct Answer {
     pub(super) reason: String,
     /// Why the call failed, which counts as no opinion.
     pub(super) error: Option<String>,
-    /// Inclusive, so that an answer that is not to be cached still serves the request that waited for it.
+    /// Inclusive, so that an answer that is not to be cached still serves the request that waited
+    /// for it.
     pub(super) valid_until: SimTime,
 }
 
@@ -88,7 +96,8 @@ impl Answer {
             _ if status["allowed"] == true => (Decision::Allow, config.authorized_ttl),
             _ => (Decision::NoOpinion, config.unauthorized_ttl),
         };
-        let error = result.as_ref().err().map(|error| error.trim_start_matches(CALL_FAILED).to_owned());
+        let error =
+            result.as_ref().err().map(|error| error.trim_start_matches(CALL_FAILED).to_owned());
         Self {
             decision,
             reason: status["reason"].as_str().unwrap_or_default().to_owned(),
@@ -116,6 +125,7 @@ impl Answers {
         if self.0.len() >= ANSWERS_MAX {
             self.0.clear();
         }
-        self.0.extend(results.map(|(spec, result)| (spec.clone(), Answer::new(result, config, now))));
+        self.0
+            .extend(results.map(|(spec, result)| (spec.clone(), Answer::new(result, config, now))));
     }
 }

@@ -1,7 +1,8 @@
-//! The bootstrap objects of a new cluster: namespaces, priority classes, the Service `kubernetes` with its endpoints, roles and
-//! bindings. The cluster creates them through the ordinary pipeline.
+//! The bootstrap objects of a new cluster: namespaces, priority classes, the Service `kubernetes`
+//! with its endpoints, roles and bindings. The cluster creates them through the ordinary pipeline.
 //!
-//! Source: `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`, `pkg/registry/scheduling/rest/storage_scheduling.go`.
+//! Source:
+//! `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`, `pkg/registry/scheduling/rest/storage_scheduling.go`.
 
 mod policy;
 
@@ -9,7 +10,8 @@ use std::net::IpAddr;
 
 use podlab_model::Object;
 use podlab_model::core::{
-    EndpointAddress, EndpointPort, EndpointSubset, Endpoints, Namespace, Service, ServicePort, ServiceSpec,
+    EndpointAddress, EndpointPort, EndpointSubset, Endpoints, Namespace, Service, ServicePort,
+    ServiceSpec,
 };
 use podlab_model::discovery::{self, EndpointConditions, EndpointSlice};
 use podlab_model::metav1::{IntOrString, ObjectMeta};
@@ -29,7 +31,8 @@ const SECURE_PORT: i32 = 6443;
 #[must_use]
 pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
     let named = |name: &str| ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
-    let namespace = |name: &&str| Object::from(Namespace { metadata: named(name), ..Namespace::default() });
+    let namespace =
+        |name: &&str| Object::from(Namespace { metadata: named(name), ..Namespace::default() });
     let mut objects: Vec<_> = NAMESPACES.iter().map(namespace).collect();
     objects.extend(registry::SYSTEM_CLASSES.iter().map(|(name, value, description)| {
         Object::from(PriorityClass {
@@ -60,9 +63,11 @@ fn api_meta(labels: &[(&str, &str)]) -> ObjectMeta {
     }
 }
 
-/// **Not modelled:** removing a server that is down, which upstream does when its 15 s lease expires.
+/// **Not modelled:** removing a server that is down, which upstream does when its 15 s lease
+/// expires.
 fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
-    let address = |ip: &IpAddr| EndpointAddress { ip: ip.to_string(), ..EndpointAddress::default() };
+    let address =
+        |ip: &IpAddr| EndpointAddress { ip: ip.to_string(), ..EndpointAddress::default() };
     let port = EndpointPort {
         name: Some("https".into()),
         port: SECURE_PORT,

@@ -1,6 +1,7 @@
 //! The RBAC bootstrap policy: the default roles and bindings.
 //!
-//! Source: `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in `assets/kubernetes/bootstrap-policy.yaml`.
+//! Source:
+//! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in `assets/kubernetes/bootstrap-policy.yaml`.
 
 use std::sync::OnceLock;
 
@@ -8,7 +9,8 @@ use serde::Deserialize;
 
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::rbac::{
-    AggregationRule, ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
+    AggregationRule, ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef,
+    Subject,
 };
 use podlab_model::{Object, yaml};
 
@@ -94,10 +96,15 @@ impl Policy {
         objects.extend(self.roles.into_iter().map(|role| Object::from(role.role())));
         let bindings = self.cluster_role_bindings.into_iter().chain(bindings);
         objects.extend(bindings.map(|binding| Object::from(binding.cluster_binding())));
-        objects.extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
-        let driver_roles: Vec<Object> = self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
-        let driver_bindings = self.driver_bindings.into_iter().map(|binding| Object::from(binding.cluster_binding()));
-        objects.extend(driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata));
+        objects
+            .extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
+        let driver_roles: Vec<Object> =
+            self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
+        let driver_bindings =
+            self.driver_bindings.into_iter().map(|binding| Object::from(binding.cluster_binding()));
+        objects.extend(
+            driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata),
+        );
         objects
     }
 }
@@ -106,7 +113,10 @@ impl RoleEntry {
     fn cluster_role(self) -> ClusterRole {
         let mut metadata = metadata(&self.name, None);
         if let Some(target) = self.aggregates_to {
-            metadata.labels.get_or_insert_default().insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
+            metadata
+                .labels
+                .get_or_insert_default()
+                .insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
         }
         let aggregation_rule = self.aggregates.map(|target| {
             let labels = [(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".to_owned())].into();
@@ -135,7 +145,11 @@ impl BindingEntry {
 
     fn binding(self) -> RoleBinding {
         let role_ref = self.reference("Role");
-        RoleBinding { metadata: metadata(&self.name, self.namespace), role_ref, subjects: Some(self.subjects) }
+        RoleBinding {
+            metadata: metadata(&self.name, self.namespace),
+            role_ref,
+            subjects: Some(self.subjects),
+        }
     }
 }
 
@@ -165,10 +179,17 @@ mod tests {
     #[test]
     fn the_policy_can_be_read_and_holds_what_every_cluster_has() {
         assert!(parse_policy().is_some());
-        let named =
-            |kind: Kind, name: &str| objects().iter().any(|object| object.kind() == kind && object.name() == name);
-        for role in ["cluster-admin", "admin", "edit", "view", "system:node", "system:controller:replicaset-controller"]
-        {
+        let named = |kind: Kind, name: &str| {
+            objects().iter().any(|object| object.kind() == kind && object.name() == name)
+        };
+        for role in [
+            "cluster-admin",
+            "admin",
+            "edit",
+            "view",
+            "system:node",
+            "system:controller:replicaset-controller",
+        ] {
             assert!(named(Kind::ClusterRole, role), "{role}");
         }
         assert!(named(Kind::ClusterRoleBinding, "system:controller:job-controller"));

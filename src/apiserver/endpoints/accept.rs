@@ -66,7 +66,8 @@ impl Accept {
 
     /// Like `parse`, for a resource that has no table; 406 if the client accepts nothing else.
     pub fn parse_without_tables(header: &str) -> Result<Self, Box<Status>> {
-        let others: Vec<&str> = header.split(',').filter(|range| !range.contains("as=Table")).collect();
+        let others: Vec<&str> =
+            header.split(',').filter(|range| !range.contains("as=Table")).collect();
         if others.is_empty() {
             let message = "only the following media types are accepted: application/json, application/yaml, \
                            application/vnd.kubernetes.protobuf";
@@ -83,12 +84,16 @@ impl Accept {
             _ => return None,
         };
         let parameters: Vec<&str> = parts.collect();
-        let value = |name: &str| parameters.iter().find_map(|one| one.strip_prefix(name)?.strip_prefix('='));
+        let value = |name: &str| {
+            parameters.iter().find_map(|one| one.strip_prefix(name)?.strip_prefix('='))
+        };
         let is_meta = value("g") == Some("meta.k8s.io") && value("v") == Some("v1");
         let representation = match value("as") {
             None => Representation::Object,
             Some("Table") if is_meta => Representation::Table,
-            Some("PartialObjectMetadata" | "PartialObjectMetadataList") if is_meta => Representation::Metadata,
+            Some("PartialObjectMetadata" | "PartialObjectMetadataList") if is_meta => {
+                Representation::Metadata
+            }
             Some(_) => return None,
         };
         Some(Self { representation, encoding })

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use crate::{
-    Body, DeleteOptions, ExecOptions, FieldValidation, Options, PatchType, Reason, Status, Subresource, Verb,
-    WriteOptions,
+    Body, DeleteOptions, ExecOptions, FieldValidation, Options, PatchType, Reason, Status,
+    Subresource, Verb, WriteOptions,
 };
 use podlab_model::json_read::{self, Parsed};
 use podlab_model::{json_error, yaml};
@@ -21,7 +21,8 @@ pub const BYTES_MAX: usize = 3 * 1024 * 1024;
 const PATCH_TYPES: &str = "application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, \
                            application/apply-patch+yaml, application/apply-patch+cbor";
 
-/// Decodes the body according to verb and subresource, and notes in `options` what field validation needs of its text.
+/// Decodes the body according to verb and subresource, and notes in `options` what field validation
+/// needs of its text.
 ///
 /// # Errors
 /// 400 for a malformed body, 415 for an unsupported media type.
@@ -56,8 +57,8 @@ fn parse_value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
     parse_document(content_type, bytes, &mut Options::default())
 }
 
-/// Requires a command and at least one stream. Source: `pkg/registry/core/pod/rest/subresources.go`,
-/// `kubelet/pkg/cri/streaming/remotecommand`.
+/// Requires a command and at least one stream. Source:
+/// `pkg/registry/core/pod/rest/subresources.go`, `kubelet/pkg/cri/streaming/remotecommand`.
 fn exec_options(query: &Query) -> Result<ExecOptions, Box<Status>> {
     let options = query.exec_options();
     let reject = |message: &str| Err(Box::new(Status::bad_request(message)));
@@ -71,14 +72,21 @@ fn exec_options(query: &Query) -> Result<ExecOptions, Box<Status>> {
 }
 
 /// Parses JSON, YAML or protobuf according to the content type. Fails like [`read`].
-fn parse_document(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
+fn parse_document(
+    content_type: &str,
+    bytes: &[u8],
+    options: &mut Options,
+) -> Result<Value, Box<Status>> {
     let media_type = content_type.split(';').next().unwrap_or_default().trim();
     match media_type {
         "" | "application/json" => json(bytes).map(|parsed| note_fields(parsed, options)),
         "application/yaml" => yaml(bytes, options),
         "application/vnd.kubernetes.protobuf" => {
-            let bad_request =
-                |error| Box::new(Status::bad_request(format!("the body of the request is no object: {error}")));
+            let bad_request = |error| {
+                Box::new(Status::bad_request(format!(
+                    "the body of the request is no object: {error}"
+                )))
+            };
             super::protobuf::decode(bytes).map_err(bad_request)
         }
         other => {
@@ -113,21 +121,38 @@ fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
 fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
     let text = podlab_model::text::decode(bytes)
         .map_err(|_| Box::new(Status::bad_request("yaml: control characters are not allowed")))?;
-    let documents = yaml::read("body", &text).map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
+    let documents = yaml::read("body", &text)
+        .map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
     let first = documents.into_iter().next();
     for duplicate in first.iter().flat_map(|document| &document.duplicates) {
-        let key = duplicate.pointer.rsplit('/').next().unwrap_or_default().replace("~1", "/").replace("~0", "~");
-        options.yaml_errors.push(format!("line {}: key {key:?} already set in map", duplicate.again.start.line).into());
+        let key = duplicate
+            .pointer
+            .rsplit('/')
+            .next()
+            .unwrap_or_default()
+            .replace("~1", "/")
+            .replace("~0", "~");
+        options.yaml_errors.push(
+            format!("line {}: key {key:?} already set in map", duplicate.again.start.line).into(),
+        );
     }
-    first.map(|document| document.value).ok_or_else(|| Box::new(Status::bad_request("Object 'Kind' is missing in ''")))
+    first
+        .map(|document| document.value)
+        .ok_or_else(|| Box::new(Status::bad_request("Object 'Kind' is missing in ''")))
 }
 
 fn patch(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Body, Box<Status>> {
     let media_type = content_type.split(';').next().unwrap_or_default().trim();
     let (type_, value) = match media_type {
-        "application/json-patch+json" => (PatchType::Json, patch_json(bytes, options, "error decoding patch: ")?),
-        "application/merge-patch+json" => (PatchType::Merge, patch_json(bytes, options, "error decoding patch: ")?),
-        "application/strategic-merge-patch+json" => (PatchType::Strategic, patch_json(bytes, options, "")?),
+        "application/json-patch+json" => {
+            (PatchType::Json, patch_json(bytes, options, "error decoding patch: ")?)
+        }
+        "application/merge-patch+json" => {
+            (PatchType::Merge, patch_json(bytes, options, "error decoding patch: ")?)
+        }
+        "application/strategic-merge-patch+json" => {
+            (PatchType::Strategic, patch_json(bytes, options, "")?)
+        }
         "application/apply-patch+yaml" => (PatchType::Apply, yaml(bytes, options)?),
         _ => {
             let message = format!(
@@ -167,7 +192,9 @@ fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, 
 
 /// `metav1.DeleteOptions`.
 fn delete_options(value: &Value) -> DeleteOptions {
-    let orphans = value["orphanDependents"].as_bool().map(|orphan| if orphan { "Orphan" } else { "Background" });
+    let orphans = value["orphanDependents"]
+        .as_bool()
+        .map(|orphan| if orphan { "Orphan" } else { "Background" });
     let conditions = &value["preconditions"];
     DeleteOptions {
         grace_period_seconds: value["gracePeriodSeconds"].as_i64(),
@@ -189,10 +216,13 @@ fn scale(value: &Value) -> Result<Body, Box<Status>> {
     let revision = &value["metadata"]["resourceVersion"];
     // With a resourceVersion the update is conditional and may conflict.
     if revision.as_str().is_some_and(|revision| !revision.is_empty()) {
-        let scale = json!({"metadata": {"resourceVersion": revision}, "spec": {"replicas": replicas}});
+        let scale =
+            json!({"metadata": {"resourceVersion": revision}, "spec": {"replicas": replicas}});
         return Ok(Body::Patch(PatchType::Merge, scale));
     }
-    i32::try_from(replicas).map(Body::Scale).map_err(|_| Box::new(Status::bad_request("spec.replicas is out of range")))
+    i32::try_from(replicas)
+        .map(Body::Scale)
+        .map_err(|_| Box::new(Status::bad_request("spec.replicas is out of range")))
 }
 
 fn binding(value: &Value) -> Body {

@@ -35,7 +35,11 @@ pub fn parse(path: &str) -> Option<ResourcePath> {
         ["apis", group, version, rest @ ..] => (*group, *version, rest),
         _ => return None,
     };
-    let mut found = ResourcePath { group: group.to_owned(), version: version.to_owned(), ..ResourcePath::default() };
+    let mut found = ResourcePath {
+        group: group.to_owned(),
+        version: version.to_owned(),
+        ..ResourcePath::default()
+    };
     if let ["watch", more @ ..] = rest {
         found.is_watch = true;
         rest = more;
@@ -118,10 +122,16 @@ mod tests {
         assert_eq!(summarize("/api/v1/namespaces/shop"), "|v1|namespaces||shop|");
         assert_eq!(summarize("/api/v1/namespaces/shop/finalize"), "|v1|namespaces||shop|finalize");
         assert_eq!(summarize("/api/v1/namespaces/shop/pods/web/log"), "|v1|pods|shop|web|log");
-        assert_eq!(summarize("/apis/apps/v1/namespaces/a/deployments/b/scale"), "apps|v1|deployments|a|b|scale");
+        assert_eq!(
+            summarize("/apis/apps/v1/namespaces/a/deployments/b/scale"),
+            "apps|v1|deployments|a|b|scale"
+        );
         assert_eq!(summarize("/apis/apps/v1"), "nothing");
         assert_eq!(summarize("/version"), "nothing");
-        assert!(parse("/api/v1/watch/pods").is_some_and(|found| found.is_watch && found.resource == "pods"));
+        assert!(
+            parse("/api/v1/watch/pods")
+                .is_some_and(|found| found.is_watch && found.resource == "pods")
+        );
         assert_eq!(summarize("/api/v1/namespaces/a/pods/we%62"), "|v1|pods|a|web|");
     }
 }

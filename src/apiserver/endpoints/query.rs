@@ -1,13 +1,14 @@
 //! Parsing of URL query strings such as `?limit=500&labelSelector=app%3Dweb` into request options.
 //!
-//! Source: `apimachinery/pkg/apis/meta/v1/types.go`, `ListOptions`, `CreateOptions`, `PatchOptions`, `DeleteOptions`.
+//! Source: `apimachinery/pkg/apis/meta/v1/types.go`, `ListOptions`, `CreateOptions`,
+//! `PatchOptions`, `DeleteOptions`.
 
 use std::sync::Arc;
 
 use crate::request::VersionMatch;
 use crate::{
-    DeleteOptions, Details, ExecOptions, FieldCause, FieldValidation, LogOptions, Options, Propagation, Reason, Status,
-    Verb, WriteOptions,
+    DeleteOptions, Details, ExecOptions, FieldCause, FieldValidation, LogOptions, Options,
+    Propagation, Reason, Status, Verb, WriteOptions,
 };
 
 use super::path::percent_decode;
@@ -21,7 +22,12 @@ impl Query {
     pub fn parse(text: Option<&str>) -> Self {
         let pairs = text.unwrap_or_default().split('&').filter(|pair| !pair.is_empty());
         let read = |text: &str| percent_decode(&text.replace('+', " "));
-        Self(pairs.map(|pair| pair.split_once('=').unwrap_or((pair, ""))).map(|(k, v)| (read(k), read(v))).collect())
+        Self(
+            pairs
+                .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
+                .map(|(k, v)| (read(k), read(v)))
+                .collect(),
+        )
     }
 
     /// The first value of a parameter.
@@ -187,9 +193,14 @@ mod tests {
 
     #[test]
     fn a_query_is_options() {
-        let query = Query::parse(Some("limit=500&labelSelector=app%3Dweb%2Ctier+in+(a)&command=ls&command=-l&watch=1"));
+        let query = Query::parse(Some(
+            "limit=500&labelSelector=app%3Dweb%2Ctier+in+(a)&command=ls&command=-l&watch=1",
+        ));
         let options = query.options(Verb::List).unwrap();
-        assert_eq!((options.limit, options.label_selector.as_deref()), (Some(500), Some("app=web,tier in (a)")));
+        assert_eq!(
+            (options.limit, options.label_selector.as_deref()),
+            (Some(500), Some("app=web,tier in (a)"))
+        );
         assert_eq!(query.exec_options().command.len(), 2);
         assert!(query.is_true("watch"));
         assert!(Query::parse(Some("limit=many")).options(Verb::List).is_err());

@@ -1,6 +1,7 @@
 //! Rendering of responses as JSON: objects, lists, tables and partial metadata.
 //!
-//! Source: `apiserver/pkg/endpoints/handlers/response.go`, `pkg/printers/internalversion/printers.go`.
+//! Source: `apiserver/pkg/endpoints/handlers/response.go`,
+//! `pkg/printers/internalversion/printers.go`.
 
 use serde_json::{Map, Value, json};
 
@@ -53,10 +54,15 @@ impl Rendering {
             Payload::Object(object) => self.object(object, now),
             Payload::List(list) => self.list(list, now),
             Payload::Status(status) => status.to_value(),
-            Payload::Scale(scale) if self.representation == Representation::Table => self.scale_table(scale, now),
+            Payload::Scale(scale) if self.representation == Representation::Table => {
+                self.scale_table(scale, now)
+            }
             Payload::Scale(scale) => scale.to_value(),
             Payload::Token(token) => json!(token),
-            Payload::Watching | Payload::Proxy(_) | Payload::Aggregated { .. } | Payload::Stream(_) => Value::Null,
+            Payload::Watching
+            | Payload::Proxy(_)
+            | Payload::Aggregated { .. }
+            | Payload::Stream(_) => Value::Null,
         }
     }
 
@@ -96,8 +102,11 @@ impl Rendering {
         }
         match self.representation {
             Representation::Object => {
-                let items: Vec<Value> =
-                    list.items.iter().map(|object| without_type_meta(self.served_object(object))).collect();
+                let items: Vec<Value> = list
+                    .items
+                    .iter()
+                    .map(|object| without_type_meta(self.served_object(object)))
+                    .collect();
                 let kind = format!("{}List", self.kind.name());
                 json!({"kind": kind, "apiVersion": self.api_version(), "metadata": meta, "items": items})
             }
@@ -111,14 +120,17 @@ impl Rendering {
 
     fn table(&self, objects: &[Object], meta: Value, with_headers: bool, now: SimTime) -> Value {
         let mut value = json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta});
-        value["columnDefinitions"] = if with_headers { columns(table::columns(self.kind)) } else { Value::Null };
+        value["columnDefinitions"] =
+            if with_headers { columns(table::columns(self.kind)) } else { Value::Null };
         value["rows"] = objects.iter().map(|object| self.row(object, now)).collect();
         value
     }
 
     fn scale_table(&self, scale: &Scale, now: SimTime) -> Value {
-        let mut table = self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
-        table["columnDefinitions"] = columns(&Scale::COLUMNS.map(|name| table::Column { name, wide: false }));
+        let mut table =
+            self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
+        table["columnDefinitions"] =
+            columns(&Scale::COLUMNS.map(|name| table::Column { name, wide: false }));
         let cells = scale.cells(now);
         let object = (self.include != IncludeObjectPolicy::None).then(|| scale.to_value());
         table["rows"] = json!([{"cells": cells, "object": object}]);
@@ -130,8 +142,12 @@ impl Rendering {
         row.insert("cells".into(), table::cells(object, now).into());
         match self.include {
             IncludeObjectPolicy::None => {}
-            IncludeObjectPolicy::Metadata => drop(row.insert("object".into(), metadata_only(object))),
-            IncludeObjectPolicy::Object => drop(row.insert("object".into(), self.served_object(object))),
+            IncludeObjectPolicy::Metadata => {
+                drop(row.insert("object".into(), metadata_only(object)))
+            }
+            IncludeObjectPolicy::Object => {
+                drop(row.insert("object".into(), self.served_object(object)))
+            }
         }
         Value::Object(row)
     }
@@ -159,13 +175,16 @@ impl Rendering {
     }
 
     fn bookmark(&self, event: &WatchEvent) -> Value {
-        let mut meta = json!({"resourceVersion": event.revision.to_string(), "creationTimestamp": null});
+        let mut meta =
+            json!({"resourceVersion": event.revision.to_string(), "creationTimestamp": null});
         if let Some(annotations) = &event.object.meta().annotations {
             meta["annotations"] = json!(annotations);
         }
         match self.representation {
-            Representation::Table => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,
-                "columnDefinitions": null, "rows": []}),
+            Representation::Table => {
+                json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,
+                "columnDefinitions": null, "rows": []})
+            }
             Representation::Metadata => {
                 json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": meta})
             }

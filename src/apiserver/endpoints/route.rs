@@ -1,4 +1,5 @@
-//! Turns the parts of an HTTP request for a resource into an API request and the form of its response.
+//! Turns the parts of an HTTP request for a resource into an API request and the form of its
+//! response.
 
 use std::sync::Arc;
 
@@ -24,7 +25,11 @@ impl Route {
         Ok(match method {
             // Streams are requested with GET over a WebSocket, and with POST otherwise.
             _ if self.target.subresource == "log" => Verb::Get,
-            "GET" | "HEAD" if self.target.is_watch || (is_collection && self.query.is_true("watch")) => Verb::Watch,
+            "GET" | "HEAD"
+                if self.target.is_watch || (is_collection && self.query.is_true("watch")) =>
+            {
+                Verb::Watch
+            }
             "GET" | "HEAD" if is_collection => Verb::List,
             "GET" | "HEAD" => Verb::Get,
             "POST" => Verb::Create,
@@ -46,19 +51,26 @@ impl Route {
         subresource: Subresource,
         header: &str,
     ) -> Result<(Accept, Rendering), Box<Status>> {
-        let has_table =
-            kind.is_stored() && matches!(subresource, Subresource::None | Subresource::Status | Subresource::Scale);
-        let mut accept = if has_table { Accept::parse(header) } else { Accept::parse_without_tables(header)? };
+        let has_table = kind.is_stored()
+            && matches!(subresource, Subresource::None | Subresource::Status | Subresource::Scale);
+        let mut accept =
+            if has_table { Accept::parse(header) } else { Accept::parse_without_tables(header)? };
         if accept.encoding == Encoding::Json {
             accept.encoding = Encoding::json(&self.query, &self.user_agent);
         }
         let include = IncludeObjectPolicy::parse(self.query.get("includeObject"));
         let info = kind.info();
-        let is_requested =
-            |(group, version): &(&str, &str)| *group == self.target.group && *version == self.target.version;
+        let is_requested = |(group, version): &(&str, &str)| {
+            *group == self.target.group && *version == self.target.version
+        };
         let version = info.served().find(is_requested).unwrap_or((info.group, info.version));
-        let rendering =
-            Rendering { kind, version, representation: accept.representation, include, without_headers: false };
+        let rendering = Rendering {
+            kind,
+            version,
+            representation: accept.representation,
+            include,
+            without_headers: false,
+        };
         Ok((accept, rendering))
     }
 
@@ -72,13 +84,18 @@ impl Route {
         bytes: &[u8],
     ) -> Result<Request, Box<Status>> {
         let mut options = self.query.options(verb)?;
-        let mut body = body::read(verb, subresource, &self.query, content_type, bytes, &mut options)?;
+        let mut body =
+            body::read(verb, subresource, &self.query, content_type, bytes, &mut options)?;
         if matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             options.dry_run = body::is_dry_run(content_type, bytes).unwrap_or(options.dry_run);
         }
         let mut name = self.target.name.clone();
         if verb == Verb::Watch && !name.is_empty() {
-            let given = options.field_selector.as_deref().map(|given| format!(",{given}")).unwrap_or_default();
+            let given = options
+                .field_selector
+                .as_deref()
+                .map(|given| format!(",{given}"))
+                .unwrap_or_default();
             options.field_selector = Some(format!("metadata.name={name}{given}").into());
             name.clear();
         }
@@ -101,7 +118,8 @@ impl Route {
         })
     }
 
-    /// A body without `apiVersion` is in the version of the URL, which matters for the kinds that have two.
+    /// A body without `apiVersion` is in the version of the URL, which matters for the kinds that
+    /// have two.
     fn apply_version(&self, kind: Kind, body: &mut Body) {
         let (Body::Manifest(value) | Body::Patch(_, value)) = body else { return };
         let ResourcePath { group, version, .. } = &self.target;
@@ -123,10 +141,16 @@ impl Route {
     }
 }
 
-/// The User-Agent up to the first `/`, as used for field managers. Source: `apiserver/pkg/endpoints/handlers/create.go`,
-/// `prefixFromUserAgent`.
+/// The User-Agent up to the first `/`, as used for field managers. Source:
+/// `apiserver/pkg/endpoints/handlers/create.go`, `prefixFromUserAgent`.
 fn user_agent_name(header: &str) -> String {
-    let name: String =
-        header.split('/').next().unwrap_or_default().chars().filter(|c| !c.is_control()).take(128).collect();
+    let name: String = header
+        .split('/')
+        .next()
+        .unwrap_or_default()
+        .chars()
+        .filter(|c| !c.is_control())
+        .take(128)
+        .collect();
     if name.is_empty() { "unknown".to_owned() } else { name }
 }

@@ -5,8 +5,8 @@ use std::sync::{Arc, LazyLock};
 
 use podlab_etcd::Store;
 use podlab_model::flowcontrol::{
-    FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, PolicyRulesWithSubjects, PriorityLevelConfiguration,
-    ResourcePolicyRule, Subject,
+    FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, PolicyRulesWithSubjects,
+    PriorityLevelConfiguration, ResourcePolicyRule, Subject,
 };
 use podlab_model::{Kind, Object, Resource, yaml};
 
@@ -18,20 +18,26 @@ use crate::request::User;
 use crate::storage_key;
 use crate::stored::Stored;
 
-/// The objects that a real server creates and keeps restoring. Here they apply wherever no stored object has their name.
+/// The objects that a real server creates and keeps restoring. Here they apply wherever no stored
+/// object has their name.
 pub const DEFAULT_OBJECTS: &str = include_str!("../../../assets/addons/flow-control.yaml");
 /// Stored objects cannot replace these.
 const MANDATORY: [&str; 2] = ["exempt", "catch-all"];
-/// The levels of a server without fairness. Source: the label `request_kind` of `apiserver_current_inflight_requests`.
+/// The levels of a server without fairness. Source: the label `request_kind` of
+/// `apiserver_current_inflight_requests`.
 const READ_ONLY: &str = "readOnly";
 const MUTATING: &str = "mutating";
 
 static DEFAULTS: LazyLock<Vec<Object>> = LazyLock::new(|| {
     let documents = yaml::read("flow-control.yaml", DEFAULT_OBJECTS).expect("the asset is YAML");
     let decode = |document: yaml::Document| {
-        let kind =
-            if document.value["kind"] == "FlowSchema" { Kind::FlowSchema } else { Kind::PriorityLevelConfiguration };
-        Object::from_value(kind, document.value, &mut Vec::new()).expect("the asset holds valid objects")
+        let kind = if document.value["kind"] == "FlowSchema" {
+            Kind::FlowSchema
+        } else {
+            Kind::PriorityLevelConfiguration
+        };
+        Object::from_value(kind, document.value, &mut Vec::new())
+            .expect("the asset holds valid objects")
     };
     documents.into_iter().map(decode).collect()
 });
@@ -63,22 +69,32 @@ impl Configuration {
             let limited = [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)]
                 .into_iter()
                 .filter(|(_, seats)| *seats > 0);
-            let levels =
-                limited.map(|(name, seats)| (name.into(), Capacity { seats: seats.into(), ..Capacity::default() }));
+            let levels = limited.map(|(name, seats)| {
+                (name.into(), Capacity { seats: seats.into(), ..Capacity::default() })
+            });
             return Some(Self { schemas: None, levels: levels.collect() });
         }
-        if limits == Limits::default() && store.iter(&storage_key::range(Kind::FlowSchema, "")).next().is_none() {
+        if limits == Limits::default()
+            && store.iter(&storage_key::range(Kind::FlowSchema, "")).next().is_none()
+        {
             return None;
         }
         let levels = in_force::<PriorityLevelConfiguration>(store);
-        let specs =
-            in_force::<FlowSchema>(store).into_iter().filter_map(|(name, schema)| Some((name, schema.spec.clone()?)));
-        let mut schemas: Vec<_> =
-            specs.filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name)).collect();
+        let specs = in_force::<FlowSchema>(store)
+            .into_iter()
+            .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)));
+        let mut schemas: Vec<_> = specs
+            .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
+            .collect();
         schemas.sort_by_key(|(_, spec)| spec.matching_precedence);
-        let limited = levels.iter().filter_map(|(name, level)| Some((name, level.spec.as_ref()?.limited.as_ref()?)));
-        let shares = limited.clone().map(|(_, level)| count(level.nominal_concurrency_shares)).sum();
-        let levels = limited.map(|(name, level)| (Arc::clone(name), capacity(level, limits.total(), shares))).collect();
+        let limited = levels
+            .iter()
+            .filter_map(|(name, level)| Some((name, level.spec.as_ref()?.limited.as_ref()?)));
+        let shares =
+            limited.clone().map(|(_, level)| count(level.nominal_concurrency_shares)).sum();
+        let levels = limited
+            .map(|(name, level)| (Arc::clone(name), capacity(level, limits.total(), shares)))
+            .collect();
         Some(Self { schemas: Some(schemas), levels })
     }
 
@@ -90,13 +106,15 @@ impl Configuration {
             let is_limited = request.verb != "watch" && !request.user.is_in(User::MASTERS);
             return is_limited.then(|| Flow { schema: Arc::default(), level, id: String::new() });
         };
-        let (name, spec) =
-            schemas.iter().find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))?;
-        let distinguisher = match spec.distinguisher_method.as_ref().map(|method| method.type_.as_str()) {
-            Some("ByUser") => &*request.user.name,
-            Some("ByNamespace") => request.namespace,
-            _ => "",
-        };
+        let (name, spec) = schemas
+            .iter()
+            .find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))?;
+        let distinguisher =
+            match spec.distinguisher_method.as_ref().map(|method| method.type_.as_str()) {
+                Some("ByUser") => &*request.user.name,
+                Some("ByNamespace") => request.namespace,
+                _ => "",
+            };
         Some(Flow {
             level: level(&spec.priority_level_configuration.name)?,
             schema: Arc::clone(name),
@@ -123,7 +141,11 @@ fn count(number: Option<i32>) -> u64 {
     number.and_then(|number| u64::try_from(number).ok()).unwrap_or(0)
 }
 
-fn capacity(level: &LimitedPriorityLevelConfiguration, all_seats: u64, all_shares: u64) -> Capacity {
+fn capacity(
+    level: &LimitedPriorityLevelConfiguration,
+    all_seats: u64,
+    all_shares: u64,
+) -> Capacity {
     let response = level.limit_response.as_ref().filter(|response| response.type_ == "Queue");
     let queuing = response.and_then(|response| response.queuing.clone()).unwrap_or_default();
     Capacity {
@@ -143,15 +165,19 @@ fn is_subject(subject: &Subject, user: &User) -> bool {
     match subject.kind.as_str() {
         "User" => subject.user.as_ref().is_some_and(|it| it.name == "*" || *it.name == *user.name),
         "Group" => subject.group.as_ref().is_some_and(|it| it.name == "*" || user.is_in(&it.name)),
-        _ => (subject.service_account.as_ref().zip(split_user_name(&user.name)))
-            .is_some_and(|(it, (namespace, name))| it.namespace == namespace && (it.name == "*" || it.name == name)),
+        _ => (subject.service_account.as_ref().zip(split_user_name(&user.name))).is_some_and(
+            |(it, (namespace, name))| {
+                it.namespace == namespace && (it.name == "*" || it.name == name)
+            },
+        ),
     }
 }
 
 fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
     let has = |list: &[String], value: &str| list.iter().any(|item| item == "*" || item == value);
     let is_resource = |item: &String| {
-        item == "*" || item.split_once('/').unwrap_or((item, "")) == (request.resource, request.subresource)
+        item == "*"
+            || item.split_once('/').unwrap_or((item, "")) == (request.resource, request.subresource)
     };
     let is_in_scope = match request.namespace {
         "" => rule.cluster_scope == Some(true),

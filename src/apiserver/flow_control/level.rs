@@ -1,4 +1,5 @@
-//! One priority level: its seats, and queues that are chosen by shuffle sharding and served by start-time fair queuing.
+//! One priority level: its seats, and queues that are chosen by shuffle sharding and served by
+//! start-time fair queuing.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -72,14 +73,22 @@ impl Level {
     }
 
     /// Whether the request is accepted.
-    pub(super) fn offer(&mut self, inbound: Box<Inbound>, work: Work, flow: &str, now: SimTime) -> bool {
+    pub(super) fn offer(
+        &mut self,
+        inbound: Box<Inbound>,
+        work: Work,
+        flow: &str,
+        now: SimTime,
+    ) -> bool {
         if self.waiting() == 0 && self.has_room_for(work) {
             self.executing.push(Entry { inbound, work, until: now + work.duration });
             return true;
         }
-        let length = |number: &u64| self.queues.get(number).map_or(0, |queue| queue.waiting.len() as u64);
+        let length =
+            |number: &u64| self.queues.get(number).map_or(0, |queue| queue.waiting.len() as u64);
         let shortest = self.hand(flow).into_iter().min_by_key(length);
-        let Some(number) = shortest.filter(|number| length(number) < self.capacity.queue_length) else {
+        let Some(number) = shortest.filter(|number| length(number) < self.capacity.queue_length)
+        else {
             self.rejected += 1;
             return false;
         };
@@ -121,13 +130,15 @@ impl Level {
 
     /// A request that is wider than the level runs alone.
     fn has_room_for(&self, work: Work) -> bool {
-        self.seats_in_use() + work.seats <= self.seats() || (self.executing.is_empty() && self.seats() > 0)
+        self.seats_in_use() + work.seats <= self.seats()
+            || (self.executing.is_empty() && self.seats() > 0)
     }
 
     fn dispatch(&mut self, now: SimTime) {
         while let Some(number) = self.next_queue() {
             let queue = self.queues.get_mut(&number).expect("the queue was just found");
-            let entry = queue.waiting.pop_front().expect("the queue was chosen for its first request");
+            let entry =
+                queue.waiting.pop_front().expect("the queue was chosen for its first request");
             self.virtual_time = queue.virtual_start;
             queue.virtual_start += entry.work.seat_time();
             self.executing.push(Entry { until: now + entry.work.duration, ..entry });
@@ -135,10 +146,9 @@ impl Level {
     }
 
     fn next_queue(&self) -> Option<u64> {
-        let heads = self
-            .queues
-            .iter()
-            .filter_map(|(number, queue)| Some((*number, queue.virtual_start, queue.waiting.front()?.work)));
+        let heads = self.queues.iter().filter_map(|(number, queue)| {
+            Some((*number, queue.virtual_start, queue.waiting.front()?.work))
+        });
         let (number, _, work) = heads.min_by_key(|(_, start, work)| (*start, work.seat_time()))?;
         self.has_room_for(work).then_some(number)
     }

@@ -1,10 +1,12 @@
-//! API Priority and Fairness. A FlowSchema assigns a request to a priority level, where it takes seats, waits in a queue or
-//! gets 429. Without fairness there are two plain limits, one for reads and one for writes.
+//! API Priority and Fairness. A FlowSchema assigns a request to a priority level, where it takes
+//! seats, waits in a queue or gets 429. Without fairness there are two plain limits, one for reads
+//! and one for writes.
 //!
-//! It is off until a FlowSchema is stored or a limit is changed, so that other clusters pay nothing for it.
+//! It is off until a FlowSchema is stored or a limit is changed, so that other clusters pay nothing
+//! for it.
 //!
-//! Source: `apiserver/pkg/util/flowcontrol`, `apiserver/pkg/server/filters/maxinflight.go`. **Not modelled:** borrowing between
-//! levels; seats that are held while etcd or a webhook is slow.
+//! Source: `apiserver/pkg/util/flowcontrol`, `apiserver/pkg/server/filters/maxinflight.go`. **Not
+//! modelled:** borrowing between levels; seats that are held while etcd or a webhook is slow.
 //!
 //! Reading order: `configuration`, `work`, `level`.
 
@@ -47,7 +49,12 @@ pub struct Limits {
 impl Default for Limits {
     /// The defaults of the flags.
     fn default() -> Self {
-        Self { read_only: 400, mutating: 200, has_fairness: true, micros_per_pod: work::MICROS_PER_OBJECT }
+        Self {
+            read_only: 400,
+            mutating: 200,
+            has_fairness: true,
+            micros_per_pod: work::MICROS_PER_OBJECT,
+        }
     }
 }
 
@@ -101,7 +108,8 @@ impl FlowControl {
         self.is_current = false;
     }
 
-    /// Returns an exempt request at once. Any other comes back from `take_due`, unless it is rejected here.
+    /// Returns an exempt request at once. Any other comes back from `take_due`, unless it is
+    /// rejected here.
     pub(crate) fn admit(
         &mut self,
         inbound: Box<Inbound>,
@@ -113,8 +121,10 @@ impl FlowControl {
         }
         let request = &inbound.request;
         // Long-running requests such as exec are not limited.
-        let configuration = self.configuration.as_ref().filter(|_| !request.subresource.is_stream());
-        let Some(flow) = configuration.and_then(|it| it.classify(&Attributes::from_request(request, &request.user)))
+        let configuration =
+            self.configuration.as_ref().filter(|_| !request.subresource.is_stream());
+        let Some(flow) = configuration
+            .and_then(|it| it.classify(&Attributes::from_request(request, &request.user)))
         else {
             return Ok(Some(inbound));
         };
@@ -155,7 +165,9 @@ impl FlowControl {
         self.is_current = true;
         self.configuration = Configuration::load(store, self.limits).map(Arc::new);
         let wanted = self.configuration.as_ref().map(|it| &it.levels);
-        self.levels.retain(|name, level| level.next_wake().is_some() || wanted.is_some_and(|it| it.contains_key(name)));
+        self.levels.retain(|name, level| {
+            level.next_wake().is_some() || wanted.is_some_and(|it| it.contains_key(name))
+        });
         for (name, capacity) in wanted.into_iter().flatten() {
             self.levels.entry(Arc::clone(name)).or_default().resize(*capacity, now);
         }

@@ -1,6 +1,7 @@
 //! How many seats a request takes, and for how long.
 //!
-//! Source of the seats: `apiserver/pkg/util/flowcontrol/request/list_work_estimator.go`, by the number of objects.
+//! Source of the seats: `apiserver/pkg/util/flowcontrol/request/list_work_estimator.go`, by the
+//! number of objects.
 
 use podlab_engine::SimDuration;
 use podlab_etcd::Store;
@@ -31,11 +32,22 @@ pub(super) struct Work {
 }
 
 impl Work {
-    pub(super) fn estimate(request: &Request, store: &Store<Stored>, limits: Limits, level_seats: u64) -> Self {
-        let objects = (request.verb == Verb::List && request.kind.is_stored()).then(|| objects_read(request, store));
+    pub(super) fn estimate(
+        request: &Request,
+        store: &Store<Stored>,
+        limits: Limits,
+        level_seats: u64,
+    ) -> Self {
+        let objects = (request.verb == Verb::List && request.kind.is_stored())
+            .then(|| objects_read(request, store));
         let count = objects.unwrap_or(0);
-        let most = if limits.has_fairness { (level_seats * LEVEL_PERCENT_MAX).div_ceil(100).min(SEATS_MAX) } else { 1 };
-        let each = if request.kind == Kind::Pod { limits.micros_per_pod } else { MICROS_PER_OBJECT };
+        let most = if limits.has_fairness {
+            (level_seats * LEVEL_PERCENT_MAX).div_ceil(100).min(SEATS_MAX)
+        } else {
+            1
+        };
+        let each =
+            if request.kind == Kind::Pod { limits.micros_per_pod } else { MICROS_PER_OBJECT };
         let duration = SimDuration::from_micros(BASE_MICROS + count * u64::from(each));
         Self { seats: count.div_ceil(OBJECTS_PER_SEAT).min(most).max(1), duration, objects }
     }
@@ -47,11 +59,16 @@ impl Work {
 
 /// The watch cache has indexes by name and node. Any other selector has to read every object.
 fn objects_read(request: &Request, store: &Store<Stored>) -> u64 {
-    let (attributes, options) = (Attributes::from_request(request, &request.user), &request.options);
-    let is_indexed = !attributes.name.is_empty() || !attributes.required_field("spec.nodeName").is_empty();
+    let (attributes, options) =
+        (Attributes::from_request(request, &request.user), &request.options);
+    let is_indexed =
+        !attributes.name.is_empty() || !attributes.required_field("spec.nodeName").is_empty();
     if is_indexed || (options.label_selector.is_none() && options.field_selector.is_none()) {
         // Managed fields are costly to compute, and a count does not need them.
-        let request = Request { options: Options { managed_fields: false, ..options.clone() }, ..request.clone() };
+        let request = Request {
+            options: Options { managed_fields: false, ..options.clone() },
+            ..request.clone()
+        };
         list::read(&request, store).map_or(0, |list| list.items.len() as u64)
     } else {
         store.iter(&storage_key::range(request.kind, attributes.namespace)).count() as u64

@@ -1,7 +1,8 @@
-//! Server-side apply: merges a configuration into the live object, prunes fields that are no longer applied, and detects
-//! conflicts.
+//! Server-side apply: merges a configuration into the live object, prunes fields that are no longer
+//! applied, and detects conflicts.
 //!
-//! Source: `structured-merge-diff/merge/update.go`, `managedfields/internal/{structuredmerge,lastappliedmanager,
+//! Source: `structured-merge-diff/merge/update.go`,
+//! `managedfields/internal/{structuredmerge,lastappliedmanager,
 //! lastappliedupdater,skipnonapplied}.go`.
 
 use serde_json::Value;
@@ -58,11 +59,15 @@ pub(crate) fn apply(
     let outcome = request.try_merge(&raw, &before, managers.clone(), request.force);
     let outcome = match outcome {
         Err(conflicts) if request.manager == KUBECTL => {
-            match live.and_then(|live| client_side_applied_fields(live, &before, shape, request.kind)) {
+            match live
+                .and_then(|live| client_side_applied_fields(live, &before, shape, request.kind))
+            {
                 Some(allowed) if conflicts.iter().all(|one| allowed.contains(&one.path)) => {
                     request.try_merge(&raw, &before, managers, true)
                 }
-                Some(allowed) => Err(conflicts.into_iter().filter(|one| !allowed.contains(&one.path)).collect()),
+                Some(allowed) => {
+                    Err(conflicts.into_iter().filter(|one| !allowed.contains(&one.path)).collect())
+                }
                 None => Err(conflicts),
             }
         }
@@ -81,36 +86,53 @@ impl ApplyRequest<'_> {
     }
 
     fn validate_configuration(&self) -> Result<(), Box<Status>> {
-        let text = |field: &str| self.configuration.get(field).and_then(Value::as_str).unwrap_or_default();
+        let text =
+            |field: &str| self.configuration.get(field).and_then(Value::as_str).unwrap_or_default();
         let (version, kind) = (text("apiVersion"), text("kind"));
         if kind.is_empty() {
-            return Err(Box::new(Status::bad_request("error decoding patch: Object 'Kind' is missing")));
+            return Err(Box::new(Status::bad_request(
+                "error decoding patch: Object 'Kind' is missing",
+            )));
         }
         let gvk = |version: &str, kind: &str| {
-            let version = if version.contains('/') { version.to_owned() } else { format!("/{version}") };
+            let version =
+                if version.contains('/') { version.to_owned() } else { format!("/{version}") };
             format!("{version}, Kind={kind}")
         };
         if !self.kind.info().matches_gvk(version, kind) {
-            return Err(Box::new(Status::bad_request(format!("invalid object type: {}", gvk(version, kind)))));
+            return Err(Box::new(Status::bad_request(format!(
+                "invalid object type: {}",
+                gvk(version, kind)
+            ))));
         }
-        if self.configuration["metadata"].get("managedFields").is_some_and(|fields| !fields.is_null()) {
+        if self.configuration["metadata"]
+            .get("managedFields")
+            .is_some_and(|fields| !fields.is_null())
+        {
             return Err(Box::new(Status::bad_request("metadata.managedFields must be nil")));
         }
         let conversion_error = |detail: String| {
-            let meta = |field: &str| self.configuration["metadata"][field].as_str().unwrap_or_default().to_owned();
-            let object_id = format!("{}/{}; {}", meta("namespace"), meta("name"), gvk(version, kind));
+            let meta = |field: &str| {
+                self.configuration["metadata"][field].as_str().unwrap_or_default().to_owned()
+            };
+            let object_id =
+                format!("{}/{}; {}", meta("namespace"), meta("name"), gvk(version, kind));
             let message = format!("failed to create typed patch object ({object_id}): {detail}");
             Box::new(Status::new(500, Reason::Unknown, message))
         };
         validate(self.configuration, self.target().shape()).map_err(conversion_error)?;
-        let (_, unknown) = decode::patched(self.kind, self.configuration.clone()).map_err(|error| {
-            let found = value_at(self.configuration, &error.path);
-            let formatted = typed_path(self.configuration, &error.path, self.target().shape());
-            conversion_error(format!("{formatted}: {}", type_mismatch(&error.message, found)))
-        })?;
+        let (_, unknown) =
+            decode::patched(self.kind, self.configuration.clone()).map_err(|error| {
+                let found = value_at(self.configuration, &error.path);
+                let formatted = typed_path(self.configuration, &error.path, self.target().shape());
+                conversion_error(format!("{formatted}: {}", type_mismatch(&error.message, found)))
+            })?;
         let errors: Vec<_> = unknown
             .iter()
-            .map(|path| typed_path(self.configuration, path, self.target().shape()) + ": field not declared in schema")
+            .map(|path| {
+                typed_path(self.configuration, path, self.target().shape())
+                    + ": field not declared in schema"
+            })
             .collect();
         match &errors[..] {
             [] => Ok(()),
@@ -132,7 +154,10 @@ impl ApplyRequest<'_> {
         let last = managers.0.get(&applier).cloned();
         let fields = gather(self.configuration, shape).recursive_difference(&target.reset_fields());
         let time = last.as_ref().and_then(|last| last.time.clone());
-        managers.0.insert(applier.clone(), OwnedFields { fields, api_version: target.kind.api_version(), time });
+        managers.0.insert(
+            applier.clone(),
+            OwnedFields { fields, api_version: target.kind.api_version(), time },
+        );
         let mut merged = merge(raw, self.configuration, shape);
         if let Some(last) = last.filter(|last| !last.fields.is_empty()) {
             merged = prune(&merged, &managers, &last.fields, shape);
@@ -141,12 +166,15 @@ impl ApplyRequest<'_> {
         shape.fill_zero_values(&mut after);
         let mut current = before.clone();
         // Server-set deletion fields must not count as changes.
-        if let (Some(after), Some(here)) = (after["metadata"].as_object(), current["metadata"].as_object_mut()) {
+        if let (Some(after), Some(here)) =
+            (after["metadata"].as_object(), current["metadata"].as_object_mut())
+        {
             for field in ["deletionTimestamp", "deletionGracePeriodSeconds"] {
                 here.extend(after.get(field).map(|value| (field.to_owned(), value.clone())));
             }
         }
-        let compared = Comparison::between(&current, &after, shape).excluding(&target.reset_fields());
+        let compared =
+            Comparison::between(&current, &after, shape).excluding(&target.reset_fields());
         let conflicts = managers.take_over(&compared, Some(&applier), force, target.kind);
         if !conflicts.is_empty() {
             return Err(conflicts);
@@ -168,13 +196,17 @@ fn prune(merged: &Value, managers: &Managers, last: &FieldSet, shape: MergeSchem
     let last = last.with_declared_ancestors(shape);
     let everything = fields_of(merged);
     let pruned = remove(merged, &last, shape);
-    let owned =
-        managers.0.values().fold(FieldSet::default(), |all, one| all.union(&one.fields)).with_declared_ancestors(shape);
+    let owned = managers
+        .0
+        .values()
+        .fold(FieldSet::default(), |all, one| all.union(&one.fields))
+        .with_declared_ancestors(shape);
     let pruned = remove(merged, &everything.difference(&fields_of(&pruned).union(&owned)), shape);
     remove(merged, &everything.difference(&fields_of(&pruned)).intersection(&last), shape)
 }
 
-/// The fields that still match the last-applied annotation; kubectl may take them over without a conflict.
+/// The fields that still match the last-applied annotation; kubectl may take them over without a
+/// conflict.
 fn client_side_applied_fields(
     live: &Object,
     live_value: &Value,
@@ -188,12 +220,19 @@ fn client_side_applied_fields(
     }
     let compared = Comparison::between(&applied, live_value, shape);
     let fields = gather(&applied, shape);
-    Some(fields.difference(&compared.modified).difference(&compared.added).difference(&compared.removed))
+    Some(
+        fields
+            .difference(&compared.modified)
+            .difference(&compared.added)
+            .difference(&compared.removed),
+    )
 }
 
 /// Updates kubectl's last-applied annotation if the object has one.
 fn update_last_applied(object: &mut Value, configuration: &Value) {
-    let has_annotation = object["metadata"]["annotations"][LAST_APPLIED].as_str().is_some_and(|text| !text.is_empty());
+    let has_annotation = object["metadata"]["annotations"][LAST_APPLIED]
+        .as_str()
+        .is_some_and(|text| !text.is_empty());
     if !has_annotation {
         return;
     }
@@ -214,8 +253,11 @@ fn typed_path(value: &Value, path: &str, shape: MergeSchema<'_>) -> String {
                 (here, shape) = (&here[name], shape.field(name));
             }
             Err(index) => {
-                let element = shape.path_element(&here[index]).ok().filter(|_| shape.is_associative());
-                formatted.push_str(&element.map_or_else(|| format!("[{index}]"), |element| element.to_string()));
+                let element =
+                    shape.path_element(&here[index]).ok().filter(|_| shape.is_associative());
+                formatted.push_str(
+                    &element.map_or_else(|| format!("[{index}]"), |element| element.to_string()),
+                );
                 (here, shape) = (&here[index], shape.elements());
             }
         }
@@ -233,7 +275,11 @@ fn value_at<'v>(value: &'v Value, path: &str) -> &'v Value {
 /// `Ok` is a field name, `Err` a list index.
 fn path_segments(path: &str) -> Vec<Result<&str, usize>> {
     let parts = path.split(['.', '[']).filter(|part| !part.is_empty());
-    parts.map(|part| part.strip_suffix(']').and_then(|index| index.parse().ok()).map_or(Ok(part), Err)).collect()
+    parts
+        .map(|part| {
+            part.strip_suffix(']').and_then(|index| index.parse().ok()).map_or(Ok(part), Err)
+        })
+        .collect()
 }
 
 /// The message of structured-merge-diff for a wrong type. Source: `typed/validate.go`.

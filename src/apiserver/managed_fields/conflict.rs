@@ -1,4 +1,5 @@
-//! Server-side apply conflicts, with upstream's messages. Source: `managedfields/internal/conflict.go`.
+//! Server-side apply conflicts, with upstream's messages. Source:
+//! `managedfields/internal/conflict.go`.
 
 use std::collections::BTreeMap;
 
@@ -37,12 +38,19 @@ fn message(conflicts: &[Conflict]) -> String {
     }
     let mut by_manager: BTreeMap<&Manager, Vec<String>> = BTreeMap::new();
     for conflict in conflicts {
-        by_manager.entry(&conflict.manager).or_default().push(format!("- {}", format_path(&conflict.path)));
+        by_manager
+            .entry(&conflict.manager)
+            .or_default()
+            .push(format!("- {}", format_path(&conflict.path)));
     }
-    let blocks = by_manager
-        .into_iter()
-        .map(|(manager, paths)| format!("conflicts with {}:\n{}", format_manager(manager), paths.join("\n")));
-    format!("Apply failed with {} conflicts: {}", conflicts.len(), blocks.collect::<Vec<_>>().join("\n"))
+    let blocks = by_manager.into_iter().map(|(manager, paths)| {
+        format!("conflicts with {}:\n{}", format_manager(manager), paths.join("\n"))
+    });
+    format!(
+        "Apply failed with {} conflicts: {}",
+        conflicts.len(),
+        blocks.collect::<Vec<_>>().join("\n")
+    )
 }
 
 /// `.spec.template.spec.containers[name="app"].image`.

@@ -94,17 +94,29 @@ impl Managers {
             match entry.fields_type.as_deref().unwrap_or_default() {
                 "FieldsV1" => {}
                 "" => return Err(format!("missing fieldsType in managed fields entry {index}")),
-                other => return Err(format!("invalid fieldsType {other:?} in managed fields entry {index}")),
+                other => {
+                    return Err(format!(
+                        "invalid fieldsType {other:?} in managed fields entry {index}"
+                    ));
+                }
             }
-            let fields =
-                entry.fields_v1.as_ref().map_or_else(|| Ok(FieldSet::default()), |set| FieldSet::from_value(&set.0))?;
+            let fields = entry
+                .fields_v1
+                .as_ref()
+                .map_or_else(|| Ok(FieldSet::default()), |set| FieldSet::from_value(&set.0))?;
             let manager = Manager {
                 name: text(&entry.manager),
                 operation,
-                api_version: if operation == Operation::Apply { String::new() } else { api_version.clone() },
+                api_version: if operation == Operation::Apply {
+                    String::new()
+                } else {
+                    api_version.clone()
+                },
                 subresource: text(&entry.subresource),
             };
-            managers.0.insert(manager, OwnedFields { fields, api_version, time: entry.time.clone() });
+            managers
+                .0
+                .insert(manager, OwnedFields { fields, api_version, time: entry.time.clone() });
         }
         Ok(managers)
     }
@@ -122,10 +134,14 @@ impl Managers {
             time: owned.time.clone(),
         };
         let mut entries: Vec<_> = self.0.iter().map(entry).collect();
-        let seconds = |entry: &ManagedFieldsEntry| entry.time.as_ref().map_or(0, |time| time.0.as_second());
+        let seconds =
+            |entry: &ManagedFieldsEntry| entry.time.as_ref().map_or(0, |time| time.0.as_second());
         entries.sort_by(|one, other| {
-            let key = |entry: &ManagedFieldsEntry| (entry.operation.clone(), seconds(entry), entry.manager.clone());
-            let rest = |entry: &ManagedFieldsEntry| (entry.api_version.clone(), entry.subresource.clone());
+            let key = |entry: &ManagedFieldsEntry| {
+                (entry.operation.clone(), seconds(entry), entry.manager.clone())
+            };
+            let rest =
+                |entry: &ManagedFieldsEntry| (entry.api_version.clone(), entry.subresource.clone());
             key(one).cmp(&key(other)).then_with(|| rest(one).cmp(&rest(other)))
         });
         entries
@@ -135,7 +151,9 @@ impl Managers {
         let without_times = |one: &Self| -> Vec<_> {
             one.0
                 .iter()
-                .map(|(manager, owned)| (manager.clone(), owned.fields.clone(), owned.api_version.clone()))
+                .map(|(manager, owned)| {
+                    (manager.clone(), owned.fields.clone(), owned.api_version.clone())
+                })
                 .collect()
         };
         without_times(self) == without_times(other)
@@ -145,14 +163,18 @@ impl Managers {
     pub(super) fn drop_unknown_versions(&mut self, kind: Kind) {
         // podlab has no conversion, so all versions of a custom kind have the same fields.
         let is_custom = matches!(kind, Kind::Custom(_));
-        self.0.retain(|_, owned| is_custom || kind.info().matches_gvk(&owned.api_version, kind.name()));
+        self.0.retain(|_, owned| {
+            is_custom || kind.info().matches_gvk(&owned.api_version, kind.name())
+        });
     }
 
     /// Merges the oldest update entries into `ancient-changes` until at most `UPDATERS_MAX` remain.
     pub(super) fn cap_updaters(&mut self) {
-        let seconds = |owned: &OwnedFields| owned.time.as_ref().map_or(0, |time| time.0.as_second());
+        let seconds =
+            |owned: &OwnedFields| owned.time.as_ref().map_or(0, |time| time.0.as_second());
         let updaters = self.0.iter().filter(|(manager, _)| manager.operation == Operation::Update);
-        let mut updaters: Vec<_> = updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
+        let mut updaters: Vec<_> =
+            updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
         updaters.sort();
         let mut count = updaters.len();
         let mut first: BTreeMap<String, Manager> = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! The field ownership of one stored object: a chain of write records from which `managedFields` is computed on demand.
+//! The field ownership of one stored object: a chain of write records from which `managedFields` is
+//! computed on demand.
 
 use std::sync::Arc;
 
@@ -14,7 +15,8 @@ use crate::stored::Stored;
 
 /// A chain of this length is collapsed, which bounds the number of old states retained.
 const CHAIN_DEPTH_MAX: u8 = 6;
-/// A Node has six records as soon as it has joined. Collapsing them costs more than all of its start, and its states are packed.
+/// A Node has six records as soon as it has joined. Collapsing them costs more than all of its
+/// start, and its states are packed.
 const NODE_CHAIN_DEPTH_MAX: u8 = 16;
 
 /// The field ownership of an object. Cloning it copies a pointer.
@@ -71,8 +73,12 @@ impl Ownership {
     pub(crate) fn after_create(writer: Writer, sent: &Object, interner: &mut PodInterner) -> Self {
         let to = (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, None, interner));
         let created = Self::default().with_record(writer, None, to);
-        // An object with no fields set has no manager. Only kinds that are likely to be empty are checked.
-        let may_be_empty = matches!(sent.kind(), Kind::ServiceAccount | Kind::ConfigMap | Kind::Node | Kind::Endpoints);
+        // An object with no fields set has no manager. Only kinds that are likely to be empty are
+        // checked.
+        let may_be_empty = matches!(
+            sent.kind(),
+            Kind::ServiceAccount | Kind::ConfigMap | Kind::Node | Kind::Endpoints
+        );
         let may_be_empty = may_be_empty && sent.label_map().is_empty();
         if may_be_empty && created.managers(sent).is_empty() { Self::default() } else { created }
     }
@@ -82,7 +88,8 @@ impl Ownership {
         Self::default().with_record(writer, None, None)
     }
 
-    /// The ownership of an equal object that the same manager creates at `now`. `self` must be that of a new object.
+    /// The ownership of an equal object that the same manager creates at `now`. `self` must be that
+    /// of a new object.
     pub(crate) fn created_again(&self, now: SimTime) -> Self {
         match self.0.as_deref() {
             Some(Node::Deferred(first)) if first.at.as_secs() != now.as_secs() => {
@@ -106,32 +113,44 @@ impl Ownership {
         let to = match sent {
             Submitted::Subresource => None,
             Submitted::Final => Some(Snapshot::Next),
-            Submitted::Preliminary(sent) => {
-                (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, Some(sent), interner))
-            }
+            Submitted::Preliminary(sent) => (!is_stored_as_sent(sent.kind()))
+                .then(|| Snapshot::capture(sent, Some(sent), interner)),
         };
-        let depth_max = if old.kind() == Kind::Node { NODE_CHAIN_DEPTH_MAX } else { CHAIN_DEPTH_MAX };
+        let depth_max =
+            if old.kind() == Kind::Node { NODE_CHAIN_DEPTH_MAX } else { CHAIN_DEPTH_MAX };
         match &**node {
             // Consecutive writes by one manager are coalesced.
             Node::Deferred(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
                 // `managedFields` show whole seconds.
                 let is_same = last.at.as_secs() == writer.now.as_secs();
-                if is_same { self.clone() } else { last.previous.with_record(writer, last.from.clone(), None) }
+                if is_same {
+                    self.clone()
+                } else {
+                    last.previous.with_record(writer, last.from.clone(), None)
+                }
             }
             Node::Deferred(last) if last.depth >= depth_max => {
                 let computed = Self::from_managers(&self.managers(old));
                 // The stored value would keep the whole chain alive.
                 computed.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to)
             }
-            _ => self.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to),
+            _ => {
+                self.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to)
+            }
         }
     }
 
     /// Records a change that has no manager: a binding, or the start of a deletion.
-    pub(crate) fn after_untracked_update(&self, old: &Object, new: &Object, interner: &mut PodInterner) -> Self {
+    pub(crate) fn after_untracked_update(
+        &self,
+        old: &Object,
+        new: &Object,
+        interner: &mut PodInterner,
+    ) -> Self {
         match self.0.as_deref() {
             Some(Node::Deferred(last))
-                if matches!(last.to, None | Some(Snapshot::Next)) && !differs_only_in_deletion(old, new) =>
+                if matches!(last.to, None | Some(Snapshot::Next))
+                    && !differs_only_in_deletion(old, new) =>
             {
                 let to = Some(Snapshot::capture(old, Some(new), interner));
                 Self(Some(Arc::new(Node::Deferred(WriteRecord {
@@ -148,8 +167,8 @@ impl Ownership {
         }
     }
 
-    /// Drops the copy of the submitted object if admission has left it unchanged. Only for large kinds, which no write
-    /// changes without a record.
+    /// Drops the copy of the submitted object if admission has left it unchanged. Only for large
+    /// kinds, which no write changes without a record.
     pub(crate) fn deduplicate(&mut self, stored: &Object) {
         if let Some(Node::Deferred(last)) = self.0.as_mut().and_then(Arc::get_mut)
             && matches!(stored.kind(), Kind::Node | Kind::Endpoints)
@@ -190,13 +209,15 @@ impl Ownership {
         match self.0.as_deref() {
             None => Managers::default(),
             Some(Node::Computed(text)) => {
-                let entries: Vec<ManagedFieldsEntry> = serde_json::from_str(text).unwrap_or_default();
+                let entries: Vec<ManagedFieldsEntry> =
+                    serde_json::from_str(text).unwrap_or_default();
                 Managers::decode(&entries).unwrap_or_default()
             }
             Some(Node::Deferred(record)) => {
                 let to = record.to.as_ref().map_or_else(|| object.clone(), |to| to.restore(object));
                 let from = record.from.as_ref().map(|from| from.restore(&to));
-                let before = from.as_ref().map(|from| record.previous.managers(from)).unwrap_or_default();
+                let before =
+                    from.as_ref().map(|from| record.previous.managers(from)).unwrap_or_default();
                 record.replay(before, from.as_ref(), &to)
             }
         }

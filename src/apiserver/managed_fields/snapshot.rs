@@ -30,7 +30,12 @@ pub(crate) struct PodSnapshot {
 
 impl Snapshot {
     /// `object` is that of `stored`. A snapshot that shares it is packed with the history.
-    pub(super) fn of_stored(stored: &Stored, object: &Object, next: &Object, interner: &mut PodInterner) -> Self {
+    pub(super) fn of_stored(
+        stored: &Stored,
+        object: &Object,
+        next: &Object,
+        interner: &mut PodInterner,
+    ) -> Self {
         match object {
             Object::Node(_) => Self::Object(stored.clone()),
             _ => Self::capture(object, Some(next), interner),
@@ -38,11 +43,16 @@ impl Snapshot {
     }
 
     /// `next` is the following state, if it is already known.
-    pub(crate) fn capture(object: &Object, next: Option<&Object>, interner: &mut PodInterner) -> Self {
+    pub(crate) fn capture(
+        object: &Object,
+        next: Option<&Object>,
+        interner: &mut PodInterner,
+    ) -> Self {
         let Object::Pod(pod) = object else {
             return Self::Object(Stored::new(Record::Object(object.clone()), CauseId::NONE));
         };
-        let meta = next.filter(|next| !same_meta(object, *next)).map(|_| Box::new(pod.metadata.clone()));
+        let meta =
+            next.filter(|next| !same_meta(object, *next)).map(|_| Box::new(pod.metadata.clone()));
         let spec = match next {
             Some(Object::Pod(next)) if Arc::ptr_eq(&next.spec, &pod.spec) => Arc::clone(&pod.spec),
             _ => interner.intern_submitted_spec(pod),

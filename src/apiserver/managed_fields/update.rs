@@ -1,6 +1,7 @@
 //! Field ownership on update: the manager that changes a field becomes its sole owner.
 //!
-//! Source: `structured-merge-diff/merge/update.go`, `managedfields/internal/{managedfieldsupdater,stripmeta}.go`.
+//! Source: `structured-merge-diff/merge/update.go`,
+//! `managedfields/internal/{managedfieldsupdater,stripmeta}.go`.
 
 use serde_json::Value;
 
@@ -42,19 +43,30 @@ impl WriteTarget<'_> {
     /// The identity of the manager `name` for writes to this target.
     pub(super) fn manager(self, name: &str, operation: Operation) -> Manager {
         let name = if name.is_empty() { "unknown" } else { name };
-        let api_version = if operation == Operation::Apply { String::new() } else { self.kind.api_version() };
-        Manager { name: name.to_owned(), operation, api_version, subresource: self.subresource.to_owned() }
+        let api_version =
+            if operation == Operation::Apply { String::new() } else { self.kind.api_version() };
+        Manager {
+            name: name.to_owned(),
+            operation,
+            api_version,
+            subresource: self.subresource.to_owned(),
+        }
     }
 
-    /// Fields that a write to this target cannot change. Source: `GetResetFields` of the strategies.
+    /// Fields that a write to this target cannot change. Source: `GetResetFields` of the
+    /// strategies.
     pub(super) fn reset_fields(self) -> FieldSet {
         let has_status = self.kind.info().subresources.contains(&"status");
         match (self.subresource, self.kind) {
             ("", _) if has_status => FieldSet::from_paths(&[&["status"]]),
-            ("status", Kind::Pod) => {
-                FieldSet::from_paths(&[&["spec"], &["metadata", "deletionTimestamp"], &["metadata", "ownerReferences"]])
+            ("status", Kind::Pod) => FieldSet::from_paths(&[
+                &["spec"],
+                &["metadata", "deletionTimestamp"],
+                &["metadata", "ownerReferences"],
+            ]),
+            ("status", Kind::Deployment) => {
+                FieldSet::from_paths(&[&["spec"], &["metadata", "labels"]])
             }
-            ("status", Kind::Deployment) => FieldSet::from_paths(&[&["spec"], &["metadata", "labels"]]),
             ("status", _) => FieldSet::from_paths(&[&["spec"]]),
             _ => FieldSet::default(),
         }
@@ -65,7 +77,8 @@ pub(super) fn strip_unmanaged(fields: &FieldSet) -> FieldSet {
     fields.difference(&FieldSet::from_paths(&UNMANAGED))
 }
 
-/// The object as Go serialises it, with zero values for unset fields, minus `managedFields` and the deletion metadata.
+/// The object as Go serialises it, with zero values for unset fields, minus `managedFields` and the
+/// deletion metadata.
 pub(super) fn to_go_value(object: &Object, shape: MergeSchema<'_>) -> Value {
     let mut value = object.to_value();
     if let Some(meta) = value["metadata"].as_object_mut() {
@@ -85,8 +98,8 @@ pub(super) fn zero_value(shape: MergeSchema<'_>) -> Value {
 }
 
 impl Managers {
-    /// Adds the fields that changed from `old` to `new` to those of the manager `name`. A `time` of `None` keeps the time of
-    /// its last write.
+    /// Adds the fields that changed from `old` to `new` to those of the manager `name`. A `time` of
+    /// `None` keeps the time of its last write.
     pub(super) fn after_update(
         mut self,
         old: &Value,
@@ -95,21 +108,26 @@ impl Managers {
         target: WriteTarget<'_>,
         time: Option<Time>,
     ) -> Self {
-        let compared = Comparison::between(old, new, target.shape()).excluding(&target.reset_fields());
+        let compared =
+            Comparison::between(old, new, target.shape()).excluding(&target.reset_fields());
         // Updates never conflict.
         let _no_conflicts = self.take_over(&compared, None, true, target.kind);
         let fields = strip_unmanaged(&compared.modified.union(&compared.added));
         if !fields.is_empty() {
             let owned = self.0.entry(target.manager(name, Operation::Update)).or_default();
             let time = time.or_else(|| owned.time.clone());
-            *owned = OwnedFields { fields: owned.fields.union(&fields), api_version: target.kind.api_version(), time };
+            *owned = OwnedFields {
+                fields: owned.fields.union(&fields),
+                api_version: target.kind.api_version(),
+                time,
+            };
         }
         self.cap_updaters();
         self
     }
 
-    /// Removes the changed fields from all managers except `applier`. Without `force`, returns the conflicts instead if there
-    /// are any.
+    /// Removes the changed fields from all managers except `applier`. Without `force`, returns the
+    /// conflicts instead if there are any.
     pub(super) fn take_over(
         &mut self,
         compared: &Comparison,
@@ -122,7 +140,8 @@ impl Managers {
         let mut conflicts = Vec::new();
         for (manager, owned) in self.0.iter().filter(|(manager, _)| Some(*manager) != applier) {
             let paths = owned.fields.intersection(&changed).paths();
-            conflicts.extend(paths.into_iter().map(|path| Conflict { manager: manager.clone(), path }));
+            conflicts
+                .extend(paths.into_iter().map(|path| Conflict { manager: manager.clone(), path }));
         }
         if !force && !conflicts.is_empty() {
             return conflicts;

@@ -1,10 +1,11 @@
-//! Admission policies in CEL and their bindings. Source: `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
+//! Admission policies in CEL and their bindings. Source:
+//! `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
-    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, ValidatingAdmissionPolicy,
-    ValidatingAdmissionPolicyBinding,
+    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding,
+    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
 };
 use podlab_model::cel;
 use podlab_model::cel::type_check::{self, Declarations};
@@ -16,20 +17,29 @@ fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
     resources.namespace_selector.get_or_insert_default();
     resources.object_selector.get_or_insert_default();
-    let rules = resources.resource_rules.iter_mut().chain(resources.exclude_resource_rules.iter_mut()).flatten();
+    let rules = resources
+        .resource_rules
+        .iter_mut()
+        .chain(resources.exclude_resource_rules.iter_mut())
+        .flatten();
     for rule in rules {
         rule.scope.get_or_insert_with(|| "*".into());
     }
 }
 
 /// Rejects a CEL expression that does not parse.
-pub(super) fn validate_expression(source: &str, field: std::fmt::Arguments<'_>, errors: &mut Errors) {
+pub(super) fn validate_expression(
+    source: &str,
+    field: std::fmt::Arguments<'_>,
+    errors: &mut Errors,
+) {
     if let Err(error) = cel::check(source) {
         errors.invalid(field, source, error);
     }
 }
 
-/// Rejects an expression that does not compile or whose type is not `expected` (if set). Returns its type.
+/// Rejects an expression that does not compile or whose type is not `expected` (if set). Returns
+/// its type.
 fn validate_expression_type(
     source: &str,
     expected: Option<&str>,
@@ -44,7 +54,11 @@ fn validate_expression_type(
         }
         (Ok(actual), expected) => {
             if let Some(expected) = expected.filter(|expected| *expected != actual) {
-                errors.invalid(field, source, format_args!("must evaluate to {expected} but got {actual}"));
+                errors.invalid(
+                    field,
+                    source,
+                    format_args!("must evaluate to {expected} but got {actual}"),
+                );
             }
             Some(actual)
         }
@@ -69,7 +83,12 @@ impl Strategy for ValidatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
+        validate_one_of(
+            spec.failure_policy.as_deref(),
+            &["Fail", "Ignore"],
+            "spec.failurePolicy",
+            errors,
+        );
         match &spec.match_constraints {
             None => errors.required("spec.matchConstraints", ""),
             Some(_) if !has_rules(spec.match_constraints.as_ref()) => {
@@ -77,7 +96,8 @@ impl Strategy for ValidatingAdmissionPolicy {
             }
             Some(_) => {}
         }
-        let mut declared = Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
+        let mut declared =
+            Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
             let field = format!("spec.matchConditions[{index}]");
             validate_expression_type(
@@ -147,7 +167,12 @@ impl Strategy for MutatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
+        validate_one_of(
+            spec.failure_policy.as_deref(),
+            &["Fail", "Ignore"],
+            "spec.failurePolicy",
+            errors,
+        );
         if spec.match_constraints.is_none() {
             errors.required("spec.matchConstraints", "");
         }
@@ -155,31 +180,58 @@ impl Strategy for MutatingAdmissionPolicy {
             errors.required("spec.mutations", "mutations must contain at least one item");
         }
         let policies = &["Never", "IfNeeded"];
-        validate_one_of(spec.reinvocation_policy.as_deref(), policies, "spec.reinvocationPolicy", errors);
+        validate_one_of(
+            spec.reinvocation_policy.as_deref(),
+            policies,
+            "spec.reinvocationPolicy",
+            errors,
+        );
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
             let types = &["ApplyConfiguration", "JSONPatch"];
-            validate_one_of(Some(&one.patch_type), types, format_args!("spec.mutations[{index}].patchType"), errors);
+            validate_one_of(
+                Some(&one.patch_type),
+                types,
+                format_args!("spec.mutations[{index}].patchType"),
+                errors,
+            );
             let (field, source) = match one.patch_type.as_str() {
-                "ApplyConfiguration" => {
-                    ("applyConfiguration", one.apply_configuration.as_ref().map(|it| &it.expression))
-                }
+                "ApplyConfiguration" => (
+                    "applyConfiguration",
+                    one.apply_configuration.as_ref().map(|it| &it.expression),
+                ),
                 "JSONPatch" => ("jsonPatch", one.json_patch.as_ref().map(|it| &it.expression)),
                 _ => continue,
             };
             let path = format!("spec.mutations[{index}].{field}");
             match source {
-                None => errors.required(&path, &format!("must be specified when patchType is {}", one.patch_type)),
-                Some(source) => match source.as_deref().map(str::trim).filter(|source| !source.is_empty()) {
-                    None => errors.required(format!("{path}.expression"), "expression is not specified"),
-                    Some(source) => validate_expression(source, format_args!("{path}.expression"), errors),
-                },
+                None => errors.required(
+                    &path,
+                    &format!("must be specified when patchType is {}", one.patch_type),
+                ),
+                Some(source) => {
+                    match source.as_deref().map(str::trim).filter(|source| !source.is_empty()) {
+                        None => errors
+                            .required(format!("{path}.expression"), "expression is not specified"),
+                        Some(source) => {
+                            validate_expression(source, format_args!("{path}.expression"), errors)
+                        }
+                    }
+                }
             }
         }
         for (index, one) in spec.variables.iter().flatten().enumerate() {
-            validate_expression(&one.expression, format_args!("spec.variables[{index}].expression"), errors);
+            validate_expression(
+                &one.expression,
+                format_args!("spec.variables[{index}].expression"),
+                errors,
+            );
         }
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
-            validate_expression(&one.expression, format_args!("spec.matchConditions[{index}].expression"), errors);
+            validate_expression(
+                &one.expression,
+                format_args!("spec.matchConditions[{index}].expression"),
+                errors,
+            );
         }
     }
 }
@@ -228,7 +280,12 @@ impl Strategy for MutatingAdmissionPolicyBinding {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        if self.spec.as_ref().and_then(|spec| spec.policy_name.as_ref()).is_none_or(String::is_empty) {
+        if self
+            .spec
+            .as_ref()
+            .and_then(|spec| spec.policy_name.as_ref())
+            .is_none_or(String::is_empty)
+        {
             errors.required("spec.policyName", "");
         }
     }

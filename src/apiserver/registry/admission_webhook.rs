@@ -1,10 +1,12 @@
-//! Configurations of admission webhooks. Source: `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
+//! Configurations of admission webhooks. Source:
+//! `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
 use serde_json::json;
 
 use crate::field_errors::Errors;
 use podlab_model::admissionregistration::{
-    MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration, WebhookClientConfig,
+    MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration,
+    WebhookClientConfig,
 };
 
 use super::Strategy;
@@ -37,14 +39,20 @@ macro_rules! webhooks {
                     let field = format!("webhooks[{index}]");
                     let faults = podlab_model::names::dns1123_subdomain(&webhook.name);
                     if webhook.name.split('.').count() < 3 {
-                        let detail = "should be a domain with at least three segments separated by dots";
+                        let detail =
+                            "should be a domain with at least three segments separated by dots";
                         errors.invalid(format_args!("{field}.name"), webhook.name.as_str(), detail);
                     }
                     errors.all_invalid(format_args!("{field}.name"), &webhook.name, faults);
                     validate_rules(webhook.rules.as_deref(), &field, errors);
                     let policies = ["Fail", "Ignore"];
                     let policy = webhook.failure_policy.as_deref();
-                    validate_one_of(policy, &policies, format_args!("{field}.failurePolicy"), errors);
+                    validate_one_of(
+                        policy,
+                        &policies,
+                        format_args!("{field}.failurePolicy"),
+                        errors,
+                    );
                     let policies = ["Equivalent", "Exact"];
                     validate_one_of(
                         webhook.match_policy.as_deref(),
@@ -64,11 +72,15 @@ macro_rules! webhooks {
                             errors,
                         );
                     }
-                    if let Some(seconds) = webhook.timeout_seconds.filter(|seconds| !(1..=30).contains(seconds)) {
+                    if let Some(seconds) =
+                        webhook.timeout_seconds.filter(|seconds| !(1..=30).contains(seconds))
+                    {
                         let detail = "the timeout value must be between 1 and 30 seconds";
                         errors.invalid(format_args!("{field}.timeoutSeconds"), seconds, detail);
                     }
-                    if webhook.client_config.url.is_some() == webhook.client_config.service.is_some() {
+                    if webhook.client_config.url.is_some()
+                        == webhook.client_config.service.is_some()
+                    {
                         let detail = "exactly one of url or service is required";
                         errors.required(format_args!("{field}.clientConfig"), detail);
                     }
@@ -121,10 +133,12 @@ fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mu
             ("resources", "", &rule.resources),
         ];
         for (name, description, list) in parts {
-            let (field, list) = (format!("{field}.rules[{index}].{name}"), list.as_deref().unwrap_or_default());
+            let (field, list) =
+                (format!("{field}.rules[{index}].{name}"), list.as_deref().unwrap_or_default());
             if list.is_empty() {
                 errors.required(field, "");
-            } else if !description.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*") {
+            } else if !description.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*")
+            {
                 let detail = format!("if '*' is present, must not specify other {description}");
                 errors.invalid(field, json!(list), detail);
             }

@@ -1,6 +1,7 @@
 //! CertificateSigningRequests and their `approval` subresource.
 //!
-//! Source: `pkg/registry/certificates/certificates/strategy.go`, `pkg/apis/certificates/validation`.
+//! Source:
+//! `pkg/registry/certificates/certificates/strategy.go`, `pkg/apis/certificates/validation`.
 //!
 //! Not modelled: parsing of the request; only its PEM markers are checked.
 
@@ -66,7 +67,11 @@ impl Strategy for CertificateSigningRequest {
     fn validate(&self, errors: &mut Errors) {
         let spec = &self.spec;
         if !has_pem_block(&spec.request.0, "CERTIFICATE REQUEST") {
-            errors.invalid("spec.request", json!(spec.request), "PEM block type must be CERTIFICATE REQUEST");
+            errors.invalid(
+                "spec.request",
+                json!(spec.request),
+                "PEM block type must be CERTIFICATE REQUEST",
+            );
         }
         if spec.usages.as_ref().is_none_or(Vec::is_empty) {
             errors.required("spec.usages", "usages must be provided");
@@ -77,10 +82,13 @@ impl Strategy for CertificateSigningRequest {
         if spec.signer_name.is_empty() {
             errors.required("spec.signerName", "");
         } else if !spec.signer_name.contains('/') {
-            let detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
+            let detail =
+                "must be a fully qualified domain and path of the form 'example.com/signer-name'";
             errors.invalid("spec.signerName", spec.signer_name.as_str(), detail);
         }
-        if let Some(seconds) = spec.expiration_seconds.filter(|seconds| *seconds < EXPIRATION_SECONDS_MIN) {
+        if let Some(seconds) =
+            spec.expiration_seconds.filter(|seconds| *seconds < EXPIRATION_SECONDS_MIN)
+        {
             errors.invalid(
                 "spec.expirationSeconds",
                 seconds,
@@ -98,16 +106,19 @@ fn has_pem_block(bytes: &[u8], type_: &str) -> bool {
 
 /// Overwrites the user fields of the spec with the authenticated user.
 pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User) {
-    let texts = |all: &[std::sync::Arc<str>]| all.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let texts =
+        |all: &[std::sync::Arc<str>]| all.iter().map(ToString::to_string).collect::<Vec<_>>();
     let spec = &mut request.spec;
     spec.username = Some(user.name.to_string());
     spec.uid = Some(user.uid.to_string()).filter(|uid| !uid.is_empty());
     spec.groups = Some(texts(&user.groups)).filter(|groups| !groups.is_empty());
     let extra = user.extra.iter().map(|(key, values)| (key.to_string(), texts(values)));
-    spec.extra = Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
+    spec.extra =
+        Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
 }
 
-/// Applies an update of the `approval` subresource, which changes only the metadata and the conditions.
+/// Applies an update of the `approval` subresource, which changes only the metadata and the
+/// conditions.
 ///
 /// # Errors
 /// 422 for a decision that contradicts itself or an earlier one.
@@ -127,11 +138,14 @@ pub(crate) fn update_approval(
     metadata::validate_update(&sent.metadata, &old.metadata, &mut errors);
     validate_conditions(&conditions, &before, &mut errors);
     if !errors.is_empty() {
-        return Err(Box::new(errors.into_status(Kind::CertificateSigningRequest, old.metadata.name())));
+        return Err(Box::new(
+            errors.into_status(Kind::CertificateSigningRequest, old.metadata.name()),
+        ));
     }
     let mut result = old.clone();
     result.metadata.clone_from(&sent.metadata);
-    result.status.get_or_insert_default().conditions = Some(conditions).filter(|conditions| !conditions.is_empty());
+    result.status.get_or_insert_default().conditions =
+        Some(conditions).filter(|conditions| !conditions.is_empty());
     Ok(result)
 }
 
@@ -143,7 +157,9 @@ fn populate_timestamps(
 ) {
     condition.last_update_time.get_or_insert_with(|| time::time(now));
     if condition.last_transition_time.is_none() {
-        let same = before.iter().find(|one| one.type_ == condition.type_ && one.status == condition.status);
+        let same = before
+            .iter()
+            .find(|one| one.type_ == condition.type_ && one.status == condition.status);
         let since = same.and_then(|one| one.last_transition_time.clone());
         condition.last_transition_time = Some(since.unwrap_or_else(|| time::time(now)));
     }
@@ -165,14 +181,24 @@ fn validate_conditions(
         if new[..index].iter().any(|one| one.type_ == type_) {
             errors.duplicate(format_args!("{FIELD}[{index}].type"), type_);
         }
-        let states: &[&str] =
-            if PERMANENT_CONDITIONS.contains(&type_) { &["True"] } else { &["False", "True", "Unknown"] };
+        let states: &[&str] = if PERMANENT_CONDITIONS.contains(&type_) {
+            &["True"]
+        } else {
+            &["False", "True", "Unknown"]
+        };
         if condition.status.is_empty() {
             errors.required(format_args!("{FIELD}[{index}].status"), "");
         } else {
-            validate_one_of(Some(&condition.status), states, format_args!("{FIELD}[{index}].status"), errors);
+            validate_one_of(
+                Some(&condition.status),
+                states,
+                format_args!("{FIELD}[{index}].status"),
+                errors,
+            );
         }
-        if matches!(type_, "Approved" | "Denied") && decision.replace(type_).is_some_and(|other| other != type_) {
+        if matches!(type_, "Approved" | "Denied")
+            && decision.replace(type_).is_some_and(|other| other != type_)
+        {
             errors.invalid(FIELD, type_, "Approved and Denied conditions are mutually exclusive");
         }
     }

@@ -1,4 +1,5 @@
-//! ConfigMaps and Secrets. Source: `pkg/registry/core/{configmap,secret}/strategy.go`, `validation.go`.
+//! ConfigMaps and Secrets. Source:
+//! `pkg/registry/core/{configmap,secret}/strategy.go`, `validation.go`.
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
@@ -19,7 +20,11 @@ impl Strategy for ConfigMap {
         for (key, value) in self.data.iter().flatten() {
             errors.all_invalid(format_args!("data[{key}]"), key, names::config_map_key(key));
             if self.binary_data.as_ref().is_some_and(|binary| binary.contains_key(key)) {
-                errors.invalid(format_args!("data[{key}]"), key.as_str(), "duplicate of key present in binaryData");
+                errors.invalid(
+                    format_args!("data[{key}]"),
+                    key.as_str(),
+                    "duplicate of key present in binaryData",
+                );
             }
             size += value.len();
         }
@@ -114,7 +119,9 @@ impl ValidateSecretType for Secret {
                 require(&["username", "password"]);
             }
             "kubernetes.io/dockercfg" => must_be_json(value(".dockercfg"), ".dockercfg", errors),
-            "kubernetes.io/dockerconfigjson" => must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors),
+            "kubernetes.io/dockerconfigjson" => {
+                must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors)
+            }
             "kubernetes.io/service-account-token" => {
                 let account = "kubernetes.io/service-account.name";
                 if self.metadata.annotation(account).is_none_or(str::is_empty) {

@@ -1,4 +1,5 @@
-//! CronJobs. Source: `pkg/registry/batch/cronjob/strategy.go`, `pkg/apis/batch/v1/defaults.go`, `validation.go`.
+//! CronJobs. Source: `pkg/registry/batch/cronjob/strategy.go`, `pkg/apis/batch/v1/defaults.go`,
+//! `validation.go`.
 
 use serde_json::json;
 
@@ -12,7 +13,8 @@ use super::deployment::validate_non_negative;
 use super::pod_spec::validate_one_of;
 use super::{Strategy, job, pod_template};
 
-/// The names of Jobs add eleven characters. Source: `validateCronJobSpec`, `apimachineryvalidation.DNS1035LabelMaxLength - 11`.
+/// The names of Jobs add eleven characters. Source: `validateCronJobSpec`,
+/// `apimachineryvalidation.DNS1035LabelMaxLength - 11`.
 const NAME_LENGTH_MAX: usize = 52;
 
 impl Strategy for CronJob {
@@ -49,7 +51,11 @@ impl Strategy for CronJob {
             validate_schedule(&spec.schedule, errors);
         }
         if let Some(seconds) = spec.starting_deadline_seconds.filter(|seconds| *seconds < 0) {
-            errors.invalid("spec.startingDeadlineSeconds", seconds, "must be greater than or equal to 0");
+            errors.invalid(
+                "spec.startingDeadlineSeconds",
+                seconds,
+                "must be greater than or equal to 0",
+            );
         }
         if let Some(zone) = spec.time_zone.as_deref() {
             validate_time_zone(zone, errors);
@@ -63,16 +69,36 @@ impl Strategy for CronJob {
         let job = spec.job_template.spec.clone().unwrap_or_default();
         job::validate_spec(&job, "spec.jobTemplate.spec", errors);
         if let Some(selector) = &job.selector {
-            errors.invalid("spec.jobTemplate.spec.selector", json!(selector), "`selector` will be auto-generated");
+            errors.invalid(
+                "spec.jobTemplate.spec.selector",
+                json!(selector),
+                "`selector` will be auto-generated",
+            );
         }
         if job.manual_selector == Some(true) {
-            errors.unsupported_value("spec.jobTemplate.spec.manualSelector", &json!(true), &["nil", "false"]);
+            errors.unsupported_value(
+                "spec.jobTemplate.spec.manualSelector",
+                &json!(true),
+                &["nil", "false"],
+            );
         }
-        validate_non_negative(spec.successful_jobs_history_limit, "spec.successfulJobsHistoryLimit", errors);
-        validate_non_negative(spec.failed_jobs_history_limit, "spec.failedJobsHistoryLimit", errors);
+        validate_non_negative(
+            spec.successful_jobs_history_limit,
+            "spec.successfulJobsHistoryLimit",
+            errors,
+        );
+        validate_non_negative(
+            spec.failed_jobs_history_limit,
+            "spec.failedJobsHistoryLimit",
+            errors,
+        );
         let name = self.metadata.name();
         if name.len() > NAME_LENGTH_MAX {
-            errors.invalid("metadata.name", name, format!("must be no more than {NAME_LENGTH_MAX} characters"));
+            errors.invalid(
+                "metadata.name",
+                name,
+                format!("must be no more than {NAME_LENGTH_MAX} characters"),
+            );
         }
     }
 }
@@ -84,7 +110,8 @@ fn validate_time_zone(zone: &str, errors: &mut Errors) {
         return errors.invalid(FIELD, zone, "timeZone must be nil or non-empty string");
     }
     if zone.eq_ignore_ascii_case("Local") {
-        let detail = "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones";
+        let detail =
+            "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones";
         errors.invalid(FIELD, zone, detail);
     }
     if zone != "Local" && time::zone(zone).is_none() {

@@ -5,7 +5,9 @@ use serde_json::json;
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
-use podlab_model::storage::{CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass};
+use podlab_model::storage::{
+    CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass,
+};
 
 use super::Strategy;
 use super::pod_spec::validate_one_of;
@@ -26,7 +28,12 @@ impl Strategy for CSIDriver {
 
     fn validate(&self, errors: &mut Errors) {
         let policies = ["ReadWriteOnceWithFSType", "File", "None"];
-        validate_one_of(self.spec.fs_group_policy.as_deref(), &policies, "spec.fsGroupPolicy", errors);
+        validate_one_of(
+            self.spec.fs_group_policy.as_deref(),
+            &policies,
+            "spec.fsGroupPolicy",
+            errors,
+        );
         for (index, mode) in self.spec.volume_lifecycle_modes.iter().flatten().enumerate() {
             let field = format!("spec.volumeLifecycleModes[{index}]");
             validate_one_of(Some(mode), &["Persistent", "Ephemeral"], field, errors);
@@ -35,7 +42,11 @@ impl Strategy for CSIDriver {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         if self.spec.attach_required != old.spec.attach_required {
-            errors.invalid("spec.attachedRequired", json!(self.spec.attach_required), "field is immutable");
+            errors.invalid(
+                "spec.attachedRequired",
+                json!(self.spec.attach_required),
+                "field is immutable",
+            );
         }
         if self.spec.volume_lifecycle_modes != old.spec.volume_lifecycle_modes {
             let modes = json!(self.spec.volume_lifecycle_modes);
@@ -64,7 +75,11 @@ impl Strategy for CSIStorageCapacity {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         if self.storage_class_name != old.storage_class_name {
-            errors.invalid("storageClassName", self.storage_class_name.as_str(), "field is immutable");
+            errors.invalid(
+                "storageClassName",
+                self.storage_class_name.as_str(),
+                "field is immutable",
+            );
         }
         if self.node_topology != old.node_topology {
             errors.invalid("nodeTopology", json!(self.node_topology), "field is immutable");
@@ -81,10 +96,16 @@ impl Strategy for VolumeAttachment {
         }
         let source = &self.spec.source;
         if source.persistent_volume_name.is_none() && source.inline_volume_spec.is_none() {
-            errors.required("spec.source", "must specify exactly one of inlineVolumeSpec and persistentVolumeName");
+            errors.required(
+                "spec.source",
+                "must specify exactly one of inlineVolumeSpec and persistentVolumeName",
+            );
         }
         if source.persistent_volume_name.as_deref() == Some("") {
-            errors.required("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName");
+            errors.required(
+                "spec.source.persistentVolumeName",
+                "must specify non empty persistentVolumeName",
+            );
         }
         if self.spec.node_name.is_empty() {
             errors.required("spec.nodeName", "");

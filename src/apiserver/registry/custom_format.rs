@@ -1,7 +1,8 @@
 //! Validation of the string `format`s of CRD schemas.
 //!
-//! Source: `kube-openapi/pkg/validation/strfmt/default.go`, `apiextensions-apiserver/pkg/apiserver/validation/formats.go`. A
-//! format that is not listed here accepts any string.
+//! Source: `kube-openapi/pkg/validation/strfmt/default.go`,
+//! `apiextensions-apiserver/pkg/apiserver/validation/formats.go`. A format that is not listed here
+//! accepts any string.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -21,7 +22,10 @@ pub(super) fn matches_format(text: &str, format: &str) -> bool {
         "cidr" => is_cidr(text),
         "mac" => is_mac(text),
         "uuid" | "uuid3" | "uuid4" | "uuid5" => is_uuid(text, format),
-        "uri" => text.starts_with('/') || text.split_once(':').is_some_and(|(scheme, _)| is_scheme(scheme)),
+        "uri" => {
+            text.starts_with('/')
+                || text.split_once(':').is_some_and(|(scheme, _)| is_scheme(scheme))
+        }
         "byte" => STANDARD.decode(text).is_ok(),
         _ => true,
     }
@@ -34,15 +38,17 @@ fn is_email(text: &str) -> bool {
 
 fn is_cidr(text: &str) -> bool {
     let Some((address, bits)) = text.split_once('/') else { return false };
-    let (Ok(address), Ok(bits)) = (address.parse::<IpAddr>(), bits.parse::<u8>()) else { return false };
+    let (Ok(address), Ok(bits)) = (address.parse::<IpAddr>(), bits.parse::<u8>()) else {
+        return false;
+    };
     bits <= if address.is_ipv4() { 32 } else { 128 }
 }
 
 fn is_mac(text: &str) -> bool {
     let is_byte = |part: &str| part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_hexdigit());
-    [':', '-']
-        .iter()
-        .any(|separator| matches!(text.split(*separator).count(), 6 | 8 | 20) && text.split(*separator).all(is_byte))
+    [':', '-'].iter().any(|separator| {
+        matches!(text.split(*separator).count(), 6 | 8 | 20) && text.split(*separator).all(is_byte)
+    })
 }
 
 fn is_uuid(text: &str, format: &str) -> bool {
@@ -71,7 +77,11 @@ mod tests {
             ("ipv6", "fd00::1", "10.0.0.1"),
             ("cidr", "10.0.0.0/8", "10.0.0.0/33"),
             ("mac", "00:1b:63:84:45:e6", "00:1b"),
-            ("uuid4", "7d444840-9dc0-41d1-b245-5ffdce74fad2", "7d444840-9dc0-11d1-b245-5ffdce74fad2"),
+            (
+                "uuid4",
+                "7d444840-9dc0-41d1-b245-5ffdce74fad2",
+                "7d444840-9dc0-11d1-b245-5ffdce74fad2",
+            ),
             ("uri", "https://example.com/a", "example"),
             ("byte", "YWJj", "a"),
             ("hostname", "a.example.com", "a_b"),

@@ -1,6 +1,7 @@
 //! Custom resources: defaulting and validation against the schema of their CRD.
 //!
-//! Source: `apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go`.
+//! Source:
+//! `apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go`.
 
 use serde_json::Value;
 
@@ -79,7 +80,9 @@ impl Strategy for CustomObject {
 
 pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors: &mut Errors) {
     let Some(schema) = &object.kind.definition().schema else { return };
-    let (Some(status), Some(inner)) = (object.fields.get("status"), field(schema, "status")) else { return };
+    let (Some(status), Some(inner)) = (object.fields.get("status"), field(schema, "status")) else {
+        return;
+    };
     // The status is validated on its own, so paths inside the messages are relative to it.
     let mut found = Errors::default();
     schema_validation::check(status, inner, &mut found);

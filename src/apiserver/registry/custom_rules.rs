@@ -1,8 +1,8 @@
 //! The rules of a schema in CEL: `x-kubernetes-validations`.
 //!
-//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs, and compiling the rules when
-//! the CRD is stored; a rule that does not parse rejects every object. A rule with `optionalOldSelf` is evaluated only on
-//! updates.
+//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs,
+//! and compiling the rules when the CRD is stored; a rule that does not parse rejects every object.
+//! A rule with `optionalOldSelf` is evaluated only on updates.
 
 use std::collections::BTreeMap;
 
@@ -22,16 +22,32 @@ pub(super) fn has_rules(schema: &JSONSchemaProps) -> bool {
 }
 
 /// Evaluates the rules that do not use `oldSelf`, recursively.
-pub(super) fn check(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, errors: &mut Errors) {
+pub(super) fn check(
+    value: &Value,
+    old: Option<&Value>,
+    schema: &JSONSchemaProps,
+    errors: &mut Errors,
+) {
     walk(value, old, schema, "", errors);
 }
 
 /// Evaluates the transition rules, which use `oldSelf`.
-pub(super) fn check_transition(value: &Value, old: &Value, schema: &JSONSchemaProps, errors: &mut Errors) {
+pub(super) fn check_transition(
+    value: &Value,
+    old: &Value,
+    schema: &JSONSchemaProps,
+    errors: &mut Errors,
+) {
     walk(value, Some(old), schema, "", errors);
 }
 
-fn walk(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
+fn walk(
+    value: &Value,
+    old: Option<&Value>,
+    schema: &JSONSchemaProps,
+    path: &str,
+    errors: &mut Errors,
+) {
     for rule in schema.x_kubernetes_validations.iter().flatten() {
         // Transition rules run only with an old value; the other rules have run in an earlier pass.
         let is_transition_rule = rule.rule.contains("oldSelf");
@@ -58,10 +74,19 @@ fn walk(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, path: &str
         }
         // Only the keys of a map list tell which old element a new one continues.
         Value::Array(elements) => {
-            let (Some(keys), Some(schema)) = (&schema.x_kubernetes_list_map_keys, items(schema)) else { return };
-            let key = |element: &Value| keys.iter().map(|key| element[key].to_string()).collect::<Vec<_>>();
-            let before: BTreeMap<_, _> =
-                old.and_then(Value::as_array).into_iter().flatten().map(|it| (key(it), it)).collect();
+            let (Some(keys), Some(schema)) = (&schema.x_kubernetes_list_map_keys, items(schema))
+            else {
+                return;
+            };
+            let key = |element: &Value| {
+                keys.iter().map(|key| element[key].to_string()).collect::<Vec<_>>()
+            };
+            let before: BTreeMap<_, _> = old
+                .and_then(Value::as_array)
+                .into_iter()
+                .flatten()
+                .map(|it| (key(it), it))
+                .collect();
             for (index, element) in elements.iter().enumerate() {
                 if let Some(old) = before.get(&key(element)) {
                     walk(element, Some(old), schema, &format!("{path}[{index}]"), errors);
@@ -93,7 +118,9 @@ fn evaluate_rule(
     match cel::evaluate_bool(&rule.rule, &scope) {
         Ok(true) => return,
         Ok(false) => {}
-        Err(error) => return errors.invalid(path.to_owned(), type_, evaluation_error_message(&error, rule)),
+        Err(error) => {
+            return errors.invalid(path.to_owned(), type_, evaluation_error_message(&error, rule));
+        }
     }
     let detail = failure_message(rule, &scope);
     let at = match rule.field_path.as_deref() {
@@ -112,7 +139,8 @@ fn evaluate_rule(
 
 /// The result of `messageExpression`, else `message`, else the rule itself.
 fn failure_message(rule: &ValidationRule, scope: &Scope) -> String {
-    let computed = rule.message_expression.as_deref().and_then(|source| cel::evaluate(source, scope).ok());
+    let computed =
+        rule.message_expression.as_deref().and_then(|source| cel::evaluate(source, scope).ok());
     let text = computed.as_ref().and_then(Value::as_str).map(str::trim).unwrap_or_default();
     if !text.is_empty() && !text.contains('\n') {
         return text.to_owned();
@@ -124,11 +152,13 @@ fn failure_message(rule: &ValidationRule, scope: &Scope) -> String {
 }
 
 fn evaluation_error_message(error: &EvalError, rule: &ValidationRule) -> String {
-    let rule_name = rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim();
+    let rule_name =
+        rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim();
     match error {
         EvalError::Compile(reason) => format!("rule compile error: {reason}"),
         EvalError::Runtime(reason) if reason.starts_with("no such overload") => {
-            let detail = "call arguments did not match a supported operator, function or macro signature";
+            let detail =
+                "call arguments did not match a supported operator, function or macro signature";
             format!("'{reason}': {detail} for rule: {rule_name}")
         }
         EvalError::Runtime(reason) => format!("{reason} evaluating rule: {rule_name}"),

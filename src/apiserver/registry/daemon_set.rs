@@ -1,4 +1,5 @@
-//! DaemonSets. Source: `pkg/registry/apps/daemonset/strategy.go`, `pkg/apis/apps/v1/{defaults.go,conversion.go}`.
+//! DaemonSets. Source: `pkg/registry/apps/daemonset/strategy.go`,
+//! `pkg/apis/apps/v1/{defaults.go,conversion.go}`.
 
 use serde_json::json;
 
@@ -9,7 +10,8 @@ use podlab_model::apps::{DaemonSet, DaemonSetStatus, RollingUpdateDaemonSet};
 use podlab_model::metav1::IntOrString;
 
 use super::deployment::{
-    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent, validate_non_negative,
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
+    validate_non_negative,
 };
 use super::{Strategy, internal_form, pod_template};
 
@@ -35,13 +37,20 @@ impl Strategy for DaemonSet {
 
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(DaemonSetStatus::default());
-        self.metadata.annotations.get_or_insert_default().insert(TEMPLATE_GENERATION.into(), "1".into());
+        self.metadata
+            .annotations
+            .get_or_insert_default()
+            .insert(TEMPLATE_GENERATION.into(), "1".into());
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
         self.status.clone_from(&old.status);
         let template = |set: &Self| set.spec.as_ref().map(|spec| spec.template.clone());
-        let before: i64 = old.metadata.annotation(TEMPLATE_GENERATION).and_then(|text| text.parse().ok()).unwrap_or(0);
+        let before: i64 = old
+            .metadata
+            .annotation(TEMPLATE_GENERATION)
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(0);
         let generation = before.wrapping_add(i64::from(template(self) != template(old)));
         let annotations = self.metadata.annotations.get_or_insert_default();
         annotations.insert(TEMPLATE_GENERATION.into(), generation.to_string());
@@ -66,7 +75,11 @@ impl Strategy for DaemonSet {
                 }
                 _ => {
                     let rendered = internal_form::to_json("DaemonSetUpdateStrategy", strategy);
-                    errors.unsupported_preformatted("spec.updateStrategy", &rendered, &["RollingUpdate", "OnDelete"]);
+                    errors.unsupported_preformatted(
+                        "spec.updateStrategy",
+                        &rendered,
+                        &["RollingUpdate", "OnDelete"],
+                    );
                 }
             }
         }
@@ -86,14 +99,21 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
     let zero = IntOrString::Int(0);
     let unavailable = rolling.max_unavailable.as_ref().unwrap_or(&zero);
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
-    let (unavailable_field, surge_field) =
-        ("spec.updateStrategy.rollingUpdate.maxUnavailable", "spec.updateStrategy.rollingUpdate.maxSurge");
+    let (unavailable_field, surge_field) = (
+        "spec.updateStrategy.rollingUpdate.maxUnavailable",
+        "spec.updateStrategy.rollingUpdate.maxSurge",
+    );
     validate_int_or_percent(unavailable, unavailable_field, errors);
     validate_int_or_percent(surge, surge_field, errors);
-    match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0)) {
+    match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0))
+    {
         (0, 0) => errors.required(unavailable_field, "cannot be 0 when maxSurge is 0"),
         (0, _) | (_, 0) => {}
-        _ => errors.invalid(surge_field, json!(surge), "may not be set when maxUnavailable is non-zero"),
+        _ => errors.invalid(
+            surge_field,
+            json!(surge),
+            "may not be set when maxUnavailable is non-zero",
+        ),
     }
     validate_at_most_100_percent(unavailable, unavailable_field, errors);
     validate_at_most_100_percent(surge, surge_field, errors);

@@ -2,7 +2,9 @@
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
-use podlab_model::apps::{Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment};
+use podlab_model::apps::{
+    Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment,
+};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 
@@ -46,11 +48,19 @@ impl Strategy for Deployment {
         }
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        validate_non_negative(spec.progress_deadline_seconds, "spec.progressDeadlineSeconds", errors);
+        validate_non_negative(
+            spec.progress_deadline_seconds,
+            "spec.progressDeadlineSeconds",
+            errors,
+        );
         if let Some(deadline) = spec.progress_deadline_seconds
             && deadline <= spec.min_ready_seconds.unwrap_or(0)
         {
-            errors.invalid("spec.progressDeadlineSeconds", deadline, "must be greater than minReadySeconds");
+            errors.invalid(
+                "spec.progressDeadlineSeconds",
+                deadline,
+                "must be greater than minReadySeconds",
+            );
         }
     }
 
@@ -81,7 +91,10 @@ fn validate_strategy(strategy: &DeploymentStrategy, errors: &mut Errors) {
         }
         "RollingUpdate" => match &strategy.rolling_update {
             Some(rolling) => validate_rolling(rolling, errors),
-            None => errors.required("spec.strategy.rollingUpdate", "this should be defaulted and never be nil"),
+            None => errors.required(
+                "spec.strategy.rollingUpdate",
+                "this should be defaulted and never be nil",
+            ),
         },
         other => errors.unsupported("spec.strategy.type", other, &["Recreate", "RollingUpdate"]),
     }
@@ -101,7 +114,9 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
 }
 
 pub(super) fn validate_at_most_100_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
-    if matches!(value, IntOrString::String(_)) && int_or_percent_value(value).is_some_and(|percent| percent > 100) {
+    if matches!(value, IntOrString::String(_))
+        && int_or_percent_value(value).is_some_and(|percent| percent > 100)
+    {
         errors.invalid(field, to_json(value), "must not be greater than 100%");
     }
 }

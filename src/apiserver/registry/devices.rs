@@ -1,4 +1,5 @@
-//! Dynamic resource allocation: DeviceClass, ResourceClaim, ResourceClaimTemplate and ResourceSlice.
+//! Dynamic resource allocation: DeviceClass, ResourceClaim, ResourceClaimTemplate and
+//! ResourceSlice.
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;

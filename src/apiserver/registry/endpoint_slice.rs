@@ -32,7 +32,12 @@ impl Strategy for EndpointSlice {
         if self.address_type.is_empty() {
             errors.required("addressType", "");
         } else {
-            validate_one_of(Some(&self.address_type), &["FQDN", "IPv4", "IPv6"], "addressType", errors);
+            validate_one_of(
+                Some(&self.address_type),
+                &["FQDN", "IPv4", "IPv6"],
+                "addressType",
+                errors,
+            );
         }
         validate_ports(self.ports.as_deref().unwrap_or_default(), Path::new("ports"), errors);
         let endpoints = self.endpoints.as_deref().unwrap_or_default();
@@ -48,7 +53,9 @@ impl Strategy for EndpointSlice {
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
-        self.endpoints != old.endpoints || self.ports != old.ports || self.address_type != old.address_type
+        self.endpoints != old.endpoints
+            || self.ports != old.ports
+            || self.address_type != old.address_type
     }
 }
 
@@ -65,7 +72,12 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
         if !seen.insert(name) {
             errors.duplicate(field.child("name"), name);
         }
-        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
+        validate_one_of(
+            port.protocol.as_deref(),
+            &["SCTP", "TCP", "UDP"],
+            field.child("protocol"),
+            errors,
+        );
         if let Some(protocol) = &port.app_protocol {
             errors.all_invalid(field.child("appProtocol"), protocol, names::label_key(protocol));
         }
@@ -92,8 +104,15 @@ fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, erro
     }
 }
 
-/// Only IPv4 and IPv6 addresses are validated. A family mismatch is reported at the path of the list.
-fn validate_address(address: &str, family: &str, list: Path<'_>, index: usize, errors: &mut Errors) {
+/// Only IPv4 and IPv6 addresses are validated. A family mismatch is reported at the path of the
+/// list.
+fn validate_address(
+    address: &str,
+    family: &str,
+    list: Path<'_>,
+    index: usize,
+    errors: &mut Errors,
+) {
     if !matches!(family, "IPv4" | "IPv6") {
         return;
     }

@@ -35,11 +35,20 @@ impl Strategy for Endpoints {
                 match port.name.as_deref().unwrap_or_default() {
                     "" if ports.len() > 1 => errors.required(format_args!("{field}.name"), ""),
                     "" => {}
-                    name => errors.all_invalid(format_args!("{field}.name"), name, names::dns1123_label(name)),
+                    name => errors.all_invalid(
+                        format_args!("{field}.name"),
+                        name,
+                        names::dns1123_label(name),
+                    ),
                 }
                 validate_port_number(port.port, format_args!("{field}.port"), errors);
                 let protocols = ["SCTP", "TCP", "UDP"];
-                validate_one_of(port.protocol.as_deref(), &protocols, format_args!("{field}.protocol"), errors);
+                validate_one_of(
+                    port.protocol.as_deref(),
+                    &protocols,
+                    format_args!("{field}.protocol"),
+                    errors,
+                );
             }
         }
     }

@@ -36,7 +36,10 @@ impl Strategy for FlowSchema {
             errors.invalid("spec.matchingPrecedence", precedence, detail);
         }
         if spec.priority_level_configuration.name.is_empty() {
-            errors.required("spec.priorityLevelConfiguration.name", "must reference a priority level");
+            errors.required(
+                "spec.priorityLevelConfiguration.name",
+                "must reference a priority level",
+            );
         }
     }
 }
@@ -54,7 +57,9 @@ impl Strategy for PriorityLevelConfiguration {
         let Some(limited) = &mut spec.limited else { return };
         limited.nominal_concurrency_shares.get_or_insert(DEFAULT_SHARES);
         limited.lendable_percent.get_or_insert(0);
-        if let Some(queuing) = limited.limit_response.as_mut().and_then(|response| response.queuing.as_mut()) {
+        if let Some(queuing) =
+            limited.limit_response.as_mut().and_then(|response| response.queuing.as_mut())
+        {
             queuing.queues.get_or_insert(DEFAULT_QUEUES);
             queuing.hand_size.get_or_insert(DEFAULT_HAND_SIZE);
             queuing.queue_length_limit.get_or_insert(DEFAULT_QUEUE_LENGTH);

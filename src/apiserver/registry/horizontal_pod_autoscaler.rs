@@ -1,11 +1,13 @@
-//! HorizontalPodAutoscalers. Source: `pkg/apis/autoscaling/v2/defaults.go`, `pkg/apis/autoscaling/validation`.
+//! HorizontalPodAutoscalers. Source: `pkg/apis/autoscaling/v2/defaults.go`,
+//! `pkg/apis/autoscaling/validation`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
     CrossVersionObjectReference, HPAScalingPolicy, HPAScalingRules, HorizontalPodAutoscaler,
-    HorizontalPodAutoscalerStatus, MetricIdentifier, MetricSpec, MetricTarget, ResourceMetricSource,
+    HorizontalPodAutoscalerStatus, MetricIdentifier, MetricSpec, MetricTarget,
+    ResourceMetricSource,
 };
 use podlab_model::{Quantity, names};
 
@@ -74,20 +76,27 @@ impl Strategy for HorizontalPodAutoscaler {
         // ReplicationController is the only scalable kind of the core group.
         let version = target.api_version.as_deref().unwrap_or_default();
         if !version.contains('/') && target.kind != "ReplicationController" {
-            errors.invalid("spec.scaleTargetRef.apiVersion", version, "apiVersion must specify API group");
+            errors.invalid(
+                "spec.scaleTargetRef.apiVersion",
+                version,
+                "apiVersion must specify API group",
+            );
         }
         let metrics = Path::new("spec.metrics");
         for (index, metric) in spec.metrics.iter().flatten().enumerate() {
             validate_metric(metric, metrics.index(index), errors);
         }
-        let allows_zero = |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
+        let allows_zero =
+            |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
         if min == 0 && !spec.metrics.iter().flatten().any(allows_zero) {
             let detail = "must specify at least one Object or External metric to support scaling to zero replicas";
             errors.forbidden(metrics, detail);
         }
         let behavior = Path::new("spec.behavior");
-        for (name, rules) in
-            spec.behavior.iter().flat_map(|all| [("scaleUp", &all.scale_up), ("scaleDown", &all.scale_down)])
+        for (name, rules) in spec
+            .behavior
+            .iter()
+            .flat_map(|all| [("scaleUp", &all.scale_up), ("scaleDown", &all.scale_down)])
         {
             rules.iter().for_each(|rules| validate_rules(rules, behavior.child(name), errors));
         }
@@ -116,13 +125,20 @@ fn canonicalize_target(metric: &mut MetricSpec) {
 fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors) {
     let window = field.child("stabilizationWindowSeconds");
     match rules.stabilization_window_seconds {
-        Some(seconds) if seconds < 0 => errors.invalid(window, seconds, "must be greater than or equal to zero"),
+        Some(seconds) if seconds < 0 => {
+            errors.invalid(window, seconds, "must be greater than or equal to zero")
+        }
         Some(seconds) if seconds > WINDOW_MAX => {
             errors.invalid(window, seconds, format!("must be less than or equal to {WINDOW_MAX}"));
         }
         _ => {}
     }
-    validate_one_of(rules.select_policy.as_deref(), &["Disabled", "Max", "Min"], field.child("selectPolicy"), errors);
+    validate_one_of(
+        rules.select_policy.as_deref(),
+        &["Disabled", "Max", "Min"],
+        field.child("selectPolicy"),
+        errors,
+    );
     let list = field.child("policies");
     if rules.policies.as_ref().is_none_or(Vec::is_empty) {
         errors.required(list, "must specify at least one Policy");
@@ -143,7 +159,11 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
 }
 
 /// Source: `ValidateCrossVersionObjectReference`.
-fn validate_reference(reference: &CrossVersionObjectReference, field: Path<'_>, errors: &mut Errors) {
+fn validate_reference(
+    reference: &CrossVersionObjectReference,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     for (name, text) in [("kind", &reference.kind), ("name", &reference.name)] {
         if text.is_empty() {
             errors.required(field.child(name), "");
@@ -177,14 +197,18 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
         ("resource", metric.resource.is_some()),
         ("containerResource", metric.container_resource.is_some()),
     ];
-    let given: Vec<_> = given.iter().filter(|(_, is_given)| *is_given).map(|(name, _)| *name).collect();
+    let given: Vec<_> =
+        given.iter().filter(|(_, is_given)| *is_given).map(|(name, _)| *name).collect();
     if let Some(first) = given.first() {
         validate_source(metric, first, field.child(first), errors);
     }
     validate_one_of(Some(&metric.type_), &METRIC_TYPES, field.child("type"), errors);
     let expected = lower_camel(&metric.type_);
     if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&expected.as_str()) {
-        errors.required(field.child(&expected), "must populate information for the given metric source");
+        errors.required(
+            field.child(&expected),
+            "must populate information for the given metric source",
+        );
     }
     if given.len() > 1 {
         for other in given.iter().filter(|name| **name != expected) {
@@ -202,7 +226,10 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
             validate_name(&source.metric, field, errors);
             validate_target(&source.target, target, errors);
             if source.target.value.is_none() && source.target.average_value.is_none() {
-                errors.required(target.child("averageValue"), "must set either a target value or averageValue");
+                errors.required(
+                    target.child("averageValue"),
+                    "must set either a target value or averageValue",
+                );
             }
         }
         "external" => {
@@ -226,12 +253,16 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
             validate_name(&source.metric, field, errors);
             validate_target(&source.target, target, errors);
             if source.target.average_value.is_none() {
-                errors.required(target.child("averageValue"), "must specify a positive target averageValue");
+                errors.required(
+                    target.child("averageValue"),
+                    "must specify a positive target averageValue",
+                );
             }
         }
         _ => {
             let of_pod = metric.resource.as_ref().map(|source| (&source.name, &source.target));
-            let of_container = metric.container_resource.as_ref().map(|source| (&source.name, &source.target));
+            let of_container =
+                metric.container_resource.as_ref().map(|source| (&source.name, &source.target));
             let Some((name, given)) = of_pod.or(of_container) else { return };
             if name.is_empty() {
                 errors.required(field.child("name"), "must specify a resource name");

@@ -1,4 +1,5 @@
-//! Ingresses and their classes. Source: `pkg/apis/networking/validation/validation.go`, `pkg/registry/networking`.
+//! Ingresses and their classes. Source: `pkg/apis/networking/validation/validation.go`,
+//! `pkg/registry/networking`.
 
 use std::net::IpAddr;
 
@@ -8,7 +9,8 @@ use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::names;
 use podlab_model::networking::{
-    HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressStatus, ServiceBackendPort,
+    HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressStatus,
+    ServiceBackendPort,
 };
 
 use super::Strategy;
@@ -38,7 +40,11 @@ impl Strategy for Ingress {
         let spec = self.spec.clone().unwrap_or_default();
         let rules = spec.rules.unwrap_or_default();
         if rules.is_empty() && spec.default_backend.is_none() {
-            errors.invalid("spec", serde_json::Value::Null, "either `defaultBackend` or `rules` must be specified");
+            errors.invalid(
+                "spec",
+                serde_json::Value::Null,
+                "either `defaultBackend` or `rules` must be specified",
+            );
         }
         if let Some(default) = &spec.default_backend {
             validate_backend(default, "spec.defaultBackend", errors);
@@ -48,7 +54,11 @@ impl Strategy for Ingress {
         }
         for (index, tls) in spec.tls.iter().flatten().enumerate() {
             for (at, host) in tls.hosts.iter().flatten().enumerate() {
-                errors.all_invalid(format_args!("spec.tls[{index}].hosts[{at}]"), host, host_errors(host));
+                errors.all_invalid(
+                    format_args!("spec.tls[{index}].hosts[{at}]"),
+                    host,
+                    host_errors(host),
+                );
             }
             if let Some(secret) = tls.secret_name.as_deref().filter(|name| !name.is_empty()) {
                 let field = format!("spec.tls[{index}].secretName");
@@ -62,13 +72,21 @@ impl Strategy for Ingress {
 }
 
 fn host_errors(host: &str) -> Vec<String> {
-    if host.contains('*') { names::wildcard_dns1123_subdomain(host) } else { names::dns1123_subdomain(host) }
+    if host.contains('*') {
+        names::wildcard_dns1123_subdomain(host)
+    } else {
+        names::dns1123_subdomain(host)
+    }
 }
 
 fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
     if let Some(host) = rule.host.as_deref().filter(|host| !host.is_empty()) {
         if host.parse::<IpAddr>().is_ok() {
-            errors.invalid(format_args!("{field}.host"), host, "must be a DNS name, not an IP address");
+            errors.invalid(
+                format_args!("{field}.host"),
+                host,
+                "must be a DNS name, not an IP address",
+            );
         }
         errors.all_invalid(format_args!("{field}.host"), host, host_errors(host));
     }
@@ -85,7 +103,9 @@ fn validate_path(path: &HTTPIngressPath, field: &str, errors: &mut Errors) {
     let text = path.path.as_deref().unwrap_or_default();
     let at = format!("{field}.path");
     match path.path_type.as_str() {
-        "" => return errors.required(format_args!("{field}.pathType"), "pathType must be specified"),
+        "" => {
+            return errors.required(format_args!("{field}.pathType"), "pathType must be specified");
+        }
         "Exact" | "Prefix" => {
             if !text.starts_with('/') {
                 errors.invalid(&at, text, "must be an absolute path");
@@ -135,9 +155,15 @@ fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Er
     match (number, name) {
         (Some(_), Some(_)) => errors.invalid(field, "", "cannot set both port name & port number"),
         (None, None) => errors.required(field, "port name or number is required"),
-        (Some(number), None) => validate_port_number(number, format_args!("{field}.service.port.number"), errors),
+        (Some(number), None) => {
+            validate_port_number(number, format_args!("{field}.service.port.number"), errors)
+        }
         (None, Some(name)) => {
-            errors.all_invalid(format_args!("{field}.service.port.name"), name, names::port_name(name));
+            errors.all_invalid(
+                format_args!("{field}.service.port.name"),
+                name,
+                names::port_name(name),
+            );
         }
     }
 }
@@ -161,19 +187,27 @@ impl Strategy for IngressClass {
             errors.invalid("spec.controller", controller.as_str(), detail);
         }
         let Some(parameters) = spec.parameters else { return };
-        for (name, _) in
-            [("kind", &parameters.kind), ("name", &parameters.name)].into_iter().filter(|(_, text)| text.is_empty())
+        for (name, _) in [("kind", &parameters.kind), ("name", &parameters.name)]
+            .into_iter()
+            .filter(|(_, text)| text.is_empty())
         {
             errors.required(format_args!("spec.parameters.{name}"), "");
         }
-        validate_one_of(parameters.scope.as_deref(), &["Cluster", "Namespace"], "spec.parameters.scope", errors);
+        validate_one_of(
+            parameters.scope.as_deref(),
+            &["Cluster", "Namespace"],
+            "spec.parameters.scope",
+            errors,
+        );
         if parameters.scope.as_deref() == Some("Namespace") && parameters.namespace.is_none() {
-            errors.required("spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");
+            errors
+                .required("spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");
         }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let controller = |class: &Self| class.spec.as_ref().and_then(|spec| spec.controller.clone());
+        let controller =
+            |class: &Self| class.spec.as_ref().and_then(|spec| spec.controller.clone());
         if controller(self) != controller(old) {
             errors.invalid("spec.controller", json!(controller(self)), "field is immutable");
         }

@@ -1,8 +1,9 @@
-//! Renders values as the JSON of the API server's internal Go types: every field, under its Go name, in declaration order.
-//! Validation errors use this form for invalid values and for the diff of a forbidden update.
+//! Renders values as the JSON of the API server's internal Go types: every field, under its Go
+//! name, in declaration order. Validation errors use this form for invalid values and for the diff
+//! of a forbidden update.
 //!
-//! Source of names and order: `pkg/apis/core/types.go`. Types that are not in the table (volumes of cloud vendors) show the fields
-//! that are set, in alphabetical order.
+//! Source of names and order: `pkg/apis/core/types.go`. Types that are not in the table (volumes of
+//! cloud vendors) show the fields that are set, in alphabetical order.
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -10,8 +11,8 @@ use serde_json::{Map, Value};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{json_text, unified_diff};
 
-/// The Go structs, as name and fields. A field is `GoName:shape`. The shape is its zero value (`s` empty string, `i` zero, `b`
-/// false, `*` null) or a struct type: `T`, `*T` or `[]T`.
+/// The Go structs, as name and fields. A field is `GoName:shape`. The shape is its zero value (`s`
+/// empty string, `i` zero, `b` false, `*` null) or a struct type: `T`, `*T` or `[]T`.
 const STRUCTS: &[(&str, &str)] = &[
     (
         "PodSpec",
@@ -77,7 +78,10 @@ const STRUCTS: &[(&str, &str)] = &[
     ),
     ("KeySelector", "Name:s Key:s Optional:*"),
     ("ResourceRequirements", "Limits:* Requests:* Claims:*"),
-    ("VolumeMount", "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* SubPathExpr:s"),
+    (
+        "VolumeMount",
+        "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* SubPathExpr:s",
+    ),
     (
         "Probe",
         "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket GRPC:*GRPC InitialDelaySeconds:i TimeoutSeconds:i PeriodSeconds:i \
@@ -124,12 +128,18 @@ const STRUCTS: &[(&str, &str)] = &[
     ),
     ("VolumeNodeAffinity", "Required:*NodeSelector"),
     ("NodeSelector", "NodeSelectorTerms:[]NodeSelectorTerm"),
-    ("NodeSelectorTerm", "MatchExpressions:[]NodeSelectorRequirement MatchFields:[]NodeSelectorRequirement"),
+    (
+        "NodeSelectorTerm",
+        "MatchExpressions:[]NodeSelectorRequirement MatchFields:[]NodeSelectorRequirement",
+    ),
     ("NodeSelectorRequirement", "Key:s Operator:s Values:*"),
     ("ScopeSelector", "MatchExpressions:[]ScopedResourceSelectorRequirement"),
     ("ScopedResourceSelectorRequirement", "ScopeName:s Operator:s Values:*"),
     ("ServicePort", "Name:s Protocol:s AppProtocol:* Port:i TargetPort:i NodePort:i"),
-    ("PodDisruptionBudgetSpec", "MinAvailable:* Selector:* MaxUnavailable:* UnhealthyPodEvictionPolicy:*"),
+    (
+        "PodDisruptionBudgetSpec",
+        "MinAvailable:* Selector:* MaxUnavailable:* UnhealthyPodEvictionPolicy:*",
+    ),
     ("RollingUpdateStatefulSetStrategy", "Partition:i MaxUnavailable:*"),
     ("StatefulSetUpdateStrategy", "Type:s RollingUpdate:*RollingUpdateStatefulSetStrategy"),
     ("DaemonSetUpdateStrategy", "Type:s RollingUpdate:*RollingUpdateDaemonSet"),
@@ -149,7 +159,10 @@ const STRUCTS: &[(&str, &str)] = &[
         "Name:s Served:b Storage:b Deprecated:b DeprecationWarning:* Schema:* Subresources:* AdditionalPrinterColumns:* \
          SelectableFields:*",
     ),
-    ("Affinity", "NodeAffinity:*NodeAffinity PodAffinity:*PodAffinity PodAntiAffinity:*PodAffinity"),
+    (
+        "Affinity",
+        "NodeAffinity:*NodeAffinity PodAffinity:*PodAffinity PodAntiAffinity:*PodAffinity",
+    ),
     (
         "NodeAffinity",
         "RequiredDuringSchedulingIgnoredDuringExecution:*NodeSelector \
@@ -177,7 +190,8 @@ const STRUCTS: &[(&str, &str)] = &[
 ];
 
 /// Fields of the spec that the internal types keep in its security context.
-const IN_SECURITY_CONTEXT: [&str; 5] = ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers"];
+const IN_SECURITY_CONTEXT: [&str; 5] =
+    ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers"];
 
 /// The unified diff of two values of the Go struct `name`.
 pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> String {
@@ -187,15 +201,20 @@ pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> St
 /// The lines of a struct, indented by one space per level.
 fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
     let value = serde_json::to_value(value).unwrap_or_default();
-    let mut lines = JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: false };
-    lines.write_struct(name, &if name == "PodSpec" { move_to_security_context(value) } else { value });
+    let mut lines =
+        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: false };
+    lines.write_struct(
+        name,
+        &if name == "PodSpec" { move_to_security_context(value) } else { value },
+    );
     lines.finish_line();
     lines.lines
 }
 
 /// Compact JSON of a value of the Go struct `name`.
 pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
-    let mut lines = JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: true };
+    let mut lines =
+        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: true };
     lines.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
     lines.current_line
 }
@@ -206,19 +225,25 @@ pub(super) fn template_json(template: &PodTemplateSpec) -> String {
     let filled = ["name", "labels", "annotations", "finalizers"]
         .into_iter()
         .filter_map(|name| Some((name, metadata.get(name)?)));
-    let inlined: String = filled.map(|(name, value)| format!("\"{name}\":{},", json_text::compact(value))).collect();
+    let inlined: String =
+        filled.map(|(name, value)| format!("\"{name}\":{},", json_text::compact(value))).collect();
     format!("{{{inlined}\"Spec\":{}}}", template_spec_json(template))
 }
 
 pub(super) fn template_spec_json(template: &PodTemplateSpec) -> String {
-    to_json("PodSpec", &move_to_security_context(serde_json::to_value(template.spec.as_ref()).unwrap_or_default()))
+    to_json(
+        "PodSpec",
+        &move_to_security_context(serde_json::to_value(template.spec.as_ref()).unwrap_or_default()),
+    )
 }
 
 /// The internal types keep some fields of the spec in its security context.
 fn move_to_security_context(mut spec: Value) -> Value {
     if let Value::Object(fields) = &mut spec {
-        let moved: Map<String, Value> =
-            IN_SECURITY_CONTEXT.iter().filter_map(|name| Some(((*name).to_owned(), fields.remove(*name)?))).collect();
+        let moved: Map<String, Value> = IN_SECURITY_CONTEXT
+            .iter()
+            .filter_map(|name| Some(((*name).to_owned(), fields.remove(*name)?)))
+            .collect();
         if let Some(Value::Object(context)) = fields.get_mut("securityContext") {
             context.extend(moved);
         }
@@ -287,7 +312,10 @@ impl JsonWriter {
             fields.split_whitespace().filter_map(|field| field.split_once(':')),
             |lines, (go_name, shape)| {
                 lines.write_key(&format!("\"{go_name}\""));
-                lines.write_field(shape, value.get(json_name(go_name)).filter(|value| !value.is_null()));
+                lines.write_field(
+                    shape,
+                    value.get(json_name(go_name)).filter(|value| !value.is_null()),
+                );
             },
         );
     }
@@ -299,7 +327,9 @@ impl JsonWriter {
             ("b", None) => self.current_line.push_str("false"),
             ("s" | "i" | "b" | "*", Some(value)) => self.write_value(value),
             (_, Some(Value::Array(items))) if shape.starts_with("[]") => {
-                self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_struct(&shape[2..], item));
+                self.write_delimited('[', ']', items.iter(), |lines, item| {
+                    lines.write_struct(&shape[2..], item)
+                });
             }
             (_, Some(value)) => self.write_struct(shape.trim_start_matches('*'), value),
             (_, None) if shape.starts_with(['*', '[']) => self.current_line.push_str("null"),
@@ -310,14 +340,22 @@ impl JsonWriter {
     /// Writes a value that has no entry in `STRUCTS`, with its keys unchanged.
     fn write_value(&mut self, value: &Value) {
         match value {
-            Value::Object(fields) => self.write_delimited('{', '}', fields.iter(), |lines, (name, value)| {
-                lines.write_key(&Value::from(name.as_str()).to_string());
-                lines.write_value(value);
-            }),
-            Value::Array(items) => self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_value(item)),
+            Value::Object(fields) => {
+                self.write_delimited('{', '}', fields.iter(), |lines, (name, value)| {
+                    lines.write_key(&Value::from(name.as_str()).to_string());
+                    lines.write_value(value);
+                })
+            }
+            Value::Array(items) => {
+                self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_value(item))
+            }
             other => {
                 // Go's JSON encoder escapes HTML characters.
-                let text = other.to_string().replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026");
+                let text = other
+                    .to_string()
+                    .replace('<', "\\u003c")
+                    .replace('>', "\\u003e")
+                    .replace('&', "\\u0026");
                 self.current_line.push_str(&text);
             }
         }
@@ -332,6 +370,7 @@ fn json_name(go_name: &str) -> String {
         _ => {}
     }
     let capitals = go_name.bytes().take_while(u8::is_ascii_uppercase).count();
-    let lowered = if capitals == go_name.len() { capitals } else { capitals.saturating_sub(1).max(1) };
+    let lowered =
+        if capitals == go_name.len() { capitals } else { capitals.saturating_sub(1).max(1) };
     go_name[..lowered].to_ascii_lowercase() + &go_name[lowered..]
 }

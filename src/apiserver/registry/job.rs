@@ -1,4 +1,5 @@
-//! Jobs. Source: `pkg/registry/batch/job/strategy.go`, `pkg/apis/batch/v1/defaults.go`, `validation.ValidateJobSpec`.
+//! Jobs. Source: `pkg/registry/batch/job/strategy.go`, `pkg/apis/batch/v1/defaults.go`,
+//! `validation.ValidateJobSpec`.
 
 use serde_json::json;
 
@@ -32,11 +33,16 @@ impl Strategy for Job {
             spec.completions = Some(1);
         }
         spec.parallelism.get_or_insert(1);
-        spec.backoff_limit.get_or_insert(if spec.backoff_limit_per_index.is_some() { i32::MAX } else { 6 });
+        spec.backoff_limit.get_or_insert(if spec.backoff_limit_per_index.is_some() {
+            i32::MAX
+        } else {
+            6
+        });
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
         spec.manual_selector.get_or_insert(false);
-        let replacement = if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
+        let replacement =
+            if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
         spec.pod_replacement_policy.get_or_insert_with(|| replacement.into());
         let rules = spec.pod_failure_policy.iter_mut().flat_map(|policy| &mut policy.rules);
         for condition in rules.flat_map(|rule| rule.on_pod_conditions.iter_mut().flatten()) {
@@ -71,9 +77,12 @@ impl Strategy for Job {
             errors.required("spec.selector", "");
         }
         let none = Default::default();
-        let labels = spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
+        let labels =
+            spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
         // A missing selector matches nothing.
-        if Selector::from_typed(spec.selector.as_ref()).is_ok_and(|selector| !selector.matches(labels)) {
+        if Selector::from_typed(spec.selector.as_ref())
+            .is_ok_and(|selector| !selector.matches(labels))
+        {
             let detail = "`selector` does not match template `labels`";
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
         }
@@ -83,10 +92,15 @@ impl Strategy for Job {
         const IMMUTABLE: &str = "field is immutable";
         let allows_template_update = allows_template_update(old);
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
-        let is_elastic = new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
+        let is_elastic =
+            new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
         if new.completions != old.completions && !is_elastic {
             let is_indexed = new.completion_mode.as_deref() == Some("Indexed");
-            let detail = if is_indexed { "can only be modified in tandem with spec.parallelism" } else { IMMUTABLE };
+            let detail = if is_indexed {
+                "can only be modified in tandem with spec.parallelism"
+            } else {
+                IMMUTABLE
+            };
             errors.invalid("spec.completions", json!(new.completions), detail);
         }
         if new.selector != old.selector {
@@ -98,18 +112,32 @@ impl Strategy for Job {
                 errors.invalid_preformatted("spec.template.spec", &rendered, IMMUTABLE);
             }
         } else if new.template != old.template {
-            errors.invalid_preformatted("spec.template", &internal_form::template_json(&new.template), IMMUTABLE);
+            errors.invalid_preformatted(
+                "spec.template",
+                &internal_form::template_json(&new.template),
+                IMMUTABLE,
+            );
         }
         if new.completion_mode != old.completion_mode {
             errors.invalid("spec.completionMode", json!(new.completion_mode), IMMUTABLE);
         }
         if new.pod_failure_policy != old.pod_failure_policy {
-            let rendered =
-                new.pod_failure_policy.as_ref().map(|policy| internal_form::to_json("PodFailurePolicy", policy));
-            errors.invalid_preformatted("spec.podFailurePolicy", rendered.as_deref().unwrap_or("null"), IMMUTABLE);
+            let rendered = new
+                .pod_failure_policy
+                .as_ref()
+                .map(|policy| internal_form::to_json("PodFailurePolicy", policy));
+            errors.invalid_preformatted(
+                "spec.podFailurePolicy",
+                rendered.as_deref().unwrap_or("null"),
+                IMMUTABLE,
+            );
         }
         if new.backoff_limit_per_index != old.backoff_limit_per_index {
-            errors.invalid("spec.backoffLimitPerIndex", json!(new.backoff_limit_per_index), IMMUTABLE);
+            errors.invalid(
+                "spec.backoffLimitPerIndex",
+                json!(new.backoff_limit_per_index),
+                IMMUTABLE,
+            );
         }
         if new.managed_by != old.managed_by {
             errors.invalid("spec.managedBy", json!(new.managed_by), IMMUTABLE);
@@ -121,13 +149,22 @@ impl Strategy for Job {
 fn allows_template_update(job: &Job) -> bool {
     let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
     let status = job.status.clone().unwrap_or_default();
-    let has_suspended_condition =
-        || status.conditions.iter().flatten().any(|one| one.type_ == "Suspended" && one.status == "True");
-    is_suspended && status.active.unwrap_or(0) == 0 && (status.start_time.is_none() || has_suspended_condition())
+    let has_suspended_condition = || {
+        status
+            .conditions
+            .iter()
+            .flatten()
+            .any(|one| one.type_ == "Suspended" && one.status == "True")
+    };
+    is_suspended
+        && status.active.unwrap_or(0) == 0
+        && (status.start_time.is_none() || has_suspended_condition())
 }
 
-/// `old` with the fields that a suspended Job may change copied from `new`: scheduling directives, resources and metadata.
-/// Source: `validatePodTemplateUpdate`, `AllowMutableSchedulingDirectives`, `validatePodResourceUpdatesOnly`.
+/// `old` with the fields that a suspended Job may change copied from `new`: scheduling directives,
+/// resources and metadata.
+/// Source: `validatePodTemplateUpdate`, `AllowMutableSchedulingDirectives`,
+/// `validatePodResourceUpdatesOnly`.
 fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTemplateSpec {
     let mut template = old.clone();
     template.metadata.clone_from(&new.metadata);
@@ -136,7 +173,8 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
         if new.affinity.is_some() || spec.affinity.is_some() {
             spec.affinity.get_or_insert_default().node_affinity = nodes;
         }
-        spec.affinity.take_if(|affinity| new.affinity.is_none() && *affinity == Affinity::default());
+        spec.affinity
+            .take_if(|affinity| new.affinity.is_none() && *affinity == Affinity::default());
         spec.node_selector.clone_from(&new.node_selector);
         spec.tolerations.clone_from(&new.tolerations);
         spec.scheduling_gates.clone_from(&new.scheduling_gates);
@@ -168,8 +206,12 @@ fn default_labels(job: &mut Job) {
 /// Makes sure that the Job finds its own Pods and no others. Source: `generateSelector`.
 fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     let labels = spec.template.metadata.get_or_insert_default().labels.get_or_insert_default();
-    for (key, value) in [(LEGACY_JOB_NAME, name), (JOB_NAME, name), (LEGACY_CONTROLLER_UID, uid), (CONTROLLER_UID, uid)]
-    {
+    for (key, value) in [
+        (LEGACY_JOB_NAME, name),
+        (JOB_NAME, name),
+        (LEGACY_CONTROLLER_UID, uid),
+        (CONTROLLER_UID, uid),
+    ] {
         labels.insert(key.to_owned(), value.to_owned());
     }
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
@@ -192,42 +234,71 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
         errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
     }
     if let Some(name) = spec.managed_by.as_deref().filter(|name| !name.contains('/')) {
-        errors.invalid(at("managedBy"), name, "must be a domain-prefixed path (such as \"acme.io/foo\")");
+        errors.invalid(
+            at("managedBy"),
+            name,
+            "must be a domain-prefixed path (such as \"acme.io/foo\")",
+        );
     }
-    validate_one_of(spec.completion_mode.as_deref(), &["Indexed", "NonIndexed"], at("completionMode"), errors);
+    validate_one_of(
+        spec.completion_mode.as_deref(),
+        &["Indexed", "NonIndexed"],
+        at("completionMode"),
+        errors,
+    );
     if spec.completion_mode.as_deref() == Some("Indexed") {
         validate_indexed(spec, &at, errors);
     } else {
         let only = "requires indexed completion mode";
-        for (name, number) in
-            [("backoffLimitPerIndex", spec.backoff_limit_per_index), ("maxFailedIndexes", spec.max_failed_indexes)]
-        {
+        for (name, number) in [
+            ("backoffLimitPerIndex", spec.backoff_limit_per_index),
+            ("maxFailedIndexes", spec.max_failed_indexes),
+        ] {
             if let Some(number) = number {
                 errors.invalid(at(name), number, only);
             }
         }
     }
     pod_failure_policy::validate(spec, Path::new(field).child("podFailurePolicy"), errors);
-    if let Some(policy) = spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed")) {
+    if let Some(policy) =
+        spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed"))
+    {
         errors.invalid_preformatted(
             at("successPolicy"),
             &internal_form::to_json("SuccessPolicy", policy),
             "requires indexed completion mode",
         );
     }
-    let policies: &[&str] =
-        if spec.pod_failure_policy.is_some() { &["Failed"] } else { &["Failed", "TerminatingOrFailed"] };
-    validate_one_of(spec.pod_replacement_policy.as_deref(), policies, at("podReplacementPolicy"), errors);
+    let policies: &[&str] = if spec.pod_failure_policy.is_some() {
+        &["Failed"]
+    } else {
+        &["Failed", "TerminatingOrFailed"]
+    };
+    validate_one_of(
+        spec.pod_replacement_policy.as_deref(),
+        policies,
+        at("podReplacementPolicy"),
+        errors,
+    );
     pod_template::validate_template(&spec.template, &at("template"), errors);
-    validate_restart_policy(&spec.template, spec.pod_failure_policy.is_some(), &at("template"), errors);
+    validate_restart_policy(
+        &spec.template,
+        spec.pod_failure_policy.is_some(),
+        &at("template"),
+        errors,
+    );
 }
 
 fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut Errors) {
     if spec.completions.is_none() {
         errors.required(at("completions"), "when completion mode is Indexed");
     }
-    if let Some(parallelism) = spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX) {
-        let detail = format!("must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is Indexed");
+    if let Some(parallelism) =
+        spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX)
+    {
+        let detail = format!(
+            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is Indexed"
+        );
         errors.invalid(at("parallelism"), parallelism, detail);
     }
     if let (Some(failed), Some(all)) = (spec.max_failed_indexes, spec.completions)
@@ -238,8 +309,14 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
 }
 
 /// The Pods of a Job must be able to terminate.
-fn validate_restart_policy(template: &PodTemplateSpec, has_policy: bool, field: &str, errors: &mut Errors) {
-    let policy = template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref()).unwrap_or_default();
+fn validate_restart_policy(
+    template: &PodTemplateSpec,
+    has_policy: bool,
+    field: &str,
+    errors: &mut Errors,
+) {
+    let policy =
+        template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref()).unwrap_or_default();
     match policy {
         "" | "Always" => {
             let detail = "valid values: \"OnFailure\", \"Never\"";
@@ -250,7 +327,12 @@ fn validate_restart_policy(template: &PodTemplateSpec, has_policy: bool, field: 
             errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);
         }
         policy => {
-            validate_one_of(Some(policy), &["OnFailure", "Never"], format_args!("{field}.spec.restartPolicy"), errors);
+            validate_one_of(
+                Some(policy),
+                &["OnFailure", "Never"],
+                format_args!("{field}.spec.restartPolicy"),
+                errors,
+            );
         }
     }
 }

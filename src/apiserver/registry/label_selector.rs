@@ -18,18 +18,27 @@ pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors
         let values = expression.values.as_deref().unwrap_or_default();
         match expression.operator.as_str() {
             "In" | "NotIn" if values.is_empty() => {
-                errors.required(field.child("values"), "must be specified when `operator` is 'In' or 'NotIn'");
+                errors.required(
+                    field.child("values"),
+                    "must be specified when `operator` is 'In' or 'NotIn'",
+                );
             }
             "Exists" | "DoesNotExist" if !values.is_empty() => {
                 let detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
                 errors.forbidden(field.child("values"), detail);
             }
             "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-            other => errors.invalid(field.child("operator"), other, "not a valid selector operator"),
+            other => {
+                errors.invalid(field.child("operator"), other, "not a valid selector operator")
+            }
         }
         errors.all_invalid(field.child("key"), &expression.key, names::label_key(&expression.key));
         for (index, value) in values.iter().enumerate() {
-            errors.all_invalid(field.child("values").index(index), value, names::label_value(value));
+            errors.all_invalid(
+                field.child("values").index(index),
+                value,
+                names::label_value(value),
+            );
         }
     }
 }

@@ -15,7 +15,11 @@ impl Strategy for Lease {
             errors.invalid("spec.leaseDurationSeconds", seconds, "must be greater than 0");
         }
         if let Some(transitions) = spec.lease_transitions.filter(|count| *count < 0) {
-            errors.invalid("spec.leaseTransitions", transitions, "must be greater than or equal to 0");
+            errors.invalid(
+                "spec.leaseTransitions",
+                transitions,
+                "must be greater than or equal to 0",
+            );
         }
     }
 }

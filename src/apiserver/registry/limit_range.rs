@@ -1,4 +1,5 @@
-//! LimitRanges. Source: `pkg/apis/core/v1/defaults.go`, `SetDefaults_LimitRange`; `validation.ValidateLimitRange`.
+//! LimitRanges. Source: `pkg/apis/core/v1/defaults.go`, `SetDefaults_LimitRange`;
+//! `validation.ValidateLimitRange`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +32,11 @@ impl Strategy for LimitRange {
         for (index, item) in self.spec.iter().flat_map(|spec| &spec.limits).enumerate() {
             let field = format!("spec.limits[{index}]");
             if !["Pod", "Container", "PersistentVolumeClaim"].contains(&item.type_.as_str()) {
-                errors.all_invalid(format_args!("{field}.type"), &item.type_, names::label_key(&item.type_));
+                errors.all_invalid(
+                    format_args!("{field}.type"),
+                    &item.type_,
+                    names::label_key(&item.type_),
+                );
                 if !item.type_.contains('/') {
                     let detail = "must be a standard limit type or fully qualified";
                     errors.invalid(format_args!("{field}.type"), item.type_.as_str(), detail);
@@ -54,21 +59,26 @@ fn fill_missing(amounts: &mut ResourceList, from: Option<&ResourceList>) {
 fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
     if item.type_ == "Pod" {
         let forbidden = "may not be specified when `type` is 'Pod'";
-        for (name, amounts) in [("default", &item.default), ("defaultRequest", &item.default_request)] {
+        for (name, amounts) in
+            [("default", &item.default), ("defaultRequest", &item.default_request)]
+        {
             if amounts.as_ref().is_some_and(|amounts| !amounts.is_empty()) {
                 errors.forbidden(format_args!("{field}.{name}"), forbidden);
             }
         }
     }
     if item.type_ == "PersistentVolumeClaim" {
-        let has =
-            |amounts: &Option<ResourceList>| amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"));
+        let has = |amounts: &Option<ResourceList>| {
+            amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"))
+        };
         if !has(&item.min) && !has(&item.max) {
-            let detail = "either minimum or maximum storage value is required, but neither was provided";
+            let detail =
+                "either minimum or maximum storage value is required, but neither was provided";
             errors.required(format_args!("{field}.limits"), detail);
         }
     }
-    let all = [&item.max, &item.min, &item.default, &item.default_request, &item.max_limit_request_ratio];
+    let all =
+        [&item.max, &item.min, &item.default, &item.default_request, &item.max_limit_request_ratio];
     let resources: BTreeSet<&String> = all.into_iter().flatten().flat_map(BTreeMap::keys).collect();
     for resource in resources {
         validate_resource(item, resource, field, errors);
@@ -77,7 +87,9 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
 
 fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors: &mut Errors) {
     let is_pod = item.type_ == "Pod";
-    let amount = |amounts: &Option<ResourceList>| amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned();
+    let amount = |amounts: &Option<ResourceList>| {
+        amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned()
+    };
     let (min, max) = (amount(&item.min), amount(&item.max));
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
@@ -86,7 +98,12 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
         (("min value", &min), ("max value", &max), "min", &min),
         (("min value", &min), ("default request value", &request), "defaultRequest", &request),
         (("default request value", &request), ("max value", &max), "defaultRequest", &request),
-        (("default request value", &request), ("default limit value", &default), "defaultRequest", &request),
+        (
+            ("default request value", &request),
+            ("default limit value", &default),
+            "defaultRequest",
+            &request,
+        ),
         (("min value", &min), ("default value", &default), "default", &min),
         (("default value", &default), ("max value", &max), "default", &max),
     ];
@@ -121,7 +138,10 @@ fn validate_ratio(
     if number < Quantity::from_value(1) {
         errors.invalid(field, ratio.0.as_str(), format!("ratio {} is less than 1", ratio.0));
     }
-    let (Some(min), Some(max)) = (min.and_then(parse_quantity), max.and_then(parse_quantity)) else { return };
+    let (Some(min), Some(max)) = (min.and_then(parse_quantity), max.and_then(parse_quantity))
+    else {
+        return;
+    };
     let milli = |quantity: Quantity| i128::from(quantity.milli_value());
     if min.sign() > 0 && milli(number) * milli(min) > milli(max) * 1000 {
         // The float is only for the message (six decimals, as in Go); the comparison uses integers.

@@ -11,10 +11,12 @@ use super::Strategy;
 
 /// Limit on the total size of keys and values, in bytes. Source: `TotalAnnotationSizeLimitB`.
 const ANNOTATIONS_SIZE_MAX: usize = 256 * 1024;
-/// Lengths of the prefix and the random suffix of a generated name. Source: `storage/names/generate.go`.
+/// Lengths of the prefix and the random suffix of a generated name. Source:
+/// `storage/names/generate.go`.
 const GENERATED_BASE_MAX: usize = 58;
 const GENERATED_SUFFIX_LENGTH: usize = 5;
-/// Finalizers that need no domain. Source: `metav1.FinalizerOrphanDependents`, `FinalizerDeleteDependents`, `core.FinalizerKubernetes`.
+/// Finalizers that need no domain. Source: `metav1.FinalizerOrphanDependents`,
+/// `FinalizerDeleteDependents`, `core.FinalizerKubernetes`.
 const STANDARD_FINALIZERS: [&str; 3] = ["kubernetes", "orphan", "foregroundDeletion"];
 
 fn has_empty(meta: &ObjectMeta) -> bool {
@@ -72,7 +74,11 @@ pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
         if meta.namespace().is_empty() {
             errors.required("metadata.namespace", "");
         } else {
-            errors.all_invalid("metadata.namespace", meta.namespace(), names::dns1123_label(meta.namespace()));
+            errors.all_invalid(
+                "metadata.namespace",
+                meta.namespace(),
+                names::dns1123_label(meta.namespace()),
+            );
         }
     }
     validate_labels_and_annotations(meta, errors);
@@ -153,7 +159,11 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
             errors.invalid(format_args!("{FIELD}.{name}"), value.as_str(), detail);
         }
         if (owner.api_version.as_str(), owner.kind.as_str()) == ("v1", "Event") {
-            errors.invalid_preformatted(FIELD, &owner_json(owner), "/v1, Kind=Event is disallowed from being an owner");
+            errors.invalid_preformatted(
+                FIELD,
+                &owner_json(owner),
+                "/v1, Kind=Event is disallowed from being an owner",
+            );
         }
         if owner.controller != Some(true) {
             continue;
@@ -175,7 +185,10 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
 fn owner_json(owner: &OwnerReference) -> String {
     let value = serde_json::to_value(owner).unwrap_or_default();
     let fields = ["apiVersion", "kind", "name", "uid", "controller", "blockOwnerDeletion"];
-    let fields: Vec<_> = fields.iter().filter_map(|name| Some(format!("\"{name}\":{}", value.get(*name)?))).collect();
+    let fields: Vec<_> = fields
+        .iter()
+        .filter_map(|name| Some(format!("\"{name}\":{}", value.get(*name)?)))
+        .collect();
     format!("{{{}}}", fields.join(","))
 }
 
@@ -184,7 +197,10 @@ fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
     for (index, finalizer) in finalizers.iter().enumerate() {
         let field = format!("metadata.finalizers[{index}]");
         let messages = names::label_key(finalizer);
-        if messages.is_empty() && !finalizer.contains('/') && !STANDARD_FINALIZERS.contains(&finalizer.as_str()) {
+        if messages.is_empty()
+            && !finalizer.contains('/')
+            && !STANDARD_FINALIZERS.contains(&finalizer.as_str())
+        {
             let detail = "name is neither a standard finalizer name nor is it fully qualified";
             errors.invalid(&field, finalizer.as_str(), detail);
         }

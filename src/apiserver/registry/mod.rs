@@ -1,7 +1,8 @@
-//! Per-kind REST strategies: defaulting, fields that clients may not set, validation and immutability. Each kind has a file
-//! that implements [`Strategy`].
+//! Per-kind REST strategies: defaulting, fields that clients may not set, validation and
+//! immutability. Each kind has a file that implements [`Strategy`].
 //!
-//! Source: `pkg/registry/*/strategy.go`, `pkg/apis/*/v1/defaults.go`, `pkg/apis/*/validation/validation.go`.
+//! Source: `pkg/registry/*/strategy.go`, `pkg/apis/*/v1/defaults.go`,
+//! `pkg/apis/*/validation/validation.go`.
 
 /// Runs `$body` with the typed object behind an [`Object`].
 macro_rules! each {
@@ -125,7 +126,8 @@ pub(super) trait Strategy: Resource {
     /// Whether `validate_update` runs before `validate`, which determines the order of errors.
     const VALIDATES_UPDATE_FIRST: bool = false;
 
-    /// Whether it has neither defaults nor fields that the server sets, so that an update needs no copy of it.
+    /// Whether it has neither defaults nor fields that the server sets, so that an update needs no
+    /// copy of it.
     const IS_STORED_AS_SENT: bool = false;
 
     /// Returns one message per violated naming rule.
@@ -165,8 +167,8 @@ pub(super) fn apply_defaults(object: &mut Object) {
     each!(object, typed => apply(typed));
 }
 
-/// Like `apply_defaults`, but skips a spec shared with `old`. A controller's status update carries the stored, already
-/// defaulted spec, and defaulting it would copy the Pod template.
+/// Like `apply_defaults`, but skips a spec shared with `old`. A controller's status update carries
+/// the stored, already defaulted spec, and defaulting it would copy the Pod template.
 pub(super) fn apply_defaults_for_update(object: &mut Object, old: &Object) {
     if shares_spec(object, old) { metadata::drop_empty(object) } else { apply_defaults(object) }
 }
@@ -183,10 +185,13 @@ fn is_same_arc<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
     one.as_ref().zip(other.as_ref()).is_some_and(|(one, other)| Arc::ptr_eq(one, other))
 }
 
-/// Drops fields of features that are off, unless `old` has them, and fills in those of features that are on.
+/// Drops fields of features that are off, unless `old` has them, and fills in those of features
+/// that are on.
 pub(super) fn apply_feature_gates(object: &mut Object, old: Option<&Object>, gates: FeatureGates) {
     if let Object::StatefulSet(set) = object {
-        let is_used = old.and_then(StatefulSet::of).is_some_and(|old| stateful_set::max_unavailable(old).is_some());
+        let is_used = old
+            .and_then(StatefulSet::of)
+            .is_some_and(|old| stateful_set::max_unavailable(old).is_some());
         stateful_set::gate_max_unavailable(set, gates.max_unavailable_stateful_set, is_used);
     }
 }
@@ -286,7 +291,11 @@ fn into_result(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
         return Ok(());
     }
     let meta = object.meta();
-    let name = if meta.name().is_empty() { meta.generate_name.as_deref().unwrap_or_default() } else { meta.name() };
+    let name = if meta.name().is_empty() {
+        meta.generate_name.as_deref().unwrap_or_default()
+    } else {
+        meta.name()
+    };
     Err(Box::new(errors.into_status(object.kind(), name)))
 }
 

@@ -26,7 +26,8 @@ impl Strategy for Namespace {
     fn prepare_for_create(&mut self, _now: SimTime) {
         let name = self.metadata.name().to_owned();
         self.metadata.labels.get_or_insert_default().insert(NAME_LABEL.into(), name);
-        self.status = Some(NamespaceStatus { phase: Some("Active".into()), ..NamespaceStatus::default() });
+        self.status =
+            Some(NamespaceStatus { phase: Some("Active".into()), ..NamespaceStatus::default() });
         let finalizers = self.spec.get_or_insert_default().finalizers.get_or_insert_default();
         if !finalizers.iter().any(|one| one == FINALIZER) {
             finalizers.push(FINALIZER.into());

@@ -6,7 +6,9 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
-use podlab_model::networking::{IPAddress, IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, ServiceCIDR};
+use podlab_model::networking::{
+    IPAddress, IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, ServiceCIDR,
+};
 
 use podlab_engine::SimTime;
 
@@ -18,8 +20,10 @@ impl Strategy for NetworkPolicy {
 
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
-        let incoming = spec.ingress.iter_mut().flatten().flat_map(|rule| rule.ports.iter_mut().flatten());
-        let outgoing = spec.egress.iter_mut().flatten().flat_map(|rule| rule.ports.iter_mut().flatten());
+        let incoming =
+            spec.ingress.iter_mut().flatten().flat_map(|rule| rule.ports.iter_mut().flatten());
+        let outgoing =
+            spec.egress.iter_mut().flatten().flat_map(|rule| rule.ports.iter_mut().flatten());
         for port in incoming.chain(outgoing) {
             port.protocol.get_or_insert_with(|| "TCP".into());
         }
@@ -45,7 +49,12 @@ impl Strategy for NetworkPolicy {
             validate_peers(rule.to.as_deref(), &format!("{field}.to"), errors);
         }
         for (index, type_) in spec.policy_types.iter().flatten().enumerate() {
-            validate_one_of(Some(type_), &["Ingress", "Egress"], format_args!("spec.policyTypes[{index}]"), errors);
+            validate_one_of(
+                Some(type_),
+                &["Ingress", "Egress"],
+                format_args!("spec.policyTypes[{index}]"),
+                errors,
+            );
         }
     }
 }
@@ -53,10 +62,19 @@ impl Strategy for NetworkPolicy {
 fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut Errors) {
     for (index, port) in ports.unwrap_or_default().iter().enumerate() {
         let field = format!("{field}.ports[{index}]");
-        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], format_args!("{field}.protocol"), errors);
+        validate_one_of(
+            port.protocol.as_deref(),
+            &["SCTP", "TCP", "UDP"],
+            format_args!("{field}.protocol"),
+            errors,
+        );
         match &port.port {
             Some(IntOrString::Int(number)) => {
-                super::pod_spec::validate_port_number(*number, format_args!("{field}.port"), errors);
+                super::pod_spec::validate_port_number(
+                    *number,
+                    format_args!("{field}.port"),
+                    errors,
+                );
                 if port.end_port.is_some_and(|end| end < *number) {
                     // Upstream reports the value of `port`, not of `endPort`.
                     let detail = "must be greater than or equal to `port`";
@@ -85,7 +103,11 @@ fn validate_peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut
         let field = format!("{field}[{index}]");
         let path = Path::new(&field);
         label_selector::validate(peer.pod_selector.as_ref(), path.child("podSelector"), errors);
-        label_selector::validate(peer.namespace_selector.as_ref(), path.child("namespaceSelector"), errors);
+        label_selector::validate(
+            peer.namespace_selector.as_ref(),
+            path.child("namespaceSelector"),
+            errors,
+        );
         let selects = peer.pod_selector.is_some() || peer.namespace_selector.is_some();
         match &peer.ip_block {
             Some(block) => {
@@ -105,13 +127,20 @@ fn validate_ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
         return errors.required(format_args!("{field}.cidr"), "");
     }
     let Ok(network) = block.cidr.parse::<IpNet>() else {
-        return errors.all_invalid(format_args!("{field}.cidr"), &block.cidr, names::cidr(&block.cidr));
+        return errors.all_invalid(
+            format_args!("{field}.cidr"),
+            &block.cidr,
+            names::cidr(&block.cidr),
+        );
     };
     for (index, except) in block.except.iter().flatten().enumerate() {
         let field = format!("{field}.except[{index}]");
         match except.parse::<IpNet>() {
             Err(_) => errors.all_invalid(field, except, names::cidr(except)),
-            Ok(excluded) if !network.contains(&excluded.addr()) || network.prefix_len() >= excluded.prefix_len() => {
+            Ok(excluded)
+                if !network.contains(&excluded.addr())
+                    || network.prefix_len() >= excluded.prefix_len() =>
+            {
                 errors.invalid(field, except.as_str(), "must be a strict subset of `cidr`");
             }
             Ok(_) => {}
@@ -124,14 +153,20 @@ impl Strategy for IPAddress {
 
     fn validate_name(name: &str) -> Vec<String> {
         match name.parse::<std::net::IpAddr>() {
-            Ok(address) if address.to_string() != name => vec![format!("must be in canonical form (\"{address}\")")],
+            Ok(address) if address.to_string() != name => {
+                vec![format!("must be in canonical form (\"{address}\")")]
+            }
             _ => names::ip(name),
         }
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         if self.spec != old.spec {
-            errors.invalid("spec.parentRef", serde_json::json!(self.spec.parent_ref), "field is immutable");
+            errors.invalid(
+                "spec.parentRef",
+                serde_json::json!(self.spec.parent_ref),
+                "field is immutable",
+            );
         }
     }
 

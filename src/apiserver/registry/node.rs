@@ -35,7 +35,11 @@ impl Strategy for Node {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         // Upstream reports errors in `spec.taints` under `metadata.taints`.
-        validate_taints(spec.taints.as_deref().unwrap_or_default(), Path::new("metadata.taints"), errors);
+        validate_taints(
+            spec.taints.as_deref().unwrap_or_default(),
+            Path::new("metadata.taints"),
+            errors,
+        );
         let ranges = match spec.pod_cidrs.as_deref() {
             Some(ranges) if !ranges.is_empty() => ranges,
             _ => spec.pod_cidr.as_slice(),
@@ -46,12 +50,16 @@ impl Strategy for Node {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let cidr = |node: &Self| node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone()).unwrap_or_default();
+        let cidr = |node: &Self| {
+            node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone()).unwrap_or_default()
+        };
         if !cidr(old).is_empty() && cidr(self) != cidr(old) {
             let detail = "node updates may not change podCIDR except from \"\" to valid";
             errors.forbidden("spec.podCIDRs", detail);
         }
-        let provider = |node: &Self| node.spec.as_ref().and_then(|spec| spec.provider_id.clone()).unwrap_or_default();
+        let provider = |node: &Self| {
+            node.spec.as_ref().and_then(|spec| spec.provider_id.clone()).unwrap_or_default()
+        };
         if !provider(old).is_empty() && provider(self) != provider(old) {
             let detail = "node updates may not change providerID except from \"\" to valid";
             errors.forbidden("spec.providerID", detail);
@@ -59,7 +67,8 @@ impl Strategy for Node {
     }
 }
 
-/// Keeps `podCIDR` equal to `podCIDRs[0]`; on a conflict `podCIDR` wins. Source: `Convert_v1_NodeSpec_To_core_NodeSpec`.
+/// Keeps `podCIDR` equal to `podCIDRs[0]`; on a conflict `podCIDR` wins. Source:
+/// `Convert_v1_NodeSpec_To_core_NodeSpec`.
 fn sync_pod_cidrs(spec: &mut NodeSpec) {
     let primary = spec.pod_cidr.clone().filter(|range| !range.is_empty());
     let first = spec.pod_cidrs.iter().flatten().next().cloned();
@@ -90,7 +99,10 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
         }
         if !seen.insert((&taint.key, &taint.effect)) {
             let rendered = internal_form::to_json("Taint", taint);
-            errors.duplicate_preformatted(field, &format!("{rendered}: taints must be unique by key and effect pair"));
+            errors.duplicate_preformatted(
+                field,
+                &format!("{rendered}: taints must be unique by key and effect pair"),
+            );
         }
     }
 }

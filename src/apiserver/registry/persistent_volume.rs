@@ -1,4 +1,5 @@
-//! PersistentVolumes. Source: `pkg/registry/core/persistentvolume/strategy.go`, `validation.ValidatePersistentVolume`.
+//! PersistentVolumes. Source:
+//! `pkg/registry/core/persistentvolume/strategy.go`, `validation.ValidatePersistentVolume`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
@@ -12,7 +13,8 @@ use super::{Strategy, internal_form};
 
 /// Source: `supportedVolumeModes`.
 pub(super) const VOLUME_MODES: [&str; 2] = ["Block", "Filesystem"];
-const ACCESS_MODES: [&str; 4] = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
+const ACCESS_MODES: [&str; 4] =
+    ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
 
 /// Volume sources, in upstream's validation order. Source: `ValidatePersistentVolumeSpec`.
 const SOURCES: [&str; 22] = [
@@ -69,22 +71,35 @@ impl Strategy for PersistentVolume {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         let field = Path::new("spec");
-        validate_access_modes(spec.access_modes.as_deref().unwrap_or_default(), "", field.child("accessModes"), errors);
+        validate_access_modes(
+            spec.access_modes.as_deref().unwrap_or_default(),
+            "",
+            field.child("accessModes"),
+            errors,
+        );
         validate_capacity(spec, field.child("capacity"), errors);
         let policy = spec.persistent_volume_reclaim_policy.as_deref();
-        validate_one_of(policy, &["Delete", "Recycle", "Retain"], "spec.persistentVolumeReclaimPolicy", errors);
+        validate_one_of(
+            policy,
+            &["Delete", "Recycle", "Retain"],
+            "spec.persistentVolumeReclaimPolicy",
+            errors,
+        );
         if let Some(affinity) = &spec.node_affinity {
             let field = field.child("nodeAffinity");
             match &affinity.required {
                 Some(selector) => validate_node_selector(selector, field.child("required"), errors),
-                None => errors.required(field.child("required"), "must specify required node constraints"),
+                None => errors
+                    .required(field.child("required"), "must specify required node constraints"),
             }
         }
         if let Some(path) = &spec.host_path {
             validate_no_backsteps(&path.path, field.child("hostPath").child("path"), errors);
         }
         validate_source(spec, errors);
-        if policy == Some("Recycle") && spec.host_path.as_ref().is_some_and(|path| is_root(&path.path)) {
+        if policy == Some("Recycle")
+            && spec.host_path.as_ref().is_some_and(|path| is_root(&path.path))
+        {
             let detail = "may not be 'recycle' for a hostPath mount of '/'";
             errors.forbidden("spec.persistentVolumeReclaimPolicy", detail);
         }
@@ -97,22 +112,43 @@ impl Strategy for PersistentVolume {
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
         if volume_source(new) != volume_source(old) {
-            let difference = internal_form::diff("PersistentVolumeSource", &volume_source(old), &volume_source(new));
-            let detail = format!("spec.persistentvolumesource is immutable after creation\n{difference}");
+            let difference = internal_form::diff(
+                "PersistentVolumeSource",
+                &volume_source(old),
+                &volume_source(new),
+            );
+            let detail =
+                format!("spec.persistentvolumesource is immutable after creation\n{difference}");
             errors.forbidden("spec.persistentvolumesource", &detail);
         }
         if new.volume_mode != old.volume_mode {
-            errors.invalid("volumeMode", new.volume_mode.clone().unwrap_or_default(), "field is immutable");
+            errors.invalid(
+                "volumeMode",
+                new.volume_mode.clone().unwrap_or_default(),
+                "field is immutable",
+            );
         }
         if old.node_affinity.is_some() && new.node_affinity != old.node_affinity {
-            let rendered = new.node_affinity.as_ref().map(|one| internal_form::to_json("VolumeNodeAffinity", one));
+            let rendered = new
+                .node_affinity
+                .as_ref()
+                .map(|one| internal_form::to_json("VolumeNodeAffinity", one));
             let detail = "field is immutable, except for updating from beta label to GA";
-            errors.invalid_preformatted("nodeAffinity", rendered.as_deref().unwrap_or("null"), detail);
+            errors.invalid_preformatted(
+                "nodeAffinity",
+                rendered.as_deref().unwrap_or("null"),
+                detail,
+            );
         }
     }
 }
 
-pub(super) fn validate_access_modes(modes: &[String], required_detail: &str, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_access_modes(
+    modes: &[String],
+    required_detail: &str,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     if modes.is_empty() {
         errors.required(field, required_detail);
     }
@@ -131,7 +167,8 @@ fn validate_capacity(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut 
         errors.required(field, "");
     }
     if !capacity.contains_key("storage") || capacity.len() > 1 {
-        let given = if capacity.is_empty() { serde_json::Value::Null } else { serde_json::json!(capacity) };
+        let given =
+            if capacity.is_empty() { serde_json::Value::Null } else { serde_json::json!(capacity) };
         errors.unsupported_value(field, &given, &["storage"]);
     }
     for (resource, amount) in &capacity {
@@ -143,7 +180,9 @@ fn validate_capacity(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut 
 
 /// Requires exactly one source, and node affinity for a `local` one.
 fn validate_source(spec: &PersistentVolumeSpec, errors: &mut Errors) {
-    let Ok(serde_json::Value::Object(sources)) = serde_json::to_value(volume_source(spec)) else { return };
+    let Ok(serde_json::Value::Object(sources)) = serde_json::to_value(volume_source(spec)) else {
+        return;
+    };
     if sources.is_empty() {
         errors.required("spec", "must specify a volume type");
     }

@@ -1,17 +1,19 @@
-//! PersistentVolumeClaims. Source: `pkg/registry/core/persistentvolumeclaim/strategy.go`, `validation.ValidatePersistentVolumeClaim`.
+//! PersistentVolumeClaims. Source:
+//! `pkg/registry/core/persistentvolumeclaim/strategy.go`, `validation.ValidatePersistentVolumeClaim`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
-use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus};
+use podlab_model::core::{
+    PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus,
+};
 use podlab_model::{Quantity, names};
 
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
 use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, label_selector};
 
-const SPEC_IMMUTABLE: &str =
-    "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
+const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
 impl Strategy for PersistentVolumeClaim {
     fn set_defaults(&mut self) {
@@ -41,25 +43,32 @@ impl Strategy for PersistentVolumeClaim {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old_spec)) = (&self.spec, &old.spec) else { return };
-        let is_bound = self.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
+        let is_bound =
+            self.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
         let mut masked = new.clone();
         // `volumeName` may be set once.
         if old_spec.volume_name.as_ref().is_none_or(String::is_empty) {
             masked.volume_name.clone_from(&old_spec.volume_name);
         }
-        // A class may be given later to a claim that had none, as the default class is (`RetroactiveDefaultStorageClass`).
+        // A class may be given later to a claim that had none, as the default class is
+        // (`RetroactiveDefaultStorageClass`).
         if old_spec.storage_class_name.is_none() && !is_bound {
             masked.storage_class_name.clone_from(&old_spec.storage_class_name);
         }
         if is_bound {
-            if let Some(requests) = masked.resources.as_mut().and_then(|resources| resources.requests.as_mut())
-                && let Some(before) =
-                    old_spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()?.get("storage"))
+            if let Some(requests) =
+                masked.resources.as_mut().and_then(|resources| resources.requests.as_mut())
+                && let Some(before) = old_spec
+                    .resources
+                    .as_ref()
+                    .and_then(|resources| resources.requests.as_ref()?.get("storage"))
             {
                 requests.insert("storage".into(), before.clone());
             }
             if masked.volume_attributes_class_name.is_some() {
-                masked.volume_attributes_class_name.clone_from(&old_spec.volume_attributes_class_name);
+                masked
+                    .volume_attributes_class_name
+                    .clone_from(&old_spec.volume_attributes_class_name);
             }
         }
         if masked != *old_spec {
@@ -67,10 +76,17 @@ impl Strategy for PersistentVolumeClaim {
             errors.forbidden("spec", &format!("{SPEC_IMMUTABLE}\n{difference}"));
         }
         if shrinks_below_capacity(self, old) {
-            errors.forbidden("spec.resources.requests.storage", "field can not be less than status.capacity");
+            errors.forbidden(
+                "spec.resources.requests.storage",
+                "field can not be less than status.capacity",
+            );
         }
         if new.volume_mode != old_spec.volume_mode {
-            errors.invalid("volumeMode", new.volume_mode.clone().unwrap_or_default(), "field is immutable");
+            errors.invalid(
+                "volumeMode",
+                new.volume_mode.clone().unwrap_or_default(),
+                "field is immutable",
+            );
         }
     }
 }
@@ -80,12 +96,21 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
     let path = Path::new(field);
     label_selector::validate(spec.selector.as_ref(), path.child("selector"), errors);
     let modes = spec.access_modes.as_deref().unwrap_or_default();
-    validate_access_modes(modes, "at least 1 access mode is required", path.child("accessModes"), errors);
+    validate_access_modes(
+        modes,
+        "at least 1 access mode is required",
+        path.child("accessModes"),
+        errors,
+    );
     match requested_storage(spec) {
         None => errors.required(format_args!("{field}.resources[storage]"), ""),
         Some(text) => {
             if Quantity::parse(text).is_ok_and(|quantity| quantity.sign() <= 0) {
-                errors.invalid(format_args!("{field}.resources[storage]"), text, "must be greater than zero");
+                errors.invalid(
+                    format_args!("{field}.resources[storage]"),
+                    text,
+                    "must be greater than zero",
+                );
             }
         }
     }
@@ -99,9 +124,12 @@ fn requested_storage(spec: &PersistentVolumeClaimSpec) -> Option<&str> {
     Some(spec.resources.as_ref()?.requests.as_ref()?.get("storage")?.0.as_str())
 }
 
-/// After a failed expansion the request may be lowered, but it must stay above the current capacity.
+/// After a failed expansion the request may be lowered, but it must stay above the current
+/// capacity.
 fn shrinks_below_capacity(new: &PersistentVolumeClaim, old: &PersistentVolumeClaim) -> bool {
-    let request_of = |claim: &PersistentVolumeClaim| Quantity::parse(requested_storage(claim.spec.as_ref()?)?).ok();
+    let request_of = |claim: &PersistentVolumeClaim| {
+        Quantity::parse(requested_storage(claim.spec.as_ref()?)?).ok()
+    };
     let capacity = old.status.as_ref().and_then(|status| status.capacity.as_ref()?.get("storage"));
     let capacity = capacity.and_then(|amount| Quantity::parse(&amount.0).ok());
     matches!((request_of(new), request_of(old), capacity), (Some(new), Some(old), Some(has)) if new < old && new <= has)

@@ -1,6 +1,7 @@
 //! Pods.
 //!
-//! Source: `pkg/registry/core/pod/strategy.go`, `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`.
+//! Source: `pkg/registry/core/pod/strategy.go`, `pkg/apis/core/v1/defaults.go`,
+//! `pkg/apis/core/validation/validation.go`.
 
 use std::sync::Arc;
 
@@ -8,7 +9,8 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
-    Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus, Toleration,
+    Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus,
+    Toleration,
 };
 use podlab_model::{LazyPodStatus, Pod, time};
 
@@ -23,11 +25,15 @@ impl Strategy for Pod {
 
     fn set_defaults(&mut self) {
         let spec = self.spec_mut();
-        for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
+        for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten())
+        {
             resources::default_requests(container);
         }
         pod_spec::set_defaults(spec);
-        spec.ephemeral_containers.iter_mut().flatten().for_each(pod_subresources::default_ephemeral_container);
+        spec.ephemeral_containers
+            .iter_mut()
+            .flatten()
+            .for_each(pod_subresources::default_ephemeral_container);
         spec.enable_service_links.get_or_insert(true);
         sync_pod_ips(&mut self.status);
     }
@@ -35,7 +41,8 @@ impl Strategy for Pod {
     fn prepare_for_create(&mut self, now: SimTime) {
         pod_spec::fill_in_label_keys(self);
         let qos_class = Some(qos::class_of(&self.spec).to_owned());
-        let mut status = PodStatus { phase: Some("Pending".into()), qos_class, ..PodStatus::default() };
+        let mut status =
+            PodStatus { phase: Some("Pending".into()), qos_class, ..PodStatus::default() };
         if self.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
             status.conditions = Some(vec![scheduling_gated_condition(now)]);
         }
@@ -51,15 +58,18 @@ impl Strategy for Pod {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        // Per-Pod fields are merged into the shared spec only if there is a node name to validate; the token volume's name is
-        // server-generated.
+        // Per-Pod fields are merged into the shared spec only if there is a node name to validate;
+        // the token volume's name is server-generated.
         let whole = self.node().map(|_| self.full_spec());
         let spec = whole.as_deref().unwrap_or(&self.spec);
         pod_spec::validate(spec, Path::new("spec"), true, errors);
         pod_spec::validate_pod_only(spec, errors);
         let is_gated = spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
         if is_gated && spec.node_name.as_ref().is_some_and(|name| !name.is_empty()) {
-            errors.forbidden("spec.nodeName", "cannot be set until all schedulingGates have been cleared");
+            errors.forbidden(
+                "spec.nodeName",
+                "cannot be set until all schedulingGates have been cleared",
+            );
         }
     }
 
@@ -74,7 +84,8 @@ impl Strategy for Pod {
     }
 }
 
-/// Keeps `podIP` equal to `podIPs[0]`; on a conflict `podIP` wins. Source: `Convert_v1_PodStatus_To_core_PodStatus`.
+/// Keeps `podIP` equal to `podIPs[0]`; on a conflict `podIP` wins. Source:
+/// `Convert_v1_PodStatus_To_core_PodStatus`.
 fn sync_pod_ips(status: &mut Arc<LazyPodStatus>) {
     let one = status.pod_ip().filter(|ip| !ip.is_empty());
     let first = status.pod_ips().next();
@@ -131,13 +142,25 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
             return errors.invalid(deadline, now, "must be less than or equal to previous value");
         }
         (Some(_), None) => {
-            errors.invalid(deadline, serde_json::Value::Null, "must not update from a positive integer to nil value");
+            errors.invalid(
+                deadline,
+                serde_json::Value::Null,
+                "must not update from a positive integer to nil value",
+            );
         }
         _ => {}
     }
     let tolerations = new.tolerations.as_deref().unwrap_or_default();
-    if !old.tolerations.iter().flatten().all(|old| tolerations.iter().any(|new| only_seconds_differ(new, old))) {
-        errors.forbidden("spec.tolerations", "existing toleration can not be modified except its tolerationSeconds");
+    if !old
+        .tolerations
+        .iter()
+        .flatten()
+        .all(|old| tolerations.iter().any(|new| only_seconds_differ(new, old)))
+    {
+        errors.forbidden(
+            "spec.tolerations",
+            "existing toleration can not be modified except its tolerationSeconds",
+        );
     }
     validate_gates(new, old, errors);
     let masked = mask_mutable_fields(new, old, errors);
@@ -156,7 +179,8 @@ fn validate_gates(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
     let before = old.scheduling_gates.as_deref().unwrap_or_default();
     for (index, gate) in new.scheduling_gates.iter().flatten().enumerate() {
         if !before.contains(gate) {
-            let detail = format!("only deletion is allowed, but found new scheduling gate '{}'", gate.name);
+            let detail =
+                format!("only deletion is allowed, but found new scheduling gate '{}'", gate.name);
             errors.forbidden(format!("spec.schedulingGates[{index}].name"), &detail);
         }
     }
@@ -168,7 +192,9 @@ fn mask_mutable_fields(new: &PodSpec, old: &PodSpec, errors: &mut Errors) -> Pod
     for (new, old) in masked.containers.iter_mut().zip(&old.containers) {
         new.image.clone_from(&old.image);
     }
-    for (new, old) in masked.init_containers.iter_mut().flatten().zip(old.init_containers.iter().flatten()) {
+    for (new, old) in
+        masked.init_containers.iter_mut().flatten().zip(old.init_containers.iter().flatten())
+    {
         new.image.clone_from(&old.image);
     }
     masked.active_deadline_seconds = old.active_deadline_seconds;
@@ -194,7 +220,8 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
         errors.invalid("spec.nodeSelector", serde_json::json!(now), detail);
     }
     masked.node_selector.clone_from(&old.node_selector);
-    let nodes_of = |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
+    let nodes_of =
+        |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
     let (new_nodes, old_nodes) = (nodes_of(&masked.affinity), nodes_of(&old.affinity));
     validate_node_affinity_update(new_nodes.as_ref(), old_nodes.as_ref(), errors);
     if let Some(affinity) = &mut masked.affinity {
@@ -207,20 +234,27 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
     }
 }
 
-fn validate_node_affinity_update(new: Option<&NodeAffinity>, old: Option<&NodeAffinity>, errors: &mut Errors) {
+fn validate_node_affinity_update(
+    new: Option<&NodeAffinity>,
+    old: Option<&NodeAffinity>,
+    errors: &mut Errors,
+) {
     let terms = |affinity: Option<&NodeAffinity>| {
-        let required = affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
+        let required = affinity
+            .and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
         required.map(|selector| selector.node_selector_terms).unwrap_or_default()
     };
     let (new, old) = (terms(new), terms(old));
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
     if !old.is_empty() && old.len() != new.len() {
         let detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed";
-        let reported = if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
+        let reported =
+            if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
         return errors.invalid(field, reported, detail);
     }
     for (index, (new, old)) in new.iter().zip(&old).enumerate() {
-        let has_prefix = |new: &Option<Vec<NodeSelectorRequirement>>, old: &Option<Vec<NodeSelectorRequirement>>| {
+        let has_prefix = |new: &Option<Vec<NodeSelectorRequirement>>,
+                          old: &Option<Vec<NodeSelectorRequirement>>| {
             new.as_deref().unwrap_or_default().starts_with(old.as_deref().unwrap_or_default())
         };
         let is_empty = old.match_expressions.is_none() && old.match_fields.is_none();

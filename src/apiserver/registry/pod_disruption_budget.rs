@@ -1,4 +1,5 @@
-//! PodDisruptionBudgets. Source: `pkg/apis/policy/validation/validation.go`, `pkg/registry/policy/poddisruptionbudget`.
+//! PodDisruptionBudgets. Source: `pkg/apis/policy/validation/validation.go`,
+//! `pkg/registry/policy/poddisruptionbudget`.
 
 use serde_json::json;
 
@@ -31,9 +32,15 @@ impl Strategy for PodDisruptionBudget {
         let Some(spec) = &self.spec else { return };
         if spec.min_available.is_some() && spec.max_unavailable.is_some() {
             let rendered = internal_form::to_json("PodDisruptionBudgetSpec", spec);
-            errors.invalid_preformatted("spec", &rendered, "minAvailable and maxUnavailable cannot be both set");
+            errors.invalid_preformatted(
+                "spec",
+                &rendered,
+                "minAvailable and maxUnavailable cannot be both set",
+            );
         }
-        for (name, value) in [("minAvailable", &spec.min_available), ("maxUnavailable", &spec.max_unavailable)] {
+        for (name, value) in
+            [("minAvailable", &spec.min_available), ("maxUnavailable", &spec.max_unavailable)]
+        {
             let Some(value) = value else { continue };
             let field = format!("spec.{name}");
             validate_int_or_percent(value, &field, errors);

@@ -1,4 +1,5 @@
-//! Validation of a Job's `podFailurePolicy`. Source: `pkg/apis/batch/validation/validation.go`, `validatePodFailurePolicy`.
+//! Validation of a Job's `podFailurePolicy`. Source: `pkg/apis/batch/validation/validation.go`,
+//! `validatePodFailurePolicy`.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,8 @@ use podlab_model::names;
 use super::pod_spec::validate_one_of;
 
 const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
-/// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`, `maxPodFailurePolicyOnPodConditionsPatterns`.
+/// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`,
+/// `maxPodFailurePolicyOnPodConditionsPatterns`.
 const RULES_MAX: usize = 20;
 const VALUES_MAX: usize = 255;
 
@@ -25,10 +27,16 @@ pub(super) fn validate(spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-fn validate_rule(rule: &PodFailurePolicyRule, spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
+fn validate_rule(
+    rule: &PodFailurePolicyRule,
+    spec: &JobSpec,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let action = field.child("action");
     match rule.action.as_str() {
-        "" => errors.required(action, "valid values: [\"Count\" \"FailIndex\" \"FailJob\" \"Ignore\"]"),
+        "" => errors
+            .required(action, "valid values: [\"Count\" \"FailIndex\" \"FailJob\" \"Ignore\"]"),
         "FailIndex" if spec.backoff_limit_per_index.is_none() => {
             errors.invalid(action, "FailIndex", "requires the backoffLimitPerIndex to be set");
         }
@@ -41,16 +49,29 @@ fn validate_rule(rule: &PodFailurePolicyRule, spec: &JobSpec, field: Path<'_>, e
     let list = field.child("onPodConditions");
     for (index, condition) in conditions.iter().enumerate() {
         let field = list.index(index);
-        errors.all_invalid(field.child("type"), &condition.type_, names::label_key(&condition.type_));
-        validate_one_of(condition.status.as_deref(), &["False", "True", "Unknown"], field.child("status"), errors);
+        errors.all_invalid(
+            field.child("type"),
+            &condition.type_,
+            names::label_key(&condition.type_),
+        );
+        validate_one_of(
+            condition.status.as_deref(),
+            &["False", "True", "Unknown"],
+            field.child("status"),
+            errors,
+        );
     }
     match (&rule.on_exit_codes, conditions.is_empty()) {
         (Some(_), false) => {
-            errors.invalid_without_value(field, "specifying both OnExitCodes and OnPodConditions is not supported");
+            errors.invalid_without_value(
+                field,
+                "specifying both OnExitCodes and OnPodConditions is not supported",
+            );
         }
-        (None, true) => {
-            errors.invalid_without_value(field, "specifying one of OnExitCodes and OnPodConditions is required")
-        }
+        (None, true) => errors.invalid_without_value(
+            field,
+            "specifying one of OnExitCodes and OnPodConditions is required",
+        ),
         _ => {}
     }
 }
@@ -63,8 +84,9 @@ fn validate_exit_codes(
 ) {
     validate_one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
     let pod = spec.template.spec.as_ref();
-    let mut containers =
-        pod.into_iter().flat_map(|pod| pod.containers.iter().chain(pod.init_containers.iter().flatten()));
+    let mut containers = pod
+        .into_iter()
+        .flat_map(|pod| pod.containers.iter().chain(pod.init_containers.iter().flatten()));
     if let Some(name) = &codes.container_name
         && !containers.any(|one| one.name == *name)
     {

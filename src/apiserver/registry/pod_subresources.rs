@@ -1,7 +1,7 @@
 //! The `ephemeralcontainers` and `resize` subresources of Pods.
 //!
-//! Source: `pkg/registry/core/pod/strategy.go` (`podEphemeralContainersStrategy`, `podResizeStrategy`),
-//! `ValidatePodEphemeralContainersUpdate`, `ValidatePodResize`.
+//! Source: `pkg/registry/core/pod/strategy.go` (`podEphemeralContainersStrategy`,
+//! `podResizeStrategy`), `ValidatePodEphemeralContainersUpdate`, `ValidatePodResize`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,7 +23,10 @@ const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 ///
 /// # Errors
 /// 422 if an existing ephemeral container is changed or removed.
-pub(crate) fn with_ephemeral_containers(sent: &Object, old: &Object) -> Result<Object, Box<Status>> {
+pub(crate) fn with_ephemeral_containers(
+    sent: &Object,
+    old: &Object,
+) -> Result<Object, Box<Status>> {
     let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return Ok(old.clone()) };
     let mut pod = Pod::clone(old);
     pod.spec_mut().ephemeral_containers.clone_from(&sent.spec.ephemeral_containers);
@@ -32,10 +35,15 @@ pub(crate) fn with_ephemeral_containers(sent: &Object, old: &Object) -> Result<O
     for before in old.spec.ephemeral_containers.iter().flatten() {
         let (verb, difference) = match present.iter().find(|one| one.name == before.name) {
             None => ("removed", String::new()),
-            Some(after) if after != before => ("changed", internal_form::diff("EphemeralContainer", before, after)),
+            Some(after) if after != before => {
+                ("changed", internal_form::diff("EphemeralContainer", before, after))
+            }
             Some(_) => continue,
         };
-        let detail = format!("existing ephemeral containers {:?} may not be {verb}\n{difference}", before.name);
+        let detail = format!(
+            "existing ephemeral containers {:?} may not be {verb}\n{difference}",
+            before.name
+        );
         errors.forbidden("spec.ephemeralContainers", &detail);
     }
     validate_ephemeral_containers(&pod, &mut errors);
@@ -74,13 +82,20 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
         errors.forbidden("", "static pods cannot be resized");
         return;
     }
-    let lists = |pod: &Pod| [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()];
-    let pairs = || ["initContainers", "containers"].into_iter().zip(lists(pod).into_iter().zip(lists(old)));
+    let lists = |pod: &Pod| {
+        [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()]
+    };
+    let pairs =
+        || ["initContainers", "containers"].into_iter().zip(lists(pod).into_iter().zip(lists(old)));
     for (list, (new_containers, _)) in pairs() {
         for (index, new) in new_containers.iter().enumerate() {
             let field = Path::new("spec");
             let field = field.child(list);
-            resources::validate(new.resources.as_ref(), field.index(index).child("resources"), errors);
+            resources::validate(
+                new.resources.as_ref(),
+                field.index(index).child("resources"),
+                errors,
+            );
         }
     }
     let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos::class_of(&old.spec));
@@ -91,28 +106,44 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
         for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
             let field = format!("spec.{list}[{index}].resources");
             let any_removed = |pick: fn(&ResourceRequirements) -> Option<&ResourceList>| {
-                let list_of = |one: &Container| one.resources.as_ref().and_then(pick).cloned().unwrap_or_default();
+                let list_of = |one: &Container| {
+                    one.resources.as_ref().and_then(pick).cloned().unwrap_or_default()
+                };
                 let left = list_of(new);
                 list_of(old).keys().any(|name| !left.contains_key(name))
             };
             if any_removed(|all| all.requests.as_ref()) {
-                errors.forbidden(format_args!("{field}.requests"), "resource requests cannot be removed");
+                errors.forbidden(
+                    format_args!("{field}.requests"),
+                    "resource requests cannot be removed",
+                );
             }
             if any_removed(|all| all.limits.as_ref()) {
-                errors.forbidden(format_args!("{field}.limits"), "resource limits cannot be removed");
+                errors
+                    .forbidden(format_args!("{field}.limits"), "resource limits cannot be removed");
             }
         }
     }
     for (list, (new_containers, old_containers)) in pairs() {
         for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
             let is_init = list == "initContainers";
-            let restarts = || new.resize_policy.iter().flatten().any(|one| one.restart_policy == "RestartContainer");
+            let restarts = || {
+                new.resize_policy
+                    .iter()
+                    .flatten()
+                    .any(|one| one.restart_policy == "RestartContainer")
+            };
             if !is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
                 errors.forbidden("spec", "only cpu and memory resources are mutable");
             } else if is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
-                let detail = "only cpu and memory resources for init or sidecar containers are mutable";
+                let detail =
+                    "only cpu and memory resources for init or sidecar containers are mutable";
                 errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
-            } else if is_init && new != old && new.restart_policy.as_deref() != Some("Always") && restarts() {
+            } else if is_init
+                && new != old
+                && new.restart_policy.as_deref() != Some("Always")
+                && restarts()
+            {
                 let detail = "non-sidecar init containers with a resize policy of RestartContainer cannot be resized";
                 errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
             }
@@ -146,7 +177,9 @@ pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
     container.termination_message_policy.get_or_insert_with(|| "File".into());
     let is_latest = pod_spec::is_latest(container.image.as_deref().unwrap_or_default());
-    container.image_pull_policy.get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+    container
+        .image_pull_policy
+        .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
 }
 
 fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
@@ -162,7 +195,8 @@ fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
         if container.image.as_ref().is_none_or(String::is_empty) {
             errors.required(field("image"), "");
         }
-        if let Some(target) = container.target_container_name.as_deref().filter(|name| !name.is_empty())
+        if let Some(target) =
+            container.target_container_name.as_deref().filter(|name| !name.is_empty())
             && !pod
                 .spec
                 .containers

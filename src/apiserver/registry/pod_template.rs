@@ -27,7 +27,11 @@ pub(super) fn validate(
     label_selector::validate(Some(selector), Path::new("spec.selector"), errors);
     let is_valid = errors.count() == before;
     if empty {
-        errors.invalid("spec.selector", to_json(selector), format!("empty selector is invalid for {workload}"));
+        errors.invalid(
+            "spec.selector",
+            to_json(selector),
+            format!("empty selector is invalid for {workload}"),
+        );
     }
     if !is_valid && workload == "deployment" {
         return errors.invalid("spec.selector", to_json(selector), "invalid label selector");
@@ -35,9 +39,15 @@ pub(super) fn validate(
     let Some(template) = template else { return errors.required("spec.template", "") };
     let none = Labels::new();
     let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
-    if !empty && Selector::from_typed(Some(selector)).is_ok_and(|selector| !selector.matches(labels)) {
+    if !empty
+        && Selector::from_typed(Some(selector)).is_ok_and(|selector| !selector.matches(labels))
+    {
         let detail = "`selector` does not match template `labels`";
-        errors.invalid("spec.template.metadata.labels", serde_json::to_value(labels).unwrap_or_default(), detail);
+        errors.invalid(
+            "spec.template.metadata.labels",
+            serde_json::to_value(labels).unwrap_or_default(),
+            detail,
+        );
     }
     validate_template(template, "spec.template", errors);
     validate_long_running(template, "spec.template", workload, errors);
@@ -54,9 +64,16 @@ pub(super) fn validate_template(template: &PodTemplateSpec, field: &str, errors:
 }
 
 /// Requires `restartPolicy: Always` and forbids `activeDeadlineSeconds`.
-pub(super) fn validate_long_running(template: &PodTemplateSpec, field: &str, workload: &str, errors: &mut Errors) {
+pub(super) fn validate_long_running(
+    template: &PodTemplateSpec,
+    field: &str,
+    workload: &str,
+    errors: &mut Errors,
+) {
     let Some(spec) = &template.spec else { return };
-    if let Some(policy) = spec.restart_policy.as_deref().filter(|policy| matches!(*policy, "OnFailure" | "Never")) {
+    if let Some(policy) =
+        spec.restart_policy.as_deref().filter(|policy| matches!(*policy, "OnFailure" | "Never"))
+    {
         errors.unsupported(format_args!("{field}.spec.restartPolicy"), policy, &["Always"]);
     }
     if spec.active_deadline_seconds.is_some() {
@@ -72,7 +89,11 @@ pub(super) fn validate_long_running(template: &PodTemplateSpec, field: &str, wor
 }
 
 /// The selector of a workload may not change.
-pub(super) fn validate_selector_update(new: &LabelSelector, old: &LabelSelector, errors: &mut Errors) {
+pub(super) fn validate_selector_update(
+    new: &LabelSelector,
+    old: &LabelSelector,
+    errors: &mut Errors,
+) {
     if new != old {
         errors.invalid("spec.selector", to_json(new), "field is immutable");
     }

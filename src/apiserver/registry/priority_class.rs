@@ -1,4 +1,5 @@
-//! PriorityClasses. Source: `pkg/registry/scheduling/priorityclass/strategy.go`, `pkg/apis/scheduling/{helpers.go,validation}`.
+//! PriorityClasses. Source:
+//! `pkg/registry/scheduling/priorityclass/strategy.go`, `pkg/apis/scheduling/{helpers.go,validation}`.
 
 use crate::field_errors::Errors;
 use podlab_model::Meta;
@@ -37,7 +38,8 @@ impl Strategy for PriorityClass {
             match SYSTEM_CLASSES.iter().find(|(system, ..)| *system == name) {
                 Some((_, number, _)) if *number == value => {}
                 Some((_, number, _)) => {
-                    let detail = format!("{reserved}: value of {name} PriorityClass must be {number}");
+                    let detail =
+                        format!("{reserved}: value of {name} PriorityClass must be {number}");
                     errors.forbidden("metadata.name", &detail);
                 }
                 None => {
@@ -46,7 +48,8 @@ impl Strategy for PriorityClass {
                 }
             }
         } else if value > USER_PRIORITY_MAX {
-            let detail = format!("maximum allowed value of a user defined priority is {USER_PRIORITY_MAX}");
+            let detail =
+                format!("maximum allowed value of a user defined priority is {USER_PRIORITY_MAX}");
             errors.forbidden("value", &detail);
         }
         let policies = ["PreemptLowerPriority", "Never"];

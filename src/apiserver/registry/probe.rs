@@ -2,12 +2,18 @@
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::core::{Container, ExecAction, GRPCAction, HTTPGetAction, Probe, SleepAction, TCPSocketAction};
+use podlab_model::core::{
+    Container, ExecAction, GRPCAction, HTTPGetAction, Probe, SleepAction, TCPSocketAction,
+};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 
 pub(super) fn set_defaults(container: &mut Container) {
-    let probes = [&mut container.liveness_probe, &mut container.readiness_probe, &mut container.startup_probe];
+    let probes = [
+        &mut container.liveness_probe,
+        &mut container.readiness_probe,
+        &mut container.startup_probe,
+    ];
     for probe in probes.into_iter().flatten() {
         let number = |value: &mut Option<i32>, default: i32| {
             if value.unwrap_or(0) == 0 {
@@ -40,10 +46,16 @@ fn default_http(get: &mut HTTPGetAction) {
 }
 
 /// `grace` is the Pod's termination grace period in seconds.
-pub(super) fn validate_all(container: &Container, field: Path<'_>, grace: Option<i64>, errors: &mut Errors) {
+pub(super) fn validate_all(
+    container: &Container,
+    field: Path<'_>,
+    grace: Option<i64>,
+    errors: &mut Errors,
+) {
     if let Some(lifecycle) = &container.lifecycle {
         let field = field.child("lifecycle");
-        for (name, hook) in [("postStart", &lifecycle.post_start), ("preStop", &lifecycle.pre_stop)] {
+        for (name, hook) in [("postStart", &lifecycle.post_start), ("preStop", &lifecycle.pre_stop)]
+        {
             let Some(hook) = hook else { continue };
             let handler = Handler {
                 exec: hook.exec.as_ref(),
@@ -97,7 +109,11 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         }
     }
     if !is_readiness && probe.success_threshold.is_some_and(|threshold| threshold != 1) {
-        errors.invalid(field.child("successThreshold"), probe.success_threshold.unwrap_or(0), "must be 1");
+        errors.invalid(
+            field.child("successThreshold"),
+            probe.success_threshold.unwrap_or(0),
+            "must be 1",
+        );
     }
 }
 
@@ -111,7 +127,12 @@ struct Handler<'a> {
 }
 
 /// Validates the first action and forbids any other. Source: `validateHandler`.
-fn validate_handler(handler: &Handler<'_>, grace: Option<i64>, field: Path<'_>, errors: &mut Errors) {
+fn validate_handler(
+    handler: &Handler<'_>,
+    grace: Option<i64>,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let given = [
         ("exec", handler.exec.is_some()),
         ("httpGet", handler.http_get.is_some()),
@@ -120,26 +141,34 @@ fn validate_handler(handler: &Handler<'_>, grace: Option<i64>, field: Path<'_>, 
         ("sleep", handler.sleep.is_some()),
     ];
     let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
-    let Some(first) = given.next() else { return errors.required(field, "must specify a handler type") };
+    let Some(first) = given.next() else {
+        return errors.required(field, "must specify a handler type");
+    };
     let path = field.child(first);
     match first {
-        "exec" if handler.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) => {
+        "exec"
+            if handler.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) =>
+        {
             errors.required(path.child("command"), "");
         }
         "httpGet" => handler.http_get.into_iter().for_each(|get| validate_http(get, path, errors)),
         "tcpSocket" => {
-            handler.tcp_socket.into_iter().for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
+            handler
+                .tcp_socket
+                .into_iter()
+                .for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
         }
         "grpc" => {
-            handler
-                .grpc
-                .into_iter()
-                .for_each(|grpc| super::pod_spec::validate_port_number(grpc.port, path.child("port"), errors));
+            handler.grpc.into_iter().for_each(|grpc| {
+                super::pod_spec::validate_port_number(grpc.port, path.child("port"), errors)
+            });
         }
         "sleep" => {
             let seconds = handler.sleep.map_or(0, |sleep| sleep.seconds);
             if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&seconds)) {
-                let detail = format!("must be non-negative and less than terminationGracePeriodSeconds ({grace})");
+                let detail = format!(
+                    "must be non-negative and less than terminationGracePeriodSeconds ({grace})"
+                );
                 errors.invalid(path, seconds, detail);
             }
         }
@@ -155,9 +184,18 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
         errors.required(field.child("path"), "");
     }
     validate_port(&get.port, field.child("port"), errors);
-    super::pod_spec::validate_one_of(get.scheme.as_deref(), &["HTTP", "HTTPS"], field.child("scheme"), errors);
+    super::pod_spec::validate_one_of(
+        get.scheme.as_deref(),
+        &["HTTP", "HTTPS"],
+        field.child("scheme"),
+        errors,
+    );
     for header in get.http_headers.iter().flatten() {
-        errors.all_invalid(field.child("httpHeaders"), &header.name, names::http_header(&header.name));
+        errors.all_invalid(
+            field.child("httpHeaders"),
+            &header.name,
+            names::http_header(&header.name),
+        );
     }
 }
 

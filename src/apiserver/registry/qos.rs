@@ -14,12 +14,16 @@ pub(super) fn class_of(spec: &PodSpec) -> &'static str {
     if all().all(is_guaranteed) { "Guaranteed" } else { "Burstable" }
 }
 
-fn request_and_limit(container: &Container, resource: &str) -> (Option<Quantity>, Option<Quantity>) {
+fn request_and_limit(
+    container: &Container,
+    resource: &str,
+) -> (Option<Quantity>, Option<Quantity>) {
     let Some(resources) = &container.resources else { return (None, None) };
-    let amount = |map: &Option<std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>>| {
-        let quantity = Quantity::parse(&map.as_ref()?.get(resource)?.0).ok()?;
-        (!quantity.is_zero()).then_some(quantity)
-    };
+    let amount =
+        |map: &Option<std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>>| {
+            let quantity = Quantity::parse(&map.as_ref()?.get(resource)?.0).ok()?;
+            (!quantity.is_zero()).then_some(quantity)
+        };
     (amount(&resources.requests), amount(&resources.limits))
 }
 

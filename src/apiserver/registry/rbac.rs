@@ -1,11 +1,14 @@
-//! Roles and their bindings. Source: `pkg/apis/rbac/validation/validation.go`, `pkg/apis/rbac/v1/defaults.go`.
+//! Roles and their bindings. Source: `pkg/apis/rbac/validation/validation.go`,
+//! `pkg/apis/rbac/v1/defaults.go`.
 
 use serde_json::json;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::names;
-use podlab_model::rbac::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject};
+use podlab_model::rbac::{
+    ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
+};
 
 use super::pod_spec::validate_one_of;
 use super::{Strategy, label_selector};
@@ -33,14 +36,21 @@ impl Strategy for ClusterRole {
         let selectors = aggregation.cluster_role_selectors.as_deref().unwrap_or_default();
         let field = "aggregationRule.clusterRoleSelectors";
         if selectors.is_empty() {
-            errors.required(field, "at least one clusterRoleSelector required if aggregationRule is non-nil");
+            errors.required(
+                field,
+                "at least one clusterRoleSelector required if aggregationRule is non-nil",
+            );
         }
         for (index, selector) in selectors.iter().enumerate() {
             let field = Path::new(field);
             let before = errors.count();
             label_selector::validate(Some(selector), field.index(index), errors);
             if errors.count() > before {
-                errors.invalid(field.index(index), serde_json::Value::Null, "invalid label selector.");
+                errors.invalid(
+                    field.index(index),
+                    serde_json::Value::Null,
+                    "invalid label selector.",
+                );
             }
         }
     }
@@ -109,14 +119,18 @@ fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mu
                 let detail = "namespaced rules cannot apply to non-resource URLs";
                 errors.invalid(field("nonResourceURLs"), urls.clone(), detail);
             }
-            if !is_empty(&rule.api_groups) || !is_empty(&rule.resources) || !is_empty(&rule.resource_names) {
+            if !is_empty(&rule.api_groups)
+                || !is_empty(&rule.resources)
+                || !is_empty(&rule.resource_names)
+            {
                 let detail = "rules cannot apply to both regular resources and non-resource URLs";
                 errors.invalid(field("nonResourceURLs"), urls, detail);
             }
             continue;
         }
         if is_empty(&rule.api_groups) {
-            errors.required(field("apiGroups"), "resource rules must supply at least one api group");
+            errors
+                .required(field("apiGroups"), "resource rules must supply at least one api group");
         }
         if is_empty(&rule.resources) {
             errors.required(field("resources"), "resource rules must supply at least one resource");
@@ -144,14 +158,20 @@ fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: 
         match subject.kind.as_str() {
             "ServiceAccount" => {
                 if !subject.name.is_empty() {
-                    errors.all_invalid(field("name"), &subject.name, names::dns1123_subdomain(&subject.name));
+                    errors.all_invalid(
+                        field("name"),
+                        &subject.name,
+                        names::dns1123_subdomain(&subject.name),
+                    );
                 }
                 validate_one_of(Some(group), &[""], field("apiGroup"), errors);
                 if !is_namespaced && subject.namespace.as_ref().is_none_or(String::is_empty) {
                     errors.required(field("namespace"), "");
                 }
             }
-            "User" | "Group" => validate_one_of(Some(group), &[API_GROUP], field("apiGroup"), errors),
+            "User" | "Group" => {
+                validate_one_of(Some(group), &[API_GROUP], field("apiGroup"), errors)
+            }
             other => errors.unsupported(field("kind"), other, &["ServiceAccount", "User", "Group"]),
         }
     }

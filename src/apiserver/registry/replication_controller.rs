@@ -1,4 +1,5 @@
-//! ReplicationControllers. Source: `pkg/registry/core/replicationcontroller/strategy.go`, `pkg/apis/core/v1/defaults.go`.
+//! ReplicationControllers. Source:
+//! `pkg/registry/core/replicationcontroller/strategy.go`, `pkg/apis/core/v1/defaults.go`.
 
 use serde_json::json;
 
@@ -19,7 +20,9 @@ impl Strategy for ReplicationController {
         let Some(template) = &mut spec.template else { return };
         pod_template::set_defaults(template);
         // The selector and the labels default to the template's labels.
-        let Some(labels) = template.metadata.as_ref().and_then(|meta| meta.labels.clone()) else { return };
+        let Some(labels) = template.metadata.as_ref().and_then(|meta| meta.labels.clone()) else {
+            return;
+        };
         if spec.selector.as_ref().is_none_or(Labels::is_empty) {
             spec.selector = Some(labels.clone());
         }
@@ -49,12 +52,18 @@ impl Strategy for ReplicationController {
         }
         validate_non_negative(spec.replicas, "spec.replicas", errors);
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
-        let labels = template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
+        let labels =
+            template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
         if selector.iter().any(|(key, value)| labels.get(key) != Some(value)) {
             let detail = "`selector` does not match template `labels`";
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
         }
         pod_template::validate_template(template, "spec.template", errors);
-        pod_template::validate_long_running(template, "spec.template", "ReplicationController", errors);
+        pod_template::validate_long_running(
+            template,
+            "spec.template",
+            "ReplicationController",
+            errors,
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! ResourceQuotas. Source: `pkg/registry/core/resourcequota/strategy.go`, `validation.ValidateResourceQuota`.
+//! ResourceQuotas. Source: `pkg/registry/core/resourcequota/strategy.go`,
+//! `validation.ValidateResourceQuota`.
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
@@ -7,7 +8,8 @@ use podlab_model::{Quantity, names};
 
 use super::{Strategy, internal_form};
 
-/// Resources without a prefix that a quota may limit. Source: `standardQuotaResources`, `standardResources`.
+/// Resources without a prefix that a quota may limit. Source: `standardQuotaResources`,
+/// `standardResources`.
 const STANDARD_RESOURCES: [&str; 21] = [
     "cpu",
     "memory",
@@ -53,10 +55,15 @@ impl Strategy for ResourceQuota {
         let hard = self.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
         for (resource, amount) in hard {
             let field = format!("spec.hard[{resource}]");
-            let is_known = STANDARD_RESOURCES.contains(&resource.as_str()) || resource.contains('/');
+            let is_known =
+                STANDARD_RESOURCES.contains(&resource.as_str()) || resource.contains('/');
             errors.all_invalid(&field, resource, names::label_key(resource));
             if !is_known {
-                errors.invalid(&field, resource.as_str(), "must be a standard resource type or fully qualified");
+                errors.invalid(
+                    &field,
+                    resource.as_str(),
+                    "must be a standard resource type or fully qualified",
+                );
                 errors.invalid(&field, resource.as_str(), "must be a standard resource for quota");
             }
             let Ok(quantity) = Quantity::parse(&amount.0) else { continue };
@@ -71,7 +78,9 @@ impl Strategy for ResourceQuota {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let scopes = |quota: &Self| quota.spec.as_ref().and_then(|spec| spec.scopes.clone()).unwrap_or_default();
+        let scopes = |quota: &Self| {
+            quota.spec.as_ref().and_then(|spec| spec.scopes.clone()).unwrap_or_default()
+        };
         if scopes(self) != scopes(old) {
             errors.invalid("spec.scopes", serde_json::json!(scopes(self)), "field is immutable");
         }
@@ -88,7 +97,8 @@ const SCOPES: [&str; 7] = [
     "VolumeAttributesClass",
 ];
 
-/// Resources allowed with a Pod scope. Source: `podComputeQuotaResources`, `podObjectCountQuotaResources`.
+/// Resources allowed with a Pod scope. Source: `podComputeQuotaResources`,
+/// `podObjectCountQuotaResources`.
 const POD_RESOURCES: [&str; 7] =
     ["pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
 /// Resources allowed with the `VolumeAttributesClass` scope.
@@ -99,8 +109,12 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
     let Some(spec) = &quota.spec else { return };
     let scopes = spec.scopes.as_deref().unwrap_or_default();
     let has_unsupported_resource = |scope: &str| {
-        let mut standard =
-            spec.hard.iter().flatten().map(|(name, _)| name.as_str()).filter(|it| STANDARD_RESOURCES.contains(it));
+        let mut standard = spec
+            .hard
+            .iter()
+            .flatten()
+            .map(|(name, _)| name.as_str())
+            .filter(|it| STANDARD_RESOURCES.contains(it));
         standard.any(|resource| !is_scope_valid_for(scope, resource))
     };
     for scope in scopes {
@@ -108,14 +122,21 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
             errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope");
         }
         if has_unsupported_resource(scope) {
-            errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope applied to resource");
+            errors.invalid(
+                "spec.scopes",
+                serde_json::json!(scopes),
+                "unsupported scope applied to resource",
+            );
         }
     }
-    let both = |one: &str, other: &str| [one, other].iter().all(|it| scopes.iter().any(|scope| scope == it));
+    let both = |one: &str, other: &str| {
+        [one, other].iter().all(|it| scopes.iter().any(|scope| scope == it))
+    };
     if both("BestEffort", "NotBestEffort") || both("Terminating", "NotTerminating") {
         errors.invalid("spec.scopes", serde_json::json!(scopes), "conflicting scopes");
     }
-    let expressions = spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
+    let expressions =
+        spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
     for one in expressions {
         let field = "spec.scopeSelector.matchExpressions";
         let (scope, operator) = (one.scope_name.as_str(), one.operator.as_str());
@@ -143,10 +164,18 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
             }
             "Exists" | "DoesNotExist" if has_values => {
                 let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
-                errors.invalid(format_args!("{field}.values"), serde_json::json!(one.values), detail);
+                errors.invalid(
+                    format_args!("{field}.values"),
+                    serde_json::json!(one.values),
+                    detail,
+                );
             }
             "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-            _ => errors.invalid(format_args!("{field}.operator"), operator, "not a valid selector operator"),
+            _ => errors.invalid(
+                format_args!("{field}.operator"),
+                operator,
+                "not a valid selector operator",
+            ),
         }
     }
 }

@@ -27,7 +27,9 @@ const NON_CONTAINER_RESOURCES: [&str; 10] = [
 /// A missing request defaults to the limit. Applies to Pods, not to templates.
 pub(super) fn default_requests(container: &mut Container) {
     let Some(resources) = &mut container.resources else { return };
-    let Some(limits) = resources.limits.as_ref().filter(|limits| !limits.is_empty()) else { return };
+    let Some(limits) = resources.limits.as_ref().filter(|limits| !limits.is_empty()) else {
+        return;
+    };
     let requests = resources.requests.get_or_insert_default();
     for (resource, limit) in limits {
         requests.entry(resource.clone()).or_insert_with(|| limit.clone());
@@ -35,7 +37,11 @@ pub(super) fn default_requests(container: &mut Container) {
 }
 
 /// Source: `validateResourceRequirements`.
-pub(super) fn validate(resources: Option<&ResourceRequirements>, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate(
+    resources: Option<&ResourceRequirements>,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let Some(resources) = resources else { return };
     let (limits, requests) = (resources.limits.as_ref(), resources.requests.as_ref());
     let (limits_field, requests_field) = (field.child("limits"), field.child("requests"));
@@ -51,7 +57,10 @@ pub(super) fn validate(resources: Option<&ResourceRequirements>, field: Path<'_>
             }
             continue;
         };
-        let (Ok(requested), Ok(maximum)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0)) else { continue };
+        let (Ok(requested), Ok(maximum)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0))
+        else {
+            continue;
+        };
         if requested != maximum && !may_overcommit {
             let detail = format!("must be equal to {resource} limit of {}", limit.0);
             errors.invalid(requests_field, amount.0.as_str(), detail);
@@ -64,7 +73,9 @@ pub(super) fn validate(resources: Option<&ResourceRequirements>, field: Path<'_>
         let mut all = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
         all.any(|name| predicate(name))
     };
-    if has_resource(|name| name.starts_with(HUGE_PAGES)) && !has_resource(|name| matches!(name, "cpu" | "memory")) {
+    if has_resource(|name| name.starts_with(HUGE_PAGES))
+        && !has_resource(|name| matches!(name, "cpu" | "memory"))
+    {
         errors.forbidden(field, "HugePages require cpu or memory");
     }
 }
@@ -76,14 +87,19 @@ fn is_native(name: &str) -> bool {
 
 /// Source: `validateContainerResourceName`, `ValidateResourceQuantityValue`.
 fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, errors: &mut Errors) {
-    let is_standard = matches!(resource, "cpu" | "memory" | "ephemeral-storage") || resource.starts_with(HUGE_PAGES);
+    let is_standard = matches!(resource, "cpu" | "memory" | "ephemeral-storage")
+        || resource.starts_with(HUGE_PAGES);
     if !is_standard {
         let messages = names::label_key(resource);
         let is_valid_name = messages.is_empty();
         errors.all_invalid(field, resource, messages);
         if is_valid_name && !resource.contains('/') {
             if !NON_CONTAINER_RESOURCES.contains(&resource) {
-                errors.invalid(field, resource, "must be a standard resource type or fully qualified");
+                errors.invalid(
+                    field,
+                    resource,
+                    "must be a standard resource type or fully qualified",
+                );
             }
             errors.invalid(field, resource, "must be a standard resource for containers");
         }

@@ -12,7 +12,10 @@ impl Strategy for RuntimeClass {
     fn validate(&self, errors: &mut Errors) {
         errors.all_invalid("handler", &self.handler, names::dns1123_label(&self.handler));
         if let Some(overhead) = &self.overhead {
-            let limits = ResourceRequirements { limits: overhead.pod_fixed.clone(), ..ResourceRequirements::default() };
+            let limits = ResourceRequirements {
+                limits: overhead.pod_fixed.clone(),
+                ..ResourceRequirements::default()
+            };
             resources::validate(Some(&limits), Path::new("overhead"), errors);
         }
     }

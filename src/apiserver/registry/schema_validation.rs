@@ -1,6 +1,7 @@
 //! Validation of custom resources against the OpenAPI schema of their CRD.
 //!
-//! Source: `apiextensions-apiserver/pkg/apiserver/{validation,schema/listtype}`; the texts of `kube-openapi/pkg/validation/errors`.
+//! Source:
+//! `apiextensions-apiserver/pkg/apiserver/{validation,schema/listtype}`; the texts of `kube-openapi/pkg/validation/errors`.
 
 use serde_json::Value;
 
@@ -25,17 +26,24 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
     check_enum(value, schema, path, errors);
     match value {
         Value::String(text) => check_string(text, schema, path, errors),
-        Value::Number(number) => check_number(number.as_f64().unwrap_or(0.0), value, schema, path, errors),
+        Value::Number(number) => {
+            check_number(number.as_f64().unwrap_or(0.0), value, schema, path, errors)
+        }
         Value::Array(elements) => check_list(elements, schema, path, errors),
         Value::Object(fields) => {
-            let missing = schema.required.iter().flatten().filter(|name| !fields.contains_key(*name));
+            let missing =
+                schema.required.iter().flatten().filter(|name| !fields.contains_key(*name));
             missing.for_each(|name| errors.required(child_path(path, name), ""));
             let count = fields.len() as i64;
             if let Some(max) = schema.max_properties.filter(|max| count > *max) {
                 errors.too_many(path, count, max);
             }
             if let Some(min) = schema.min_properties.filter(|min| count < *min) {
-                errors.invalid(path, count, format!("{path} in body should have at least {min} properties"));
+                errors.invalid(
+                    path,
+                    count,
+                    format!("{path} in body should have at least {min} properties"),
+                );
             }
             for (name, value) in fields {
                 if let Some(schema) = field(schema, name) {
@@ -56,12 +64,21 @@ fn check_type(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut 
         if matches!(actual, "integer" | "string") {
             return true;
         }
-        errors.wrong_type(path, actual, format!("{path} in body must be of type integer,string: {actual:?}"));
+        errors.wrong_type(
+            path,
+            actual,
+            format!("{path} in body must be of type integer,string: {actual:?}"),
+        );
         return false;
     }
-    let fits = expected.is_empty() || expected == actual || expected == "number" && actual == "integer";
+    let fits =
+        expected.is_empty() || expected == actual || expected == "number" && actual == "integer";
     if !fits {
-        errors.wrong_type(path, actual, format!("{path} in body must be of type {expected}: {actual:?}"));
+        errors.wrong_type(
+            path,
+            actual,
+            format!("{path} in body must be of type {expected}: {actual:?}"),
+        );
     }
     fits
 }
@@ -70,7 +87,9 @@ fn type_of(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
         Value::Bool(_) => "boolean",
-        Value::Number(number) if number.as_f64().is_some_and(|number| number.fract() == 0.0) => "integer",
+        Value::Number(number) if number.as_f64().is_some_and(|number| number.fract() == 0.0) => {
+            "integer"
+        }
         Value::Number(_) => "number",
         Value::String(_) => "string",
         Value::Array(_) => "array",
@@ -103,28 +122,50 @@ fn check_string(text: &str, schema: &JSONSchemaProps, path: &str, errors: &mut E
             errors.invalid(path, text, format!("{path} in body should match '{pattern}'"));
         }
     }
-    if let Some(format) = schema.format.as_deref().filter(|format| !custom_format::matches_format(text, format)) {
+    if let Some(format) =
+        schema.format.as_deref().filter(|format| !custom_format::matches_format(text, format))
+    {
         errors.wrong_type(path, text, format!("{path} in body must be of type {format}: {text:?}"));
     }
 }
 
-fn check_number(number: f64, value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
+fn check_number(
+    number: f64,
+    value: &Value,
+    schema: &JSONSchemaProps,
+    path: &str,
+    errors: &mut Errors,
+) {
     if let Some(max) = schema.maximum {
         let excludes = schema.exclusive_maximum == Some(true);
         if number > max || excludes && number >= max {
             let or_equal = if excludes { "" } else { "or equal to " };
-            errors.invalid(path, value.clone(), format!("{path} in body should be less than {or_equal}{max}"));
+            errors.invalid(
+                path,
+                value.clone(),
+                format!("{path} in body should be less than {or_equal}{max}"),
+            );
         }
     }
     if let Some(min) = schema.minimum {
         let excludes = schema.exclusive_minimum == Some(true);
         if number < min || excludes && number <= min {
             let or_equal = if excludes { "" } else { "or equal to " };
-            errors.invalid(path, value.clone(), format!("{path} in body should be greater than {or_equal}{min}"));
+            errors.invalid(
+                path,
+                value.clone(),
+                format!("{path} in body should be greater than {or_equal}{min}"),
+            );
         }
     }
-    if let Some(factor) = schema.multiple_of.filter(|factor| *factor > 0.0 && number % factor != 0.0) {
-        errors.invalid(path, value.clone(), format!("{path} in body should be a multiple of {factor}"));
+    if let Some(factor) =
+        schema.multiple_of.filter(|factor| *factor > 0.0 && number % factor != 0.0)
+    {
+        errors.invalid(
+            path,
+            value.clone(),
+            format!("{path} in body should be a multiple of {factor}"),
+        );
     }
 }
 
@@ -178,8 +219,8 @@ fn check_list_duplicates(value: &Value, schema: &JSONSchemaProps, path: &str, er
     }
 }
 
-/// `allOf`, `anyOf`, `oneOf` and `not`. If no alternative matches, the errors of the first are reported too. The field path is
-/// `<nil>`, as in Go.
+/// `allOf`, `anyOf`, `oneOf` and `not`. If no alternative matches, the errors of the first are
+/// reported too. The field path is `<nil>`, as in Go.
 fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
     const NIL_PATH: &str = "<nil>";
     let errors_for = |schema: &JSONSchemaProps| {
@@ -193,7 +234,9 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
     }
     // `check_type` has already covered int-or-string.
     let is_int_or_string = schema.x_kubernetes_int_or_string == Some(true);
-    if let Some(any) = schema.any_of.as_ref().filter(|any| !is_int_or_string && !any.iter().any(passes)) {
+    if let Some(any) =
+        schema.any_of.as_ref().filter(|any| !is_int_or_string && !any.iter().any(passes))
+    {
         errors.invalid(NIL_PATH, "", format!("{path:?} must validate at least one schema (anyOf)"));
         any.first().into_iter().for_each(|first| errors.append(errors_for(first)));
     }
@@ -207,7 +250,10 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
             let detail = format!("{path:?} must validate one and only one schema (oneOf). {found}");
             errors.invalid(NIL_PATH, "", detail);
             let is_none = !one.iter().any(passes);
-            one.first().filter(|_| is_none).into_iter().for_each(|first| errors.append(errors_for(first)));
+            one.first()
+                .filter(|_| is_none)
+                .into_iter()
+                .for_each(|first| errors.append(errors_for(first)));
         }
     }
     if schema.not.as_ref().is_some_and(|schema| passes(schema)) {

@@ -1,4 +1,5 @@
-//! Kinds with little validation of their own: ControllerRevision, APIService, and the review kinds, which are never stored.
+//! Kinds with little validation of their own: ControllerRevision, APIService, and the review kinds,
+//! which are never stored.
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;

@@ -1,4 +1,5 @@
-//! StatefulSets. Source: `pkg/registry/apps/statefulset/strategy.go`, `pkg/apis/apps/v1/defaults.go`, `validation.go`.
+//! StatefulSets. Source: `pkg/registry/apps/statefulset/strategy.go`,
+//! `pkg/apis/apps/v1/defaults.go`, `validation.go`.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -7,14 +8,15 @@ use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{StatefulSet, StatefulSetSpec, StatefulSetStatus};
 use podlab_model::core::{
-    PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimVolumeSource, PodSpec, PodTemplateSpec,
-    Volume,
+    PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimVolumeSource, PodSpec,
+    PodTemplateSpec, Volume,
 };
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, names};
 
 use super::deployment::{
-    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent, validate_non_negative,
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
+    validate_non_negative,
 };
 use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
@@ -66,7 +68,11 @@ impl Strategy for StatefulSet {
         let no_claim = PersistentVolumeClaimSpec::default();
         let policy = spec.pod_management_policy.as_deref().unwrap_or_default();
         if !["OrderedReady", "Parallel"].contains(&policy) {
-            errors.invalid("spec.podManagementPolicy", policy, "must be 'OrderedReady' or 'Parallel'");
+            errors.invalid(
+                "spec.podManagementPolicy",
+                policy,
+                "must be 'OrderedReady' or 'Parallel'",
+            );
         }
         if let Some(strategy) = &spec.update_strategy {
             let kind = strategy.type_.as_deref().unwrap_or_default();
@@ -79,7 +85,10 @@ impl Strategy for StatefulSet {
                 );
             } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
                 let detail = "only allowed for updateStrategy 'RollingUpdate'";
-                let rendered = internal_form::to_json("RollingUpdateStatefulSetStrategy", &strategy.rolling_update);
+                let rendered = internal_form::to_json(
+                    "RollingUpdateStatefulSetStrategy",
+                    &strategy.rolling_update,
+                );
                 errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
             }
             let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
@@ -96,12 +105,26 @@ impl Strategy for StatefulSet {
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
-            validate_one_of(retention.when_deleted.as_deref(), &policies, format_args!("{field}.whenDeleted"), errors);
-            validate_one_of(retention.when_scaled.as_deref(), &policies, format_args!("{field}.whenScaled"), errors);
+            validate_one_of(
+                retention.when_deleted.as_deref(),
+                &policies,
+                format_args!("{field}.whenDeleted"),
+                errors,
+            );
+            validate_one_of(
+                retention.when_scaled.as_deref(),
+                &policies,
+                format_args!("{field}.whenScaled"),
+                errors,
+            );
         }
         for (index, claim) in spec.volume_claim_templates.iter().flatten().enumerate() {
             let field = format!("spec.volumeClaimTemplates[{index}].spec");
-            persistent_volume_claim::validate_spec(claim.spec.as_ref().unwrap_or(&no_claim), &field, errors);
+            persistent_volume_claim::validate_spec(
+                claim.spec.as_ref().unwrap_or(&no_claim),
+                &field,
+                errors,
+            );
         }
         validate_non_negative(spec.replicas, "spec.replicas", errors);
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
@@ -114,7 +137,12 @@ impl Strategy for StatefulSet {
         if let Some(name) = spec.service_name.as_deref().filter(|name| !name.is_empty()) {
             errors.all_invalid("spec.serviceName", name, names::dns1123_label(name));
         }
-        pod_template::validate("statefulset", &spec.selector, Some(&effective_template(spec)), errors);
+        pod_template::validate(
+            "statefulset",
+            &spec.selector,
+            Some(&effective_template(spec)),
+            errors,
+        );
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -129,8 +157,8 @@ pub(super) fn max_unavailable(set: &StatefulSet) -> Option<&IntOrString> {
     set.spec.as_ref()?.update_strategy.as_ref()?.rolling_update.as_ref()?.max_unavailable.as_ref()
 }
 
-/// Defaults or drops `maxUnavailable` according to its feature gate. Source: `dropStatefulSetDisabledFields`,
-/// `SetDefaults_StatefulSet`.
+/// Defaults or drops `maxUnavailable` according to its feature gate. Source:
+/// `dropStatefulSetDisabledFields`, `SetDefaults_StatefulSet`.
 pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_used: bool) {
     if max_unavailable(set).is_some() == is_on || is_used {
         return;
@@ -141,7 +169,8 @@ pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_u
     }
 }
 
-/// The template with a volume for each claim template, and without `hostname` and `subdomain`, which the controller overwrites.
+/// The template with a volume for each claim template, and without `hostname` and `subdomain`,
+/// which the controller overwrites.
 fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
     let mut template = Cow::Borrowed(&spec.template);
     let Some(pod) = &spec.template.spec else { return template };
@@ -150,7 +179,11 @@ fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
         return template;
     }
     let mut volumes: Vec<Volume> = claims.iter().map(volume_of).collect();
-    let own = pod.volumes.iter().flatten().filter(|own| claims.iter().all(|claim| claim.metadata.name() != own.name));
+    let own = pod
+        .volumes
+        .iter()
+        .flatten()
+        .filter(|own| claims.iter().all(|claim| claim.metadata.name() != own.name));
     volumes.extend(own.cloned());
     let pod = PodSpec { subdomain: None, hostname: None, volumes: Some(volumes), ..pod.clone() };
     template.to_mut().spec = Some(pod);
@@ -159,7 +192,8 @@ fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
 
 fn volume_of(claim: &PersistentVolumeClaim) -> Volume {
     let claim_name = claim.metadata.name().to_owned();
-    let source = PersistentVolumeClaimVolumeSource { claim_name: claim_name.clone(), read_only: None };
+    let source =
+        PersistentVolumeClaimVolumeSource { claim_name: claim_name.clone(), read_only: None };
     Volume { name: claim_name, persistent_volume_claim: Some(source), ..Volume::default() }
 }
 
@@ -171,7 +205,9 @@ fn mask_mutable_fields(old: &StatefulSetSpec, new: &StatefulSetSpec) -> Stateful
         template: old.template.clone(),
         update_strategy: old.update_strategy.clone(),
         revision_history_limit: old.revision_history_limit,
-        persistent_volume_claim_retention_policy: old.persistent_volume_claim_retention_policy.clone(),
+        persistent_volume_claim_retention_policy: old
+            .persistent_volume_claim_retention_policy
+            .clone(),
         min_ready_seconds: old.min_ready_seconds,
         ..new.clone()
     }

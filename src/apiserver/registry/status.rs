@@ -56,10 +56,12 @@ fn replace_status<S: Strategy + Resource>(old: &Arc<S>, sent: &Object) -> Object
 where
     Object: From<S> + From<Arc<S>>,
 {
-    S::of(sent).map_or_else(|| Arc::clone(old).into(), |sent| replace_status_with(old, sent, |_, _| {}))
+    S::of(sent)
+        .map_or_else(|| Arc::clone(old).into(), |sent| replace_status_with(old, sent, |_, _| {}))
 }
 
-/// A kubelet patches only what it has changed, so a report cannot undo an extended resource that it has not seen yet.
+/// A kubelet patches only what it has changed, so a report cannot undo an extended resource that it
+/// has not seen yet.
 fn with_stored_extended_resources(sent: &Arc<core::Node>, old: &core::Node) -> Arc<core::Node> {
     let mut node = Arc::clone(sent);
     let stored = old.status.iter().flat_map(|status| status.capacity.iter().flatten());
@@ -81,7 +83,8 @@ fn merge_node_status(old: &core::Node, sent: &Arc<core::Node>) -> core::Node {
 fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     let mut status = Arc::clone(&sent.status);
     let is_missing = |one: &&PodCondition| {
-        !TRANSIENT_CONDITIONS.contains(&one.type_.as_str()) && status.condition_state(&one.type_).is_none()
+        !TRANSIENT_CONDITIONS.contains(&one.type_.as_str())
+            && status.condition_state(&one.type_).is_none()
     };
     // A compact status has all standard conditions.
     let missing: Vec<PodCondition> = match status.compact() {
@@ -89,7 +92,10 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
         None => old.status.conditions.iter().flatten().filter(is_missing).cloned().collect(),
     };
     if !missing.is_empty() {
-        add_missing_conditions(&mut LazyPodStatus::make_mut(&mut status).conditions, Some(&missing));
+        add_missing_conditions(
+            &mut LazyPodStatus::make_mut(&mut status).conditions,
+            Some(&missing),
+        );
     }
     if status.qos_class().is_none() {
         LazyPodStatus::make_mut(&mut status).qos_class = old.status.qos_class().map(str::to_owned);
@@ -99,7 +105,11 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     pod
 }
 
-fn replace_status_with<S: Strategy + Resource>(old: &Arc<S>, sent: &Arc<S>, merge: impl FnOnce(&mut S, &S)) -> Object
+fn replace_status_with<S: Strategy + Resource>(
+    old: &Arc<S>,
+    sent: &Arc<S>,
+    merge: impl FnOnce(&mut S, &S),
+) -> Object
 where
     Object: From<S>,
 {

@@ -1,7 +1,8 @@
 //! Validation of status updates, mainly for negative and inconsistent counts.
 //!
-//! Source: `Validate…Status` and `Validate…StatusUpdate` of `pkg/apis/{core,apps,batch,autoscaling,policy}/validation`. Status
-//! reports of podlab's own components are not validated.
+//! Source: `Validate…Status` and `Validate…StatusUpdate` of
+//! `pkg/apis/{core,apps,batch,autoscaling,policy}/validation`. Status reports of podlab's own
+//! components are not validated.
 
 use std::net::IpAddr;
 
@@ -18,30 +19,43 @@ type Count = (&'static str, i64);
 
 pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
     match (object, old) {
-        (Object::Custom(new), Object::Custom(old)) => custom_resource::validate_status(new, old, errors),
+        (Object::Custom(new), Object::Custom(old)) => {
+            custom_resource::validate_status(new, old, errors)
+        }
         (Object::Pod(new), Object::Pod(old)) => validate_pod(new, old, errors),
         (Object::Job(new), Object::Job(old)) => validate_job(new, old, errors),
         (Object::Namespace(new), _) => validate_namespace(new, errors),
         (Object::Service(new), _) => validate_service(new, errors),
         (Object::Node(new), _) => validate_node(new, errors),
-        (Object::Deployment(new), _) => new.status.iter().for_each(|status| validate_deployment(status, errors)),
-        (Object::StatefulSet(new), _) => new.status.iter().for_each(|status| validate_stateful_set(status, errors)),
-        (Object::DaemonSet(new), _) => new.status.iter().for_each(|status| validate_daemon_set(status, errors)),
+        (Object::Deployment(new), _) => {
+            new.status.iter().for_each(|status| validate_deployment(status, errors))
+        }
+        (Object::StatefulSet(new), _) => {
+            new.status.iter().for_each(|status| validate_stateful_set(status, errors))
+        }
+        (Object::DaemonSet(new), _) => {
+            new.status.iter().for_each(|status| validate_daemon_set(status, errors))
+        }
         (Object::ReplicaSet(new), _) => {
             let Some(status) = &new.status else { return };
-            let parts = [status.fully_labeled_replicas, status.ready_replicas, status.available_replicas];
+            let parts =
+                [status.fully_labeled_replicas, status.ready_replicas, status.available_replicas];
             validate_replica_counts(status.replicas, parts, status.observed_generation, errors);
         }
         (Object::ReplicationController(new), _) => {
             let Some(status) = &new.status else { return };
-            let parts = [status.fully_labeled_replicas, status.ready_replicas, status.available_replicas];
+            let parts =
+                [status.fully_labeled_replicas, status.ready_replicas, status.available_replicas];
             validate_replica_counts(status.replicas, parts, status.observed_generation, errors);
         }
         (Object::HorizontalPodAutoscaler(new), _) => {
             let Some(status) = &new.status else { return };
             let current = or_zero(status.current_replicas);
             validate_non_negative(
-                &[("currentReplicas", current), ("desiredReplicas", status.desired_replicas.into())],
+                &[
+                    ("currentReplicas", current),
+                    ("desiredReplicas", status.desired_replicas.into()),
+                ],
                 errors,
             );
         }
@@ -65,20 +79,32 @@ fn or_zero(number: Option<i32>) -> i64 {
 
 fn validate_non_negative(counts: &[Count], errors: &mut Errors) {
     for (field, count) in counts.iter().filter(|(_, count)| *count < 0) {
-        errors.invalid(format_args!("status.{field}"), *count, "must be greater than or equal to 0");
+        errors.invalid(
+            format_args!("status.{field}"),
+            *count,
+            "must be greater than or equal to 0",
+        );
     }
 }
 
 fn validate_at_most_replicas(counts: &[Count], replicas: i64, errors: &mut Errors) {
     for (field, count) in counts.iter().filter(|(_, count)| *count > replicas) {
-        errors.invalid(format_args!("status.{field}"), *count, "cannot be greater than status.replicas");
+        errors.invalid(
+            format_args!("status.{field}"),
+            *count,
+            "cannot be greater than status.replicas",
+        );
     }
 }
 
 /// `ready_field` is the name of the ready count in the error message.
 fn validate_at_most_ready(available: i64, ready: i64, ready_field: &str, errors: &mut Errors) {
     if available > ready {
-        errors.invalid("status.availableReplicas", available, format_args!("cannot be greater than {ready_field}"));
+        errors.invalid(
+            "status.availableReplicas",
+            available,
+            format_args!("cannot be greater than {ready_field}"),
+        );
     }
 }
 
@@ -105,10 +131,20 @@ fn validate_deployment(status: &DeploymentStatus, errors: &mut Errors) {
     validate_at_most_ready(available, ready, "readyReplicas", errors);
 }
 
-/// For ReplicaSets and ReplicationControllers. `parts` holds the fully labeled, ready and available counts.
-fn validate_replica_counts(all: i32, parts: [Option<i32>; 3], generation: Option<i64>, errors: &mut Errors) {
+/// For ReplicaSets and ReplicationControllers. `parts` holds the fully labeled, ready and available
+/// counts.
+fn validate_replica_counts(
+    all: i32,
+    parts: [Option<i32>; 3],
+    generation: Option<i64>,
+    errors: &mut Errors,
+) {
     let [labelled, ready, available] = parts.map(or_zero);
-    let parts = [("fullyLabeledReplicas", labelled), ("readyReplicas", ready), ("availableReplicas", available)];
+    let parts = [
+        ("fullyLabeledReplicas", labelled),
+        ("readyReplicas", ready),
+        ("availableReplicas", available),
+    ];
     validate_non_negative(&[("replicas", all.into())], errors);
     validate_non_negative(&parts, errors);
     validate_non_negative(&[("observedGeneration", generation.unwrap_or(0))], errors);
@@ -150,9 +186,11 @@ fn validate_daemon_set(status: &DaemonSetStatus, errors: &mut Errors) {
     validate_non_negative(&counts, errors);
 }
 
-/// Source: `validateJobStatus`, `ValidateJobUpdateStatus` (only the rules on counts and completion).
+/// Source: `validateJobStatus`, `ValidateJobUpdateStatus` (only the rules on counts and
+/// completion).
 fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
-    let (status, before) = (new.status.clone().unwrap_or_default(), old.status.clone().unwrap_or_default());
+    let (status, before) =
+        (new.status.clone().unwrap_or_default(), old.status.clone().unwrap_or_default());
     let (active, ready) = (or_zero(status.active), or_zero(status.ready));
     let (succeeded, failed) = (or_zero(status.succeeded), or_zero(status.failed));
     let counts = [
@@ -167,7 +205,11 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
         errors.invalid("status.ready", ready, "cannot set more ready pods than active");
     }
     let has = |type_: &str| {
-        status.conditions.iter().flatten().any(|condition| condition.type_ == type_ && condition.status == "True")
+        status
+            .conditions
+            .iter()
+            .flatten()
+            .any(|condition| condition.type_ == type_ && condition.status == "True")
     };
     let completed = status.completion_time.as_ref();
     if has("Complete") && completed.is_none() {
@@ -175,7 +217,8 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
     }
     for (end, before) in [("Complete", "SuccessCriteriaMet"), ("Failed", "FailureTarget")] {
         if has(end) && !has(before) {
-            let detail = format!("cannot set {end}=True condition without the {before}=true condition");
+            let detail =
+                format!("cannot set {end}=True condition without the {before}=true condition");
             errors.invalid_without_value("status.conditions", &detail);
         }
     }
@@ -189,18 +232,28 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
             errors.invalid("status.completionTime", reported.clone(), detail);
         }
         if status.start_time.as_ref().is_some_and(|start| time.0 < start.0) {
-            errors.invalid("status.completionTime", reported, "must be equal to or after `startTime`");
+            errors.invalid(
+                "status.completionTime",
+                reported,
+                "must be equal to or after `startTime`",
+            );
         }
     }
     // Scaling down an elastic Indexed Job may decrease `succeeded`.
-    let shrinks = new
-        .spec
-        .as_ref()
-        .is_some_and(|spec| spec.completion_mode.as_deref() == Some("Indexed") && spec.completions == spec.parallelism);
-    let counters = [("failed", failed, before.failed, false), ("succeeded", succeeded, before.succeeded, shrinks)];
+    let shrinks = new.spec.as_ref().is_some_and(|spec| {
+        spec.completion_mode.as_deref() == Some("Indexed") && spec.completions == spec.parallelism
+    });
+    let counters = [
+        ("failed", failed, before.failed, false),
+        ("succeeded", succeeded, before.succeeded, shrinks),
+    ];
     for (field, count, before, may_decrease) in counters {
         if count < or_zero(before) && !may_decrease {
-            errors.invalid(format_args!("status.{field}"), count, format_args!("cannot decrease the {field} counter"));
+            errors.invalid(
+                format_args!("status.{field}"),
+                count,
+                format_args!("cannot decrease the {field} counter"),
+            );
         }
     }
 }
@@ -213,8 +266,13 @@ fn validate_pod(new: &Pod, old: &Pod, errors: &mut Errors) {
 }
 
 fn validate_namespace(namespace: &Namespace, errors: &mut Errors) {
-    let phase = namespace.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default();
-    let (expected, is) = if namespace.metadata.is_terminating() { ("Terminating", "is not") } else { ("Active", "is") };
+    let phase =
+        namespace.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default();
+    let (expected, is) = if namespace.metadata.is_terminating() {
+        ("Terminating", "is not")
+    } else {
+        ("Active", "is")
+    };
     if phase != expected {
         let detail = format!("may only be '{expected}' if `deletionTimestamp` {is} empty");
         errors.invalid("status.Phase", phase, detail);
@@ -231,7 +289,9 @@ fn validate_service(service: &Service, errors: &mut Errors) {
         return errors.forbidden(FIELD, "may only be used when `spec.type` is 'LoadBalancer'");
     }
     for (index, one) in ingress.iter().enumerate() {
-        if let Some(ip) = one.ip.as_deref().filter(|ip| !ip.is_empty() && ip.parse::<IpAddr>().is_err()) {
+        if let Some(ip) =
+            one.ip.as_deref().filter(|ip| !ip.is_empty() && ip.parse::<IpAddr>().is_err())
+        {
             let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
             errors.invalid(format_args!("{FIELD}[{index}].ip"), ip, detail);
         }
@@ -247,7 +307,9 @@ fn validate_service(service: &Service, errors: &mut Errors) {
 
 fn validate_node(node: &Node, errors: &mut Errors) {
     let capacity = node.status.as_ref().and_then(|status| status.capacity.as_ref());
-    for (resource, amount) in capacity.into_iter().flatten().filter(|(_, amount)| amount.0.starts_with('-')) {
+    for (resource, amount) in
+        capacity.into_iter().flatten().filter(|(_, amount)| amount.0.starts_with('-'))
+    {
         let field = format!("status.capacity.{resource}");
         errors.invalid(field, amount.0.as_str(), "must be greater than or equal to 0");
     }

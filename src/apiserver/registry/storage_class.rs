@@ -1,4 +1,5 @@
-//! StorageClasses. Source: `pkg/apis/storage/v1/defaults.go`, `pkg/apis/storage/validation/validation.go`.
+//! StorageClasses. Source: `pkg/apis/storage/v1/defaults.go`,
+//! `pkg/apis/storage/validation/validation.go`.
 
 use serde_json::json;
 
@@ -20,12 +21,21 @@ impl Strategy for StorageClass {
         if self.provisioner.is_empty() {
             errors.required("provisioner", "");
         } else {
-            errors.all_invalid("provisioner", &self.provisioner, names::label_key(&self.provisioner.to_lowercase()));
+            errors.all_invalid(
+                "provisioner",
+                &self.provisioner,
+                names::label_key(&self.provisioner.to_lowercase()),
+            );
         }
         if self.parameters.iter().flatten().any(|(name, _)| name.is_empty()) {
             errors.invalid("parameters", "", "field can not be empty.");
         }
-        validate_one_of(self.reclaim_policy.as_deref(), &["Delete", "Retain"], "reclaimPolicy", errors);
+        validate_one_of(
+            self.reclaim_policy.as_deref(),
+            &["Delete", "Retain"],
+            "reclaimPolicy",
+            errors,
+        );
         let modes = ["Immediate", "WaitForFirstConsumer"];
         validate_one_of(self.volume_binding_mode.as_deref(), &modes, "volumeBindingMode", errors);
         let list = Path::new("allowedTopologies");
@@ -37,7 +47,11 @@ impl Strategy for StorageClass {
                 if expression.values.is_empty() {
                     errors.required(field.child("values"), "");
                 }
-                errors.all_invalid(field.child("key"), &expression.key, names::label_key(&expression.key));
+                errors.all_invalid(
+                    field.child("key"),
+                    &expression.key,
+                    names::label_key(&expression.key),
+                );
             }
         }
     }

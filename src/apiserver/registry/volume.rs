@@ -16,11 +16,24 @@ const DEFAULT_TOKEN_EXPIRATION: i64 = 60 * 60;
 const TOKEN_EXPIRATION_MIN: i64 = 10 * 60;
 const TOKEN_EXPIRATION_MAX: i64 = 1 << 32;
 /// Source: `supportedHostPathTypes`.
-const HOST_PATH_TYPES: [&str; 8] =
-    ["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"];
+const HOST_PATH_TYPES: [&str; 8] = [
+    "",
+    "BlockDevice",
+    "CharDevice",
+    "Directory",
+    "DirectoryOrCreate",
+    "File",
+    "FileOrCreate",
+    "Socket",
+];
 /// Source: `validVolumeDownwardAPIFieldPathExpressions`.
-const DOWNWARD_FIELDS: [&str; 5] =
-    ["metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"];
+const DOWNWARD_FIELDS: [&str; 5] = [
+    "metadata.annotations",
+    "metadata.labels",
+    "metadata.name",
+    "metadata.namespace",
+    "metadata.uid",
+];
 
 pub(super) fn set_defaults(volume: &mut Volume) {
     if !has_source(volume) {
@@ -34,7 +47,9 @@ pub(super) fn set_defaults(volume: &mut Volume) {
     }
     if let Some(image) = &mut volume.image {
         let is_latest = super::pod_spec::is_latest(image.reference.as_deref().unwrap_or_default());
-        image.pull_policy.get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+        image
+            .pull_policy
+            .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
     }
     if let Some(host_path) = &mut volume.host_path {
         host_path.type_.get_or_insert_default();
@@ -68,7 +83,11 @@ fn has_source(volume: &Volume) -> bool {
 }
 
 /// Returns the names of the valid volumes.
-pub(super) fn validate_all<'a>(volumes: &'a [Volume], field: Path<'_>, errors: &mut Errors) -> BTreeSet<&'a str> {
+pub(super) fn validate_all<'a>(
+    volumes: &'a [Volume],
+    field: Path<'_>,
+    errors: &mut Errors,
+) -> BTreeSet<&'a str> {
     let mut seen = BTreeSet::new();
     for (index, volume) in volumes.iter().enumerate() {
         let field = field.index(index);
@@ -77,7 +96,11 @@ pub(super) fn validate_all<'a>(volumes: &'a [Volume], field: Path<'_>, errors: &
         if volume.name.is_empty() {
             errors.required(field.child("name"), "");
         } else {
-            errors.all_invalid(field.child("name"), &volume.name, names::dns1123_label(&volume.name));
+            errors.all_invalid(
+                field.child("name"),
+                &volume.name,
+                names::dns1123_label(&volume.name),
+            );
         }
         if seen.contains(volume.name.as_str()) {
             errors.duplicate(field.child("name"), volume.name.as_str());
@@ -139,18 +162,31 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
             validate_items(source.items.as_deref(), field.child("items"), errors);
         }
         "persistentVolumeClaim" => {
-            require(volume.persistent_volume_claim.as_ref().map(|claim| &claim.claim_name), "claimName", errors);
+            require(
+                volume.persistent_volume_claim.as_ref().map(|claim| &claim.claim_name),
+                "claimName",
+                errors,
+            );
         }
         "image" => {
             let policy = volume.image.as_ref().and_then(|image| image.pull_policy.as_deref());
-            validate_one_of(policy, &["Always", "IfNotPresent", "Never"], field.child("pullPolicy"), errors);
+            validate_one_of(
+                policy,
+                &["Always", "IfNotPresent", "Never"],
+                field.child("pullPolicy"),
+                errors,
+            );
         }
         "nfs" => {
             let Some(source) = &volume.nfs else { return };
             require(Some(&source.server), "server", errors);
             require(Some(&source.path), "path", errors);
             if !source.path.starts_with('/') {
-                errors.invalid(field.child("path"), source.path.as_str(), "must be an absolute path");
+                errors.invalid(
+                    field.child("path"),
+                    source.path.as_str(),
+                    "must be an absolute path",
+                );
             }
         }
         "downwardAPI" => {
@@ -183,17 +219,29 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
         }
         if let Some(downward) = &source.downward_api {
             let item_field = item_field.child("downwardAPI");
-            downward.items.iter().flatten().for_each(|file| validate_downward(file, item_field, errors));
+            downward
+                .items
+                .iter()
+                .flatten()
+                .for_each(|file| validate_downward(file, item_field, errors));
         }
         if let Some(token) = &source.service_account_token {
             let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
                 let detail = "may not specify a duration less than 10 minutes";
-                errors.invalid(item_field.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
+                errors.invalid(
+                    item_field.child("serviceAccountToken").child("expirationSeconds"),
+                    seconds,
+                    detail,
+                );
             }
             if seconds > TOKEN_EXPIRATION_MAX {
                 let detail = "may not specify a duration larger than 2^32 seconds";
-                errors.invalid(item_field.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
+                errors.invalid(
+                    item_field.child("serviceAccountToken").child("expirationSeconds"),
+                    seconds,
+                    detail,
+                );
             }
             match token.path.as_str() {
                 "" => errors.required(field.child("path"), ""),
@@ -211,14 +259,24 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
     validate_non_reserved_path(&file.path, field.child("path"), errors);
     match (&file.field_ref, &file.resource_field_ref) {
         (Some(selector), other) => {
-            environment::validate_field_ref(selector, &DOWNWARD_FIELDS, field.child("fieldRef"), errors);
+            environment::validate_field_ref(
+                selector,
+                &DOWNWARD_FIELDS,
+                field.child("fieldRef"),
+                errors,
+            );
             if other.is_some() {
                 let detail = "fieldRef and resourceFieldRef can not be specified simultaneously";
                 errors.invalid(field, "resource", detail);
             }
         }
         (None, Some(selector)) => {
-            environment::validate_resource_field_ref(selector, true, field.child("resourceFieldRef"), errors);
+            environment::validate_resource_field_ref(
+                selector,
+                true,
+                field.child("resourceFieldRef"),
+                errors,
+            );
         }
         (None, None) => errors.required(field, "one of fieldRef and resourceFieldRef is required"),
     }
@@ -246,8 +304,8 @@ fn validate_mode(mode: Option<i32>, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-/// The path must stay inside the volume and avoid the `..` prefix, which the kubelet reserves. Source:
-/// `ValidateLocalNonReservedPath`.
+/// The path must stay inside the volume and avoid the `..` prefix, which the kubelet reserves.
+/// Source: `ValidateLocalNonReservedPath`.
 fn validate_non_reserved_path(path: &str, field: Path<'_>, errors: &mut Errors) {
     validate_descending_path(path, field, errors);
     if path.starts_with("..") && !path.starts_with("../") {
@@ -270,7 +328,12 @@ pub(super) fn validate_no_backsteps(path: &str, field: Path<'_>, errors: &mut Er
 }
 
 /// Source: `ValidateVolumeMounts`.
-pub(super) fn validate_mounts(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
+pub(super) fn validate_mounts(
+    container: &Container,
+    field: Path<'_>,
+    volumes: &BTreeSet<&str>,
+    errors: &mut Errors,
+) {
     let mut seen = BTreeSet::new();
     for (index, mount) in container.volume_mounts.iter().flatten().enumerate() {
         let item_field = field.index(index);
@@ -284,7 +347,11 @@ pub(super) fn validate_mounts(container: &Container, field: Path<'_>, volumes: &
             errors.required(item_field.child("mountPath"), "");
         }
         if !seen.insert(mount.mount_path.as_str()) {
-            errors.invalid(item_field.child("mountPath"), mount.mount_path.as_str(), "must be unique");
+            errors.invalid(
+                item_field.child("mountPath"),
+                mount.mount_path.as_str(),
+                "must be unique",
+            );
         }
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
         let (path, expression) = (text(&mount.sub_path), text(&mount.sub_path_expr));
@@ -296,6 +363,11 @@ pub(super) fn validate_mounts(container: &Container, field: Path<'_>, volumes: &
         }
         validate_descending_path(&expression, field.child("subPathExpr"), errors);
         let propagation = ["Bidirectional", "HostToContainer", "None"];
-        validate_one_of(mount.mount_propagation.as_deref(), &propagation, field.child("mountPropagation"), errors);
+        validate_one_of(
+            mount.mount_propagation.as_deref(),
+            &propagation,
+            field.child("mountPropagation"),
+            errors,
+        );
     }
 }

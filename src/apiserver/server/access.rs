@@ -1,4 +1,5 @@
-//! Runs authentication, impersonation and authorisation, and holds a request back while the authorisation webhook is asked.
+//! Runs authentication, impersonation and authorisation, and holds a request back while the
+//! authorisation webhook is asked.
 
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -36,13 +37,17 @@ impl ApiServer {
         now: SimTime,
     ) -> Result<Arc<User>, Box<Status>> {
         let bearer = credentials.bearer.as_deref();
-        let user = authenticate(&credentials.user, bearer, &self.tokens, self.options(), store, now)?;
+        let user =
+            authenticate(&credentials.user, bearer, &self.tokens, self.options(), store, now)?;
         let Some(target) = &credentials.impersonate else { return Ok(user) };
-        impersonate(target, &Attributes { user: &user, ..*attrs }, &|attrs| self.authorizer.authorize(attrs, store))
+        impersonate(target, &Attributes { user: &user, ..*attrs }, &|attrs| {
+            self.authorizer.authorize(attrs, store)
+        })
     }
 
-    /// Authenticates and authorises a non-resource request, or a resource request that could not be fully parsed. The user in
-    /// `attrs` is ignored. A webhook is not called: its last answer counts, if there is one.
+    /// Authenticates and authorises a non-resource request, or a resource request that could not be
+    /// fully parsed. The user in `attrs` is ignored. A webhook is not called: its last answer
+    /// counts, if there is one.
     ///
     /// # Errors
     /// 401 and 403.
@@ -63,7 +68,8 @@ impl ApiServer {
         self.authorizer.opinions(attrs, store)
     }
 
-    /// Sets `request.user` to the effective user. `on_action` sees every action that impersonation has to authorise.
+    /// Sets `request.user` to the effective user. `on_action` sees every action that impersonation
+    /// has to authorise.
     pub(super) fn authenticate_and_impersonate(
         &self,
         request: &mut Request,
@@ -71,28 +77,54 @@ impl ApiServer {
         ctx: &Ctx<'_>,
     ) -> Result<(), Box<Status>> {
         let bearer = request.bearer.take();
-        request.user =
-            authenticate(&request.user, bearer.as_deref(), &self.tokens, self.options(), ctx.store, ctx.now)?;
+        request.user = authenticate(
+            &request.user,
+            bearer.as_deref(),
+            &self.tokens,
+            self.options(),
+            ctx.store,
+            ctx.now,
+        )?;
         if let Some(target) = request.impersonate.take() {
-            request.user = impersonate(&target, &Attributes::from_request(request, &request.user), &|attrs| {
-                on_action(attrs);
-                self.authorizer.authorize(attrs, ctx.store)
-            })?;
+            request.user = impersonate(
+                &target,
+                &Attributes::from_request(request, &request.user),
+                &|attrs| {
+                    on_action(attrs);
+                    self.authorizer.authorize(attrs, ctx.store)
+                },
+            )?;
         }
         Ok(())
     }
 
     /// Sends the next review that the request needs, or lets it continue when all are answered.
-    pub(super) fn ask_authorization_webhook(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
+    pub(super) fn ask_authorization_webhook(
+        &mut self,
+        mut pending: Box<Pending>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let options = Arc::clone(&self.authorizer.options);
-        let config = options.webhook.as_ref().expect("requests wait only for a webhook that is configured");
-        self.authorizer.webhook_answers.record(pending.calls.authorization_results(), config, ctx.now);
+        let config =
+            options.webhook.as_ref().expect("requests wait only for a webhook that is configured");
+        self.authorizer.webhook_answers.record(
+            pending.calls.authorization_results(),
+            config,
+            ctx.now,
+        );
         let Some(spec) = self.first_missing_review(pending.inbound.request.clone(), ctx) else {
             return self.run_stage(Self::dispatch, pending.inbound, ctx);
         };
         let key = CallKey::Authorization(spec.to_string());
         let body = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec});
-        pending.calls.enqueue_review(key, &config.client, WEBHOOK_TIMEOUT, body, ctx.store, &mut self.random);
+        pending.calls.enqueue_review(
+            key,
+            &config.client,
+            WEBHOOK_TIMEOUT,
+            body,
+            ctx.store,
+            &mut self.random,
+        );
         self.call_webhooks(pending, true, ctx);
     }
 

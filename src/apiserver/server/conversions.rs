@@ -46,12 +46,18 @@ impl ApiServer {
     }
 
     /// Calls the webhook for the objects that need it; once all have their result, passes them on.
-    pub(super) fn convert(&mut self, mut pending: Box<Pending>, mut unconverted: Unconverted, ctx: &mut Ctx<'_>) {
+    pub(super) fn convert(
+        &mut self,
+        mut pending: Box<Pending>,
+        mut unconverted: Unconverted,
+        ctx: &mut Ctx<'_>,
+    ) {
         let objects: Vec<&mut Object> = match &mut unconverted {
             Unconverted::Payload(payload) => payload.objects_mut().iter_mut().collect(),
             Unconverted::Events(batch) => batch.objects_mut().collect(),
         };
-        let mut converter = Converter { store: ctx.store, random: &mut self.random, calls: &mut pending.calls };
+        let mut converter =
+            Converter { store: ctx.store, random: &mut self.random, calls: &mut pending.calls };
         let mut error = None;
         for object in objects {
             error = error.or(converter.convert(object, pending.inbound.request.kind).err());
@@ -61,16 +67,20 @@ impl ApiServer {
             return self.call_webhooks(pending, true, ctx);
         }
         match (unconverted, error) {
-            (Unconverted::Events(batch), error) => self.watches.finish_batch(batch, error, ctx.effects),
+            (Unconverted::Events(batch), error) => {
+                self.watches.finish_batch(batch, error, ctx.effects)
+            }
             (Unconverted::Payload(_), Some(status)) => self.reject(&pending, status, ctx),
             (Unconverted::Payload(payload), None) => self.on_converted(pending, *payload, ctx),
         }
     }
 
     fn on_converted(&mut self, pending: Box<Pending>, payload: Payload, ctx: &mut Ctx<'_>) {
-        let Payload::List(mut list) = payload else { return Self::respond(pending, Ok(payload), ctx) };
-        let selection =
-            Selection::from_request(&pending.inbound.request).expect("the list was read with this selection");
+        let Payload::List(mut list) = payload else {
+            return Self::respond(pending, Ok(payload), ctx);
+        };
+        let selection = Selection::from_request(&pending.inbound.request)
+            .expect("the list was read with this selection");
         list.items.retain(|item| selection.matches(item));
         match pending.inbound.request.verb {
             Verb::DeleteCollection => self.delete_items(&pending, &list, ctx),

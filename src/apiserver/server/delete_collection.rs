@@ -1,4 +1,5 @@
-//! The `deletecollection` verb: deletes each object as a separate request, and responds when all are done.
+//! The `deletecollection` verb: deletes each object as a separate request, and responds when all
+//! are done.
 //!
 //! Source: `apiserver/pkg/registry/generic/registry/store.go`, `DeleteCollection`.
 
@@ -27,7 +28,11 @@ pub(super) struct CollectionDeletion {
 
 impl ApiServer {
     /// Starts a deletion for each selected object.
-    pub(super) fn delete_collection(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    pub(super) fn delete_collection(
+        &mut self,
+        pending: Box<Pending>,
+        ctx: &mut Ctx<'_>,
+    ) -> Result<(), Box<Status>> {
         let list = verbs::list::read(&pending.inbound.request, ctx.store)?;
         self.convert(pending, Unconverted::Payload(Box::new(Payload::List(list))), ctx);
         Ok(())
@@ -70,12 +75,17 @@ impl ApiServer {
         if self.collections.is_empty() {
             return;
         }
-        let is_pending = |id: CollectionId| self.pending.iter().any(|(_, one)| one.collection == Some(id));
+        let is_pending =
+            |id: CollectionId| self.pending.iter().any(|(_, one)| one.collection == Some(id));
         let (open, done): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.collections).into_iter().partition(|one| is_pending(one.id));
         self.collections = open;
         for collection in done {
-            Self::respond(collection.pending, collection.error.map_or(Ok(Payload::List(collection.list)), Err), ctx);
+            Self::respond(
+                collection.pending,
+                collection.error.map_or(Ok(Payload::List(collection.list)), Err),
+                ctx,
+            );
         }
     }
 }

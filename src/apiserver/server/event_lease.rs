@@ -1,4 +1,5 @@
-//! The etcd lease that expires Events after an hour. Events written within a minute share one lease.
+//! The etcd lease that expires Events after an hour. Events written within a minute share one
+//! lease.
 //!
 //! Source: `apiserver/pkg/storage/etcd3/lease_manager.go`.
 
@@ -25,7 +26,8 @@ pub(super) struct EventLease {
 }
 
 impl ApiServer {
-    /// Counts one more Event against the current lease. If none is usable, requests one and returns false.
+    /// Counts one more Event against the current lease. If none is usable, requests one and returns
+    /// false.
     pub(super) fn try_use_event_lease(&mut self, ctx: &mut Ctx<'_>) -> bool {
         if let Some(lease) = self.event_lease.as_mut().filter(|lease| ctx.now < lease.reuse_until) {
             if lease.granted && lease.remaining_uses > 0 {
@@ -38,7 +40,8 @@ impl ApiServer {
         }
         let id = LeaseId(self.random.bits() >> 1);
         let reuse_until = ctx.now + REUSE_DURATION;
-        self.event_lease = Some(EventLease { id, reuse_until, remaining_uses: EVENTS_MAX, granted: false });
+        self.event_lease =
+            Some(EventLease { id, reuse_until, remaining_uses: EVENTS_MAX, granted: false });
         let request = self.suspend_internal(Stage::GrantLease);
         ctx.effects.push(Effect::GrantLease { request, lease: id, ttl: EVENT_TTL });
         false

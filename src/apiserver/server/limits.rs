@@ -1,4 +1,5 @@
-//! Refuses the writes that would take the store beyond podlab's own limits. Deleting and scaling down always work.
+//! Refuses the writes that would take the store beyond podlab's own limits. Deleting and scaling
+//! down always work.
 
 use std::ops::Range;
 
@@ -22,7 +23,8 @@ pub(super) struct StoreLimits {
     exceeded: Option<Limit>,
 }
 
-/// The revisions in which there certainly is room for one more object, so that the store need not be counted.
+/// The revisions in which there certainly is room for one more object, so that the store need not
+/// be counted.
 #[derive(Clone, Debug, Default)]
 struct Room(Range<Revision>);
 
@@ -51,7 +53,8 @@ impl StoreLimits {
         });
         let Some((value, kind)) = written else { return Ok(()) };
 
-        let is_full = store.backend().held_bytes() + value.held_bytes() > Limit::ObjectBytes.for_nodes(self.nodes);
+        let is_full = store.backend().held_bytes() + value.held_bytes()
+            > Limit::ObjectBytes.for_nodes(self.nodes);
         let exceeded = if is_full && adds_data(value, kind, current) {
             Some(Limit::ObjectBytes)
         } else if current.is_none() {
@@ -62,7 +65,8 @@ impl StoreLimits {
         let Some(limit) = exceeded else { return Ok(()) };
 
         self.exceeded = Some(limit);
-        // Without a generated name the message stays the same, and so does the condition that a controller makes of it.
+        // Without a generated name the message stays the same, and so does the condition that a
+        // controller makes of it.
         let name = if write.has_generated_name { "" } else { write.name() };
         Err(Box::new(Status::forbidden(kind, name, &limit.message(self.nodes))))
     }
@@ -91,7 +95,8 @@ fn adds_data(value: &Stored, kind: Kind, current: &CurrentEntry) -> bool {
         return false;
     }
 
-    // Each revision of these is a copy of all data, whereas a workload has to stay free to scale down.
+    // Each revision of these is a copy of all data, whereas a workload has to stay free to scale
+    // down.
     let is_data = matches!(kind, Kind::ConfigMap | Kind::Secret | Kind::Custom(_));
     is_data || value.held_bytes() > current.value.held_bytes()
 }

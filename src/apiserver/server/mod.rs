@@ -1,9 +1,12 @@
-//! The server's state machine: runs requests through the pipeline, waits for etcd, responds, and notifies watches.
+//! The server's state machine: runs requests through the pipeline, waits for etcd, responds, and
+//! notifies watches.
 //!
-//! A write is first attempted on the cached state. If it is rejected, or etcd reports that the object has changed, it is
-//! retried on the live state (upstream's `GuaranteedUpdate` with its cached first try).
+//! A write is first attempted on the cached state. If it is rejected, or etcd reports that the
+//! object has changed, it is retried on the live state (upstream's `GuaranteedUpdate` with its
+//! cached first try).
 //!
-//! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`, `conversions`, `delete_collection`, `event_lease`, `timers`.
+//! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`,
+//! `conversions`, `delete_collection`, `event_lease`, `timers`.
 
 mod access;
 mod conversions;
@@ -58,7 +61,8 @@ pub struct ApiServer {
     running: bool,
     /// Whether the cache has been filled since the start.
     ready: bool,
-    /// The last revision sent to watches. A restarted etcd member replays its log, so revisions can repeat.
+    /// The last revision sent to watches. A restarted etcd member replays its log, so revisions can
+    /// repeat.
     applied: Revision,
     /// By [`RequestId`].
     pending: SequenceMap<Box<Pending>>,
@@ -71,7 +75,8 @@ pub struct ApiServer {
     watches: Watches,
     evaluated_objects: u64,
     timers: BTreeSet<(SimTime, Timer)>,
-    /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few requests last so long.
+    /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few
+    /// requests last so long.
     next_tick: SimTime,
     event_lease: Option<EventLease>,
     /// The store's revision at the compactor's last tick.
@@ -135,7 +140,8 @@ impl ApiServer {
         &self.flow_control
     }
 
-    /// In a fast start a Node that registers as Ready gets no taint, which its controller would remove at once.
+    /// In a fast start a Node that registers as Ready gets no taint, which its controller would
+    /// remove at once.
     pub fn set_fast_start(&mut self, is_on: bool) {
         self.is_fast_start = is_on;
     }
@@ -245,7 +251,12 @@ impl ApiServer {
     }
 
     /// Handles the result of [`Effect::ReadIndex`].
-    pub fn on_read_ready(&mut self, id: RequestId, result: Result<Revision, EtcdError>, ctx: &mut Ctx<'_>) {
+    pub fn on_read_ready(
+        &mut self,
+        id: RequestId,
+        result: Result<Revision, EtcdError>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some(pending) = self.take_pending(id) else { return };
         match (pending.stage.clone(), result) {
             (Stage::Startup, result) => self.ready |= result.is_ok(),
@@ -257,7 +268,12 @@ impl ApiServer {
     }
 
     /// Handles the result of [`Effect::GrantLease`] or [`Effect::Compact`].
-    pub fn on_etcd_response(&mut self, id: RequestId, result: Result<AdminResponse, EtcdError>, ctx: &mut Ctx<'_>) {
+    pub fn on_etcd_response(
+        &mut self,
+        id: RequestId,
+        result: Result<AdminResponse, EtcdError>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some(pending) = self.take_pending(id) else { return };
         if matches!(pending.stage, Stage::GrantLease) {
             self.on_lease_granted(result.err(), ctx);
@@ -287,7 +303,8 @@ impl ApiServer {
         self.resume_revision_waiters(revision, ctx);
     }
 
-    /// The store was replaced by a snapshot: all watches are closed, and clients resume from their last revision.
+    /// The store was replaced by a snapshot: all watches are closed, and clients resume from their
+    /// last revision.
     pub fn on_snapshot(&mut self, ctx: &mut Ctx<'_>) {
         self.watches.close_all(ctx.effects);
         self.dynamic_admission_cache = None;
@@ -319,7 +336,11 @@ impl ApiServer {
     }
 
     /// Authenticates and authorises a request, then passes it to flow control.
-    fn dispatch(&mut self, mut inbound: Box<Inbound>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    fn dispatch(
+        &mut self,
+        mut inbound: Box<Inbound>,
+        ctx: &mut Ctx<'_>,
+    ) -> Result<(), Box<Status>> {
         if !self.running {
             return Err(Box::new(Status::no_connection("connection refused")));
         }
@@ -350,7 +371,11 @@ impl ApiServer {
             }
             (Verb::Create, Subresource::Token) => {
                 let token = self.tokens.issue(request, ctx.store, ctx.now, &mut self.random)?;
-                Self::respond(Pending::new(inbound, ctx.now), Ok(Payload::Token(Box::new(token))), ctx);
+                Self::respond(
+                    Pending::new(inbound, ctx.now),
+                    Ok(Payload::Token(Box::new(token))),
+                    ctx,
+                );
                 Ok(())
             }
             (Verb::Watch, _) => self.watch(inbound, ctx),
@@ -361,7 +386,9 @@ impl ApiServer {
             }
             (Verb::Get | Verb::List, _) => self.read(Pending::new(inbound, ctx.now), ctx),
             (_, part) if part.is_stream() => self.read(Pending::new(inbound, ctx.now), ctx),
-            (Verb::DeleteCollection, _) => self.delete_collection(Pending::new(inbound, ctx.now), ctx),
+            (Verb::DeleteCollection, _) => {
+                self.delete_collection(Pending::new(inbound, ctx.now), ctx)
+            }
             _ => {
                 self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
@@ -376,16 +403,28 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
     let subresource = authorization::subresource_name(request.subresource);
     let info = request.kind.info();
     if !subresource.is_empty() && !info.subresources.contains(&subresource) {
-        return Err(Box::new(Status::new(404, Reason::NotFound, "the server could not find the requested resource")));
+        return Err(Box::new(Status::new(
+            404,
+            Reason::NotFound,
+            "the server could not find the requested resource",
+        )));
     }
-    let lacks_namespace = request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
+    let lacks_namespace =
+        request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
     if lacks_namespace && request.verb != Verb::Create {
-        return Err(Box::new(Status::new(404, Reason::NotFound, "the server could not find the requested resource")));
+        return Err(Box::new(Status::new(
+            404,
+            Reason::NotFound,
+            "the server could not find the requested resource",
+        )));
     }
-    let needs_name = !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
-        || (request.verb == Verb::Create && request.subresource != Subresource::None);
-    let needs_namespace = request.kind.is_namespaced() && (needs_name || request.verb == Verb::Create);
-    if (needs_name && request.name.is_empty()) || (needs_namespace && request.namespace.is_empty()) {
+    let needs_name =
+        !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
+            || (request.verb == Verb::Create && request.subresource != Subresource::None);
+    let needs_namespace =
+        request.kind.is_namespaced() && (needs_name || request.verb == Verb::Create);
+    if (needs_name && request.name.is_empty()) || (needs_namespace && request.namespace.is_empty())
+    {
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }

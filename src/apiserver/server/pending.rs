@@ -21,7 +21,8 @@ use super::timers::Timer;
 
 /// Source: `--request-timeout`.
 const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(60);
-/// How long a read waits for a revision that the server has not reached yet. Source: `cacher.blockTimeout`.
+/// How long a read waits for a revision that the server has not reached yet. Source:
+/// `cacher.blockTimeout`.
 const FRESHNESS_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 
 #[derive(Clone, Debug)]
@@ -102,8 +103,13 @@ impl Pending {
         let user = Arc::new(User::new("system:apiserver", &[User::MASTERS]));
         let agent: Arc<str> = "kube-apiserver".into();
         let request = Request::new(&user, &agent, Verb::Get, Kind::Namespace, "");
-        let inbound =
-            Inbound { caller: Caller::NOBODY, ticket: CallId(0), actor: agent, cause: CauseId::NONE, request };
+        let inbound = Inbound {
+            caller: Caller::NOBODY,
+            ticket: CallId(0),
+            actor: agent,
+            cause: CauseId::NONE,
+            request,
+        };
         let mut pending = Self::new(Box::new(inbound), SimTime::ZERO);
         (pending.stage, pending.deadline) = (stage, SimTime::MAX);
         pending
@@ -141,20 +147,37 @@ impl ApiServer {
         Some(pending)
     }
 
-    pub(super) fn take_pending_where(&mut self, predicate: impl Fn(&Stage) -> bool) -> VecDeque<Box<Pending>> {
-        let ids: Vec<_> =
-            self.pending.iter().filter(|(_, one)| predicate(&one.stage)).map(|(id, _)| RequestId(id)).collect();
+    pub(super) fn take_pending_where(
+        &mut self,
+        predicate: impl Fn(&Stage) -> bool,
+    ) -> VecDeque<Box<Pending>> {
+        let ids: Vec<_> = self
+            .pending
+            .iter()
+            .filter(|(_, one)| predicate(&one.stage))
+            .map(|(id, _)| RequestId(id))
+            .collect();
         ids.into_iter().filter_map(|id| self.take_pending(id)).collect()
     }
 
     /// Waits for a linearizable read.
-    pub(super) fn wait_for_read(&mut self, mut pending: Box<Pending>, stage: Stage, ctx: &mut Ctx<'_>) {
+    pub(super) fn wait_for_read(
+        &mut self,
+        mut pending: Box<Pending>,
+        stage: Stage,
+        ctx: &mut Ctx<'_>,
+    ) {
         pending.stage = stage;
         let request = self.suspend(pending);
         ctx.effects.push(Effect::ReadIndex { request });
     }
 
-    pub(super) fn wait_for_revision(&mut self, mut pending: Box<Pending>, wanted: Revision, ctx: &Ctx<'_>) {
+    pub(super) fn wait_for_revision(
+        &mut self,
+        mut pending: Box<Pending>,
+        wanted: Revision,
+        ctx: &Ctx<'_>,
+    ) {
         pending.stage = Stage::AwaitRevision(wanted);
         pending.deadline = ctx.now + FRESHNESS_TIMEOUT;
         self.suspend(pending);
@@ -164,7 +187,11 @@ impl ApiServer {
         let Some(pending) = self.take_pending(id) else { return };
         let status = match pending.stage {
             Stage::AwaitRevision(wanted) => revision_too_large(wanted, ctx.store.revision()),
-            _ => Status::new(504, Reason::Timeout, "Timeout: request did not complete within the allotted timeout"),
+            _ => Status::new(
+                504,
+                Reason::Timeout,
+                "Timeout: request did not complete within the allotted timeout",
+            ),
         };
         self.reject(&pending, Box::new(status), ctx);
     }
@@ -174,19 +201,27 @@ impl ApiServer {
         if self.awaiting_revision.is_empty() {
             return;
         }
-        let reached = |stage: &Stage| matches!(stage, Stage::AwaitRevision(wanted) if *wanted <= revision);
+        let reached =
+            |stage: &Stage| matches!(stage, Stage::AwaitRevision(wanted) if *wanted <= revision);
         for pending in self.take_pending_where(reached) {
             self.on_revision_reached(pending, ctx);
         }
     }
 
-    pub(super) fn respond(mut pending: Box<Pending>, payload: Result<Payload, Box<Status>>, ctx: &mut Ctx<'_>) {
+    pub(super) fn respond(
+        mut pending: Box<Pending>,
+        payload: Result<Payload, Box<Status>>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Inbound { caller, ticket: call_id, ref request, .. } = *pending.inbound;
         if caller != Caller::NOBODY {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
-                payload.objects_mut().iter_mut().for_each(|object| conversion::relabel(object, kind));
+                payload
+                    .objects_mut()
+                    .iter_mut()
+                    .for_each(|object| conversion::relabel(object, kind));
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let mut warnings = std::mem::take(&mut pending.warnings);
@@ -219,7 +254,8 @@ fn revision_too_large(wanted: Revision, current: Revision) -> Status {
         message: "Too large resource version".into(),
         field: String::new(),
     };
-    let details = Details { causes: vec![cause], retry_after_seconds: Some(1), ..Details::default() };
+    let details =
+        Details { causes: vec![cause], retry_after_seconds: Some(1), ..Details::default() };
     status.details = Some(Box::new(details));
     status
 }

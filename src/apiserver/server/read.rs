@@ -31,8 +31,13 @@ enum WatchStart {
 }
 
 impl ApiServer {
-    /// Serves a get or list from the cache if it names a resourceVersion, otherwise after a linearizable read.
-    pub(super) fn read(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    /// Serves a get or list from the cache if it names a resourceVersion, otherwise after a
+    /// linearizable read.
+    pub(super) fn read(
+        &mut self,
+        pending: Box<Pending>,
+        ctx: &mut Ctx<'_>,
+    ) -> Result<(), Box<Status>> {
         let request = &pending.inbound.request;
         if request.verb == Verb::List {
             list::check_options(request.verb, &request.options)?;
@@ -70,19 +75,27 @@ impl ApiServer {
         let mut entries = indexed.unwrap_or_else(|| store.iter(&range).collect());
         self.evaluated_objects += entries.len() as u64;
         entries.retain(|entry| selection.matches_entry(entry));
-        let items = entries.iter().filter_map(|entry| Stored::read_for_response(entry, request.options.managed_fields));
+        let items = entries
+            .iter()
+            .filter_map(|entry| Stored::read_for_response(entry, request.options.managed_fields));
         Ok(List { items: items.collect(), revision: store.revision().0, ..List::default() })
     }
 
-    /// The Pods that are bound to a node, by index; `None` unless the index is at the revision of `store`.
+    /// The Pods that are bound to a node, by index; `None` unless the index is at the revision of
+    /// `store`.
     #[must_use]
-    pub fn pods_on<'s>(&self, node: &str, store: &'s Store<Stored>) -> Option<Vec<&'s Arc<KeyValue<Stored>>>> {
+    pub fn pods_on<'s>(
+        &self,
+        node: &str,
+        store: &'s Store<Stored>,
+    ) -> Option<Vec<&'s Arc<KeyValue<Stored>>>> {
         let is_indexed = self.running && self.applied == store.revision() && !node.is_empty();
-        is_indexed.then(|| self.authorizer.pod_keys(node).filter_map(|key| store.get(key)).collect())
+        is_indexed
+            .then(|| self.authorizer.pod_keys(node).filter_map(|key| store.get(key)).collect())
     }
 
-    /// How many objects were tested against the selectors of informers' lists and of watches that catch up. Like upstream's
-    /// `apiserver_storage_list_evaluated_objects_total`.
+    /// How many objects were tested against the selectors of informers' lists and of watches that
+    /// catch up. Like upstream's `apiserver_storage_list_evaluated_objects_total`.
     #[must_use]
     pub fn evaluated_objects(&self) -> u64 {
         self.evaluated_objects
@@ -98,7 +111,11 @@ impl ApiServer {
     }
 
     /// Opens a watch and sends what happened since the revision that it starts from.
-    pub(super) fn watch(&mut self, inbound: Box<Inbound>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    pub(super) fn watch(
+        &mut self,
+        inbound: Box<Inbound>,
+        ctx: &mut Ctx<'_>,
+    ) -> Result<(), Box<Status>> {
         if !self.ready {
             return Err(initializing());
         }
@@ -116,18 +133,29 @@ impl ApiServer {
             None if wanted == Revision::NONE => WatchStart::InitialEvents,
             _ => WatchStart::After(wanted),
         };
-        let (caller, call_id, managed_fields) = (inbound.caller, inbound.ticket, options.managed_fields);
+        let (caller, call_id, managed_fields) =
+            (inbound.caller, inbound.ticket, options.managed_fields);
         let selection = Selection::from_request(&inbound.request)?;
         let changes = match start {
             WatchStart::InitialEvents => watch::initial_changes(ctx.store, &selection),
             WatchStart::Now => Vec::new(),
             WatchStart::After(wanted) => {
                 let Some(missed) = watch::changes_since(ctx.store, &selection, wanted) else {
-                    let message = format!("too old resource version: {wanted} ({})", ctx.store.compacted());
+                    let message =
+                        format!("too old resource version: {wanted} ({})", ctx.store.compacted());
                     let expired = Box::new(Status::new(410, Reason::Expired, message));
-                    // Once a watch is accepted, errors are delivered as watch events. Source: `Cacher.Watch`, `newErrWatcher`.
-                    ctx.effects.push(Effect::Respond { caller, call_id, outcome: Ok(Payload::Watching.into()) });
-                    ctx.effects.push(Effect::WatchClosed { caller, call_id, status: Some(expired) });
+                    // Once a watch is accepted, errors are delivered as watch events. Source:
+                    // `Cacher.Watch`, `newErrWatcher`.
+                    ctx.effects.push(Effect::Respond {
+                        caller,
+                        call_id,
+                        outcome: Ok(Payload::Watching.into()),
+                    });
+                    ctx.effects.push(Effect::WatchClosed {
+                        caller,
+                        call_id,
+                        status: Some(expired),
+                    });
                     return Ok(());
                 };
                 missed
@@ -137,14 +165,25 @@ impl ApiServer {
         let bookmark = (start == WatchStart::InitialEvents && options.bookmarks)
             .then(|| watch::initial_events_end(selection.kind(), current));
         let default_timeout = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
-        let timeout =
-            options.timeout_seconds.filter(|seconds| *seconds > 0).map_or(default_timeout, SimDuration::from_secs);
+        let timeout = options
+            .timeout_seconds
+            .filter(|seconds| *seconds > 0)
+            .map_or(default_timeout, SimDuration::from_secs);
         if options.timeout_seconds.is_some() {
             self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
         let (until, bookmarks, seen) = (ctx.now + timeout, options.bookmarks, wanted.max(current));
-        let id = self.watches.open(NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields });
-        let warnings = deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
+        let id = self.watches.open(NewWatch {
+            caller,
+            call_id,
+            selection,
+            seen,
+            bookmarks,
+            until,
+            managed_fields,
+        });
+        let warnings =
+            deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });
         ctx.effects.push(Effect::Respond { caller, call_id, outcome });
         self.watches.send_past(id, changes, bookmark, ctx.effects);

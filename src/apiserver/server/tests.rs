@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use crate::{
-    ApiServer, Body, CallId, Caller, Ctx, Effect, Inbound, Outcome, PatchType, Payload, Request, Standalone, Stored,
-    Verb,
+    ApiServer, Body, CallId, Caller, Ctx, Effect, Inbound, Outcome, PatchType, Payload, Request,
+    Standalone, Stored, Verb,
 };
 use podlab_engine::{CauseId, Seed, SimTime, Trace};
 use podlab_etcd::{self, Event, Member, MemberId, RequestId, Settings, Store, Txn};
@@ -23,7 +23,13 @@ impl Harness {
     fn with_two_servers(cluster: &Standalone) -> Self {
         let servers = vec![cluster.server().clone(), cluster.server().clone()];
         let store = cluster.store().clone();
-        Self { servers, store, trace: Trace::default(), proposals: Vec::new(), outcomes: Vec::new() }
+        Self {
+            servers,
+            store,
+            trace: Trace::default(),
+            proposals: Vec::new(),
+            outcomes: Vec::new(),
+        }
     }
 
     fn drive(&mut self, server: usize, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) {
@@ -33,7 +39,9 @@ impl Harness {
                 Effect::Propose { request, txn } => self.proposals.push((server, request, txn)),
                 Effect::ReadIndex { request } => {
                     let revision = self.store.revision();
-                    effects.extend(self.call(server, |server, ctx| server.on_read_ready(request, Ok(revision), ctx)));
+                    effects.extend(self.call(server, |server, ctx| {
+                        server.on_read_ready(request, Ok(revision), ctx)
+                    }));
                 }
                 Effect::Respond { outcome, .. } => self.outcomes.push((server, outcome)),
                 _ => {}
@@ -41,10 +49,15 @@ impl Harness {
         }
     }
 
-    fn call(&mut self, server: usize, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) -> Vec<Effect> {
+    fn call(
+        &mut self,
+        server: usize,
+        call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>),
+    ) -> Vec<Effect> {
         let mut effects = Vec::new();
         let now = SimTime::from_secs(1);
-        let mut ctx = Ctx { now, store: &self.store, trace: &mut self.trace, effects: &mut effects };
+        let mut ctx =
+            Ctx { now, store: &self.store, trace: &mut self.trace, effects: &mut effects };
         call(&mut self.servers[server], &mut ctx);
         effects
     }
@@ -64,7 +77,13 @@ impl Harness {
 }
 
 fn inbound(request: Request) -> Inbound {
-    Inbound { caller: Caller(1), ticket: CallId(1), actor: "test".into(), cause: CauseId::NONE, request }
+    Inbound {
+        caller: Caller(1),
+        ticket: CallId(1),
+        actor: "test".into(),
+        cause: CauseId::NONE,
+        request,
+    }
 }
 
 fn pod(name: &str) -> Request {
@@ -75,7 +94,8 @@ fn pod(name: &str) -> Request {
 
 fn label(key: &str) -> Request {
     let patch = json!({"metadata": {"labels": {key: "yes"}}});
-    Standalone::request(Verb::Patch, Kind::Pod, "default", "web").body(Body::Patch(PatchType::Merge, patch))
+    Standalone::request(Verb::Patch, Kind::Pod, "default", "web")
+        .body(Body::Patch(PatchType::Merge, patch))
 }
 
 #[test]
@@ -107,7 +127,8 @@ fn concurrent_create_of_the_same_name_is_rejected() {
 fn a_quota_holds_across_servers() {
     let mut cluster = Standalone::new(SimTime::ZERO);
     let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "one"}, "spec": {"hard": {"pods": "1"}}});
-    let create = Standalone::request(Verb::Create, Kind::ResourceQuota, "default", "").body(Body::Manifest(quota));
+    let create = Standalone::request(Verb::Create, Kind::ResourceQuota, "default", "")
+        .body(Body::Manifest(quota));
     cluster.call(create).unwrap();
     let counted = json!({"status": {"hard": {"pods": "1"}, "used": {"pods": "0"}}});
     let status = Standalone::request(Verb::Patch, Kind::ResourceQuota, "default", "one")
@@ -118,7 +139,8 @@ fn a_quota_holds_across_servers() {
     harness.send(0, pod("a"));
     harness.send(1, pod("b"));
     harness.commit_all();
-    let rejected: Vec<_> = harness.outcomes.iter().filter_map(|(_, outcome)| outcome.as_ref().err()).collect();
+    let rejected: Vec<_> =
+        harness.outcomes.iter().filter_map(|(_, outcome)| outcome.as_ref().err()).collect();
     assert_eq!(rejected.len(), 1);
     assert_eq!(
         rejected[0].message,
@@ -131,7 +153,13 @@ fn without_a_quorum_only_the_cache_answers() {
     let mut cluster = Standalone::new(SimTime::ZERO);
     cluster.call(pod("web")).unwrap();
     let members = [MemberId(1), MemberId(2), MemberId(3)];
-    let mut member = Member::bootstrap(members[0], &members, cluster.store().clone(), Settings::default(), Seed(1));
+    let mut member = Member::bootstrap(
+        members[0],
+        &members,
+        cluster.store().clone(),
+        Settings::default(),
+        Seed(1),
+    );
     let mut server = cluster.server().clone();
     let (mut trace, mut effects, mut out) = (Trace::default(), Vec::new(), Vec::new());
     let mut now = SimTime::from_secs(1);
@@ -157,7 +185,12 @@ fn without_a_quorum_only_the_cache_answers() {
         });
         if let Some((request, result)) = done {
             let mut effects = Vec::new();
-            let mut ctx = Ctx { now, store: member.store(), trace: &mut Trace::default(), effects: &mut effects };
+            let mut ctx = Ctx {
+                now,
+                store: member.store(),
+                trace: &mut Trace::default(),
+                effects: &mut effects,
+            };
             server.on_txn_result(request, result, &mut ctx);
             let Some(Effect::Respond { outcome, .. }) = effects.pop() else { panic!("no answer") };
             break outcome.unwrap_err();
@@ -176,14 +209,18 @@ fn a_request_that_etcd_never_answers_times_out_after_a_minute() {
     for sent_at in [0, 1, 60, 61].map(SimTime::from_secs) {
         let mut cluster = cluster.clone();
         cluster.advance(sent_at);
-        let (mut server, mut trace, mut effects) = (cluster.server().clone(), Trace::default(), Vec::new());
-        let mut ctx = Ctx { now: sent_at, store: cluster.store(), trace: &mut trace, effects: &mut effects };
+        let (mut server, mut trace, mut effects) =
+            (cluster.server().clone(), Trace::default(), Vec::new());
+        let mut ctx =
+            Ctx { now: sent_at, store: cluster.store(), trace: &mut trace, effects: &mut effects };
         server.handle(inbound(pod("web")), &mut ctx);
         while server.pending_count() > 0 && ctx.now < SimTime::from_secs(200) {
             ctx.now = server.next_wake().unwrap();
             server.wake(&mut ctx);
         }
         assert_eq!(ctx.now.since(sent_at).as_micros(), 60_000_000);
-        assert!(matches!(effects.last(), Some(Effect::Respond { outcome: Err(status), .. }) if status.code == 504));
+        assert!(
+            matches!(effects.last(), Some(Effect::Respond { outcome: Err(status), .. }) if status.code == 504)
+        );
     }
 }

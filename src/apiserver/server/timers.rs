@@ -11,7 +11,8 @@ use super::pending::Stage;
 const BOOKMARK_PERIOD: SimDuration = SimDuration::from_secs(60);
 /// `--etcd-compaction-interval`.
 const COMPACTION_PERIOD: SimDuration = SimDuration::from_secs(300);
-/// How often a server that starts tries to reach etcd. Source: `client-go/tools/cache/reflector.go`, the first back-off.
+/// How often a server that starts tries to reach etcd. Source:
+/// `client-go/tools/cache/reflector.go`, the first back-off.
 const STARTUP_PERIOD: SimDuration = SimDuration::from_millis(800);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,15 +32,25 @@ impl ApiServer {
     /// When [`wake`](Self::wake) must be called next; any call to the server may change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<SimTime> {
-        self.timers.first().map(|(at, _)| *at).into_iter().chain(self.flow_control.next_wake()).min()
+        self.timers
+            .first()
+            .map(|(at, _)| *at)
+            .into_iter()
+            .chain(self.flow_control.next_wake())
+            .min()
     }
 
     /// Fires the timers that are due. Calling it early is harmless.
     pub fn wake(&mut self, ctx: &mut Ctx<'_>) {
         for (inbound, result) in self.flow_control.take_due(ctx.now) {
-            self.run_stage(|server, inbound, ctx| result.and_then(|()| server.route(inbound, ctx)), inbound, ctx);
+            self.run_stage(
+                |server, inbound, ctx| result.and_then(|()| server.route(inbound, ctx)),
+                inbound,
+                ctx,
+            );
         }
-        while let Some((at, timer)) = self.timers.first().copied().filter(|(at, _)| *at <= ctx.now) {
+        while let Some((at, timer)) = self.timers.first().copied().filter(|(at, _)| *at <= ctx.now)
+        {
             self.timers.remove(&(at, timer));
             match timer {
                 Timer::Startup => self.fill_cache(ctx),
@@ -74,7 +85,9 @@ impl ApiServer {
         self.next_tick = now + BOOKMARK_PERIOD;
         self.timers.insert((self.next_tick, Timer::Bookmarks));
         let due = self.pending.iter().filter(|(_, pending)| pending.deadline < self.next_tick);
-        self.timers.extend(due.map(|(id, pending)| (pending.deadline, Timer::RequestTimeout(RequestId(id)))));
+        self.timers.extend(
+            due.map(|(id, pending)| (pending.deadline, Timer::RequestTimeout(RequestId(id)))),
+        );
     }
 
     /// Retries a linearizable read until one succeeds, which makes the server ready.
@@ -87,8 +100,9 @@ impl ApiServer {
         self.timers.insert((ctx.now + STARTUP_PERIOD, Timer::Startup));
     }
 
-    /// Compacts up to the revision of the previous tick, so that five to ten minutes of history remain. Every server tries, and
-    /// etcd rejects the late ones. (Upstream's servers coordinate through a dedicated key.)
+    /// Compacts up to the revision of the previous tick, so that five to ten minutes of history
+    /// remain. Every server tries, and etcd rejects the late ones. (Upstream's servers coordinate
+    /// through a dedicated key.)
     fn compact(&mut self, ctx: &mut Ctx<'_>) {
         self.timers.insert((ctx.now + COMPACTION_PERIOD, Timer::Compaction));
         let revision = self.next_compaction_revision.replace(ctx.store.revision());

@@ -14,11 +14,18 @@ use super::write;
 impl ApiServer {
     /// Whether any admission webhook or policy exists.
     pub(super) fn has_dynamic_admission(&mut self, ctx: &Ctx<'_>) -> bool {
-        *self.dynamic_admission_cache.get_or_insert_with(|| admission::has_webhooks_or_policies(ctx.store))
+        *self
+            .dynamic_admission_cache
+            .get_or_insert_with(|| admission::has_webhooks_or_policies(ctx.store))
     }
 
     /// Sends the calls that the last attempt queued.
-    pub(super) fn call_webhooks(&mut self, mut pending: Box<Pending>, is_live: bool, ctx: &mut Ctx<'_>) {
+    pub(super) fn call_webhooks(
+        &mut self,
+        mut pending: Box<Pending>,
+        is_live: bool,
+        ctx: &mut Ctx<'_>,
+    ) {
         let mut in_flight = Vec::new();
         for (number, call) in (0_u32..).zip(std::mem::take(&mut pending.calls.queued)) {
             match &call.to {
@@ -53,9 +60,17 @@ impl ApiServer {
     }
 
     /// Handles the result of [`Effect::CallWebhook`].
-    pub fn on_webhook_result(&mut self, id: RequestId, number: u32, result: WebhookCallResult, ctx: &mut Ctx<'_>) {
+    pub fn on_webhook_result(
+        &mut self,
+        id: RequestId,
+        number: u32,
+        result: WebhookCallResult,
+        ctx: &mut Ctx<'_>,
+    ) {
         self.finish_webhook_call(id, number, ctx, |call| match (result, &call.to) {
-            (WebhookCallResult::Responded { status, body }, _) => response::parse(status, &body, call),
+            (WebhookCallResult::Responded { status, body }, _) => {
+                response::parse(status, &body, call)
+            }
             (WebhookCallResult::Refused, Ok(to)) => {
                 Err(call.error_message(&format!("dial tcp {to}: connect: connection refused")))
             }
@@ -70,7 +85,9 @@ impl ApiServer {
     }
 
     pub(super) fn on_webhook_timeout(&mut self, id: RequestId, number: u32, ctx: &mut Ctx<'_>) {
-        self.finish_webhook_call(id, number, ctx, |call| Err(call.error_message("context deadline exceeded")));
+        self.finish_webhook_call(id, number, ctx, |call| {
+            Err(call.error_message("context deadline exceeded"))
+        });
     }
 
     fn finish_webhook_call(
@@ -95,7 +112,12 @@ impl ApiServer {
         }
     }
 
-    fn resume_after_webhooks(&mut self, mut pending: Box<Pending>, is_live: bool, ctx: &mut Ctx<'_>) {
+    fn resume_after_webhooks(
+        &mut self,
+        mut pending: Box<Pending>,
+        is_live: bool,
+        ctx: &mut Ctx<'_>,
+    ) {
         if pending.calls.authorization_results().next().is_some() {
             return self.ask_authorization_webhook(pending, ctx);
         }

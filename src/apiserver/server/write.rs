@@ -1,4 +1,5 @@
-//! The write path: attempt the write, charge quotas, store, and retry if the object changed concurrently.
+//! The write path: attempt the write, charge quotas, store, and retry if the object changed
+//! concurrently.
 
 use std::sync::Arc;
 
@@ -24,35 +25,53 @@ const ACCOUNT_WAIT: SimDuration = SimDuration::from_millis(100);
 const NAME_TRIES: u32 = 8;
 
 impl ApiServer {
-    /// Handles the result of [`Effect::Propose`]. The transaction's events must already have been passed to `on_applied`.
-    pub fn on_txn_result(&mut self, id: RequestId, result: Result<TxnResponse<Stored>, EtcdError>, ctx: &mut Ctx<'_>) {
+    /// Handles the result of [`Effect::Propose`]. The transaction's events must already have been
+    /// passed to `on_applied`.
+    pub fn on_txn_result(
+        &mut self,
+        id: RequestId,
+        result: Result<TxnResponse<Stored>, EtcdError>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some(mut pending) = self.take_pending(id) else { return };
         match (std::mem::replace(&mut pending.stage, Stage::Recheck), result) {
             (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Store(write), Ok(response)) if response.succeeded => {
                 self.on_write_committed(pending, *write, &response, ctx)
             }
-            (Stage::Store(write), Ok(response)) => self.on_write_conflict(pending, &write, &response, ctx),
+            (Stage::Store(write), Ok(response)) => {
+                self.on_write_conflict(pending, &write, &response, ctx)
+            }
             (Stage::ChargeQuota(mut write), Ok(response)) if response.succeeded => {
                 write.charges.remove(0);
                 self.propose_next(pending, write, ctx);
             }
             // The quota changed concurrently: retry on its live state.
-            (Stage::ChargeQuota(write), Ok(response)) => self.charge_quota(pending, write, live_entry(&response), ctx),
+            (Stage::ChargeQuota(write), Ok(response)) => {
+                self.charge_quota(pending, write, live_entry(&response), ctx)
+            }
             _ => {}
         }
         self.finish_collection_deletions(ctx);
     }
 
     #[deprecated(note = "renamed to `on_txn_result`")]
-    pub fn on_done(&mut self, id: RequestId, result: Result<TxnResponse<Stored>, EtcdError>, ctx: &mut Ctx<'_>) {
+    pub fn on_done(
+        &mut self,
+        id: RequestId,
+        result: Result<TxnResponse<Stored>, EtcdError>,
+        ctx: &mut Ctx<'_>,
+    ) {
         self.on_txn_result(id, result, ctx);
     }
 
     /// The first attempt, on the cached state.
     pub(super) fn start_write(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
-        if request.kind == Kind::Event && request.verb != Verb::Delete && !self.try_use_event_lease(ctx) {
+        if request.kind == Kind::Event
+            && request.verb != Verb::Delete
+            && !self.try_use_event_lease(ctx)
+        {
             pending.stage = Stage::AwaitEventLease;
             self.suspend(pending);
             return;
@@ -78,7 +97,8 @@ impl ApiServer {
         pending.warnings.clear();
         pending.is_new = current.is_none();
         let has_dynamic_admission = self.has_dynamic_admission(ctx);
-        let may_call_webhooks = has_dynamic_admission || conversion::has_webhook(pending.inbound.request.kind);
+        let may_call_webhooks =
+            has_dynamic_admission || conversion::has_webhook(pending.inbound.request.kind);
         if may_call_webhooks && pending.random.is_none() {
             pending.random = Some(Seed(self.random.bits()).stream("request"));
         }
@@ -119,15 +139,24 @@ impl ApiServer {
             Ok(Step::Respond(payload)) if is_live || pending.inbound.request.options.dry_run => {
                 self.respond_converted(pending, Ok(payload), ctx);
             }
-            Err(status) if is_live || is_final(&pending, &status) => self.reject_or_retry_later(pending, status, ctx),
+            Err(status) if is_live || is_final(&pending, &status) => {
+                self.reject_or_retry_later(pending, status, ctx)
+            }
             // A no-op or a rejection may be due to a stale cache.
             _ => self.wait_for_read(pending, Stage::Recheck, ctx),
         }
     }
 
     /// Retries later if the namespace's `default` ServiceAccount is missing; otherwise rejects.
-    fn reject_or_retry_later(&mut self, mut pending: Box<Pending>, status: Box<Status>, ctx: &mut Ctx<'_>) {
-        if pending.account_retries < ACCOUNT_TRIES && admission::is_default_missing(&pending.inbound.request, &status) {
+    fn reject_or_retry_later(
+        &mut self,
+        mut pending: Box<Pending>,
+        status: Box<Status>,
+        ctx: &mut Ctx<'_>,
+    ) {
+        if pending.account_retries < ACCOUNT_TRIES
+            && admission::is_default_missing(&pending.inbound.request, &status)
+        {
             pending.account_retries += 1;
             pending.stage = Stage::Backoff;
             let wait = self.random.jitter(ACCOUNT_WAIT, 100);
@@ -141,7 +170,11 @@ impl ApiServer {
     /// Proposes the next thing that has to be written: a charge to a quota, or the object.
     fn propose_next(&mut self, mut pending: Box<Pending>, write: Box<Write>, ctx: &mut Ctx<'_>) {
         if let Some(charge) = write.charges.first() {
-            let key = storage_key::for_object(Kind::ResourceQuota, &pending.inbound.request.namespace, &charge.quota);
+            let key = storage_key::for_object(
+                Kind::ResourceQuota,
+                &pending.inbound.request.namespace,
+                &charge.quota,
+            );
             let quota = ctx.store.get(&key).cloned();
             self.charge_quota(pending, write, quota, ctx);
             return;
@@ -164,8 +197,11 @@ impl ApiServer {
         quota: CurrentEntry,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(charge) = write.charges.first() else { return self.propose_next(pending, write, ctx) };
-        match quota_writes::charge_txn(quota.as_deref(), charge, pending.cause.unwrap_or_default()) {
+        let Some(charge) = write.charges.first() else {
+            return self.propose_next(pending, write, ctx);
+        };
+        match quota_writes::charge_txn(quota.as_deref(), charge, pending.cause.unwrap_or_default())
+        {
             // The quota has been deleted.
             Ok(None) => {
                 write.charges.remove(0);
@@ -205,7 +241,9 @@ impl ApiServer {
         }
         let mut status = Status::already_exists(request.kind, write.name());
         if write.has_generated_name {
-            status.message.push_str(", the server was not able to generate a unique name for the object");
+            status
+                .message
+                .push_str(", the server was not able to generate a unique name for the object");
         }
         if live.as_deref().and_then(Stored::read).is_some_and(|object| object.is_terminating()) {
             status.message.insert_str(0, "object is being deleted: ");
@@ -249,7 +287,9 @@ fn run_verb(work: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box
         (_, part) if part.is_upgraded() => verbs::proxy::attempt(work),
         (Verb::Create, Subresource::Binding) => verbs::binding::attempt(work, current),
         (Verb::Create, Subresource::Eviction) => verbs::eviction::attempt(work, current),
-        (verb, subresource) if verbs::scale::is_write(verb, subresource) => verbs::scale::attempt(work, current),
+        (verb, subresource) if verbs::scale::is_write(verb, subresource) => {
+            verbs::scale::attempt(work, current)
+        }
         (Verb::Create, _) => verbs::create::attempt(work),
         (Verb::Patch, _) => verbs::patch::attempt(work, current),
         (Verb::Delete, _) => verbs::delete::attempt(work, current),
@@ -257,8 +297,8 @@ fn run_verb(work: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box
     }
 }
 
-/// Moves the typed object out of a create request, so that it can be modified without a copy. It stays if webhooks or policies
-/// may need it.
+/// Moves the typed object out of a create request, so that it can be modified without a copy. It
+/// stays if webhooks or policies may need it.
 fn take_body(pending: &mut Pending, may_call_webhooks: bool) -> Option<Object> {
     let can_take = !may_call_webhooks && is_creation(&pending.inbound);
     let request = &mut pending.inbound.request;
@@ -302,7 +342,8 @@ fn live_entry(response: &TxnResponse<Stored>) -> CurrentEntry {
     })
 }
 
-/// Whether a rejection is independent of the cached state: a malformed request or an invalid new object.
+/// Whether a rejection is independent of the cached state: a malformed request or an invalid new
+/// object.
 fn is_final(pending: &Pending, status: &Status) -> bool {
     let request = &pending.inbound.request;
     // Cluster IP and node port allocations may be stale.

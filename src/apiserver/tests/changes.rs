@@ -7,7 +7,9 @@ use serde_json::{Map, Value, json};
 
 use super::cluster;
 use crate::standalone::Standalone;
-use crate::{Body, DeleteOptions, FieldValidation, Outcome, PatchType, Payload, Propagation, Request};
+use crate::{
+    Body, DeleteOptions, FieldValidation, Outcome, PatchType, Payload, Propagation, Request,
+};
 use crate::{Reason, Subresource, Verb};
 use podlab_model::{Kind, patch, yaml};
 use podlab_printers::manifest;
@@ -16,11 +18,13 @@ const RECORDED: &str = include_str!("changes.yaml");
 
 #[test]
 fn objects_change_as_on_a_real_api_server() {
-    let mismatches: String = RECORDED.split("\n---\n").skip(1).map(|text| Case::read(text).run()).collect();
+    let mismatches: String =
+        RECORDED.split("\n---\n").skip(1).map(|text| Case::read(text).run()).collect();
     assert!(mismatches.is_empty(), "recorded -, podlab +\n{mismatches}");
 }
 
-/// A manifest and its steps. Each is `#> VERB [OPTION=VALUE …] [BODY]`, followed by the expected response.
+/// A manifest and its steps. Each is `#> VERB [OPTION=VALUE …] [BODY]`, followed by the expected
+/// response.
 struct Case<'t> {
     manifest: Value,
     kind: Kind,
@@ -37,10 +41,12 @@ impl<'t> Case<'t> {
         for line in text.lines().filter(|line| line.starts_with('#')) {
             match (line.strip_prefix("#> "), steps.last_mut()) {
                 (Some(step), _) => steps.push((step, Vec::new())),
-                (None, Some((_, expected))) => match (line.strip_prefix("#!  |"), expected.last_mut()) {
-                    (Some(rest), Some(last)) => *last += &format!("\n{rest}"),
-                    _ => expected.push(line.to_owned()),
-                },
+                (None, Some((_, expected))) => {
+                    match (line.strip_prefix("#!  |"), expected.last_mut()) {
+                        (Some(rest), Some(last)) => *last += &format!("\n{rest}"),
+                        _ => expected.push(line.to_owned()),
+                    }
+                }
                 (None, None) => {}
             }
         }
@@ -50,7 +56,10 @@ impl<'t> Case<'t> {
     fn run(mut self) -> String {
         let name = self.manifest["metadata"]["name"].as_str().unwrap().to_owned();
         let mut mismatches = String::new();
-        let create = self.request(Verb::Create, "maker").named("").body(Body::Manifest(self.manifest.clone()));
+        let create = self
+            .request(Verb::Create, "maker")
+            .named("")
+            .body(Body::Manifest(self.manifest.clone()));
         let created = self.cluster.call(create);
         let mut steps = std::mem::take(&mut self.steps);
         let checks_create = steps.first().is_some_and(|(step, _)| *step == "create");
@@ -58,14 +67,21 @@ impl<'t> Case<'t> {
             return format!("{} {name}: {}\n", self.kind.name(), rejection.message);
         }
         for (index, (step, recorded)) in steps.iter_mut().enumerate() {
-            let actual = if index == 0 && checks_create { format_outcome(None, &created) } else { self.run_step(step) };
+            let actual = if index == 0 && checks_create {
+                format_outcome(None, &created)
+            } else {
+                self.run_step(step)
+            };
             // An error may span lines; diffs are compared as JSON.
-            let same = |one: &String, other: &String| match (one.strip_prefix("#= "), other.strip_prefix("#= ")) {
+            let same = |one: &String, other: &String| match (
+                one.strip_prefix("#= "),
+                other.strip_prefix("#= "),
+            ) {
                 (Some(one), Some(other)) => parsed(one) == parsed(other),
                 _ => one == other,
             };
-            let is_same =
-                actual.len() == recorded.len() && actual.iter().zip(&*recorded).all(|(one, other)| same(one, other));
+            let is_same = actual.len() == recorded.len()
+                && actual.iter().zip(&*recorded).all(|(one, other)| same(one, other));
             if !is_same {
                 mismatches += &format!("{} {name}: {step}\n", self.kind.name());
                 recorded.iter().for_each(|line| mismatches += &format!("- {line}\n"));
@@ -88,7 +104,9 @@ impl<'t> Case<'t> {
     fn run_step(&mut self, step: &str) -> Vec<String> {
         let (verb, mut rest) = step.split_once(' ').unwrap_or((step, ""));
         let mut request = self.request(Verb::Patch, "changer");
-        while let Some((option, after)) = rest.split_once(' ').filter(|(option, _)| !option.starts_with(['{', '['])) {
+        while let Some((option, after)) =
+            rest.split_once(' ').filter(|(option, _)| !option.starts_with(['{', '[']))
+        {
             match option.split_once('=').unwrap() {
                 ("part", subresource) => request.subresource = parse_subresource(subresource),
                 ("manager", manager) => request.options.field_manager = Some(manager.into()),
@@ -111,7 +129,8 @@ impl<'t> Case<'t> {
             "apply" => {
                 let name = &self.manifest["metadata"]["name"];
                 let [version, kind] = ["apiVersion", "kind"].map(|field| &self.manifest[field]);
-                let named = json!({"apiVersion": version, "kind": kind, "metadata": {"name": name}});
+                let named =
+                    json!({"apiVersion": version, "kind": kind, "metadata": {"name": name}});
                 Body::Patch(PatchType::Apply, patch::apply_merge(&named, &body))
             }
             "put" => {
@@ -133,7 +152,8 @@ impl<'t> Case<'t> {
 
     /// The object, or its scale.
     fn fetch(&mut self, subresource: Subresource) -> Option<Value> {
-        let subresource = if subresource == Subresource::Scale { subresource } else { Subresource::None };
+        let subresource =
+            if subresource == Subresource::Scale { subresource } else { Subresource::None };
         let request = self.request(Verb::Get, "").part(subresource);
         self.cluster.call(request).ok().map(|response| payload_json(&response.payload))
     }
@@ -175,7 +195,9 @@ fn payload_json(payload: &Payload) -> Value {
             value
         }
         Payload::Scale(scale) => scale.to_value(),
-        Payload::Status(status) => json!({"kind": "Status", "status": "Success", "code": status.code}),
+        Payload::Status(status) => {
+            json!({"kind": "Status", "status": "Success", "code": status.code})
+        }
         other => panic!("{other:?}"),
     }
 }
@@ -187,19 +209,27 @@ fn format_outcome(old: Option<&Value>, outcome: &Outcome) -> Vec<String> {
         Err(status) => {
             let details = status.details.iter().filter(|_| status.is(Reason::Invalid));
             let causes = details.flat_map(|details| &details.causes);
-            let errors: Vec<_> = causes.map(|cause| format!("#! {}: {}", cause.field, cause.message)).collect();
-            let errors = if errors.is_empty() { vec![format!("#! {}", status.message)] } else { errors };
+            let errors: Vec<_> =
+                causes.map(|cause| format!("#! {}: {}", cause.field, cause.message)).collect();
+            let errors =
+                if errors.is_empty() { vec![format!("#! {}", status.message)] } else { errors };
             let warnings = status.warnings.iter().map(|warning| format!("#~ {warning}"));
             return warnings.chain(errors).map(|line| normalize(&line)).collect();
         }
     };
-    let mut lines: Vec<_> = response.warnings.iter().map(|warning| format!("#~ {warning}")).collect();
+    let mut lines: Vec<_> =
+        response.warnings.iter().map(|warning| format!("#~ {warning}")).collect();
     let new = payload_json(&response.payload);
-    let is_same = old.is_some_and(|old| old["metadata"]["resourceVersion"] == new["metadata"]["resourceVersion"]);
+    let is_same = old.is_some_and(|old| {
+        old["metadata"]["resourceVersion"] == new["metadata"]["resourceVersion"]
+    });
     lines.push(match (&response.payload, old) {
         (Payload::Status(_), _) => "#= deleted".to_owned(),
         _ if is_same => "#= unchanged".to_owned(),
-        (_, old) => format!("#= {}", difference(&old.map(strip_volatile).unwrap_or_default(), &strip_volatile(&new))),
+        (_, old) => format!(
+            "#= {}",
+            difference(&old.map(strip_volatile).unwrap_or_default(), &strip_volatile(&new))
+        ),
     });
     lines.iter().map(|line| normalize(line)).collect()
 }
@@ -215,8 +245,12 @@ fn strip_volatile(object: &Value) -> Value {
         meta["deletionTimestamp"] = "T".into();
     }
     let managed = meta.remove("managedFields").unwrap_or_default();
-    let managers: Map<_, _> =
-        managed.as_array().into_iter().flatten().map(|entry| (manager(entry), entry["fieldsV1"].clone())).collect();
+    let managers: Map<_, _> = managed
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(|entry| (manager(entry), entry["fieldsV1"].clone()))
+        .collect();
     if !managers.is_empty() {
         object["managers"] = Value::Object(managers);
     }
@@ -224,18 +258,26 @@ fn strip_volatile(object: &Value) -> Value {
 }
 
 fn manager(entry: &Value) -> String {
-    let parts = ["manager", "operation", "subresource"].map(|field| entry[field].as_str().unwrap_or_default());
+    let parts = ["manager", "operation", "subresource"]
+        .map(|field| entry[field].as_str().unwrap_or_default());
     parts.join(" ").trim_end().to_owned()
 }
 
-/// The changes from `old` to `new`: `null` marks a removed field, `[1]` the second element of a list.
+/// The changes from `old` to `new`: `null` marks a removed field, `[1]` the second element of a
+/// list.
 fn difference(old: &Value, new: &Value) -> Value {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
-            let gone = old.keys().filter(|key| !new.contains_key(*key)).map(|key| (key.clone(), Value::Null));
+            let gone = old
+                .keys()
+                .filter(|key| !new.contains_key(*key))
+                .map(|key| (key.clone(), Value::Null));
             let changed = new.iter().filter(|(key, value)| old.get(*key) != Some(*value));
             gone.chain(changed.map(|(key, value)| {
-                (key.clone(), old.get(key).map_or_else(|| value.clone(), |old| difference(old, value)))
+                (
+                    key.clone(),
+                    old.get(key).map_or_else(|| value.clone(), |old| difference(old, value)),
+                )
             }))
             .collect()
         }
@@ -261,9 +303,12 @@ fn normalize(text: &str) -> String {
             (r"in record \([0-9]+\)", "in record (N)"),
             (r#"(resourceVersion\\":\\")[0-9]+"#, "${1}N"),
         ];
-        replacements.map(|(pattern, replacement)| (Regex::new(pattern).unwrap(), replacement)).into()
+        replacements
+            .map(|(pattern, replacement)| (Regex::new(pattern).unwrap(), replacement))
+            .into()
     });
-    let replace =
-        |text: String, (pattern, replacement): &(Regex, &str)| pattern.replace_all(&text, *replacement).into_owned();
+    let replace = |text: String, (pattern, replacement): &(Regex, &str)| {
+        pattern.replace_all(&text, *replacement).into_owned()
+    };
     REPLACEMENTS.iter().fold(text.to_owned(), replace)
 }

@@ -38,16 +38,17 @@ fn define(cluster: &mut Standalone) -> Kind {
     let stored = object(create(cluster, definition()));
     let stored = apiextensions::CustomResourceDefinition::of(&stored).unwrap();
     let conditions = stored.status.as_ref().unwrap().conditions.as_ref().unwrap();
-    let actual: Vec<_> = conditions.iter().map(|one| format!("{}={}", one.type_, one.status)).collect();
+    let actual: Vec<_> =
+        conditions.iter().map(|one| format!("{}={}", one.type_, one.status)).collect();
     assert_eq!(actual, ["NamesAccepted=True", "Established=True"]);
     assert_eq!(stored.spec.names.list_kind.as_deref(), Some("CronTabList"));
     kinds_of(stored)[0]
 }
 
 fn put(cluster: &mut Standalone, kind: Kind, name: &str, spec: Value) -> crate::Outcome {
-    let manifest =
-        json!({"apiVersion": "stable.example.com/v1", "kind": "CronTab", "metadata": {"name": name}, "spec": spec});
-    let mut request = Standalone::request(Verb::Create, kind, "default", "").body(Body::Manifest(manifest));
+    let manifest = json!({"apiVersion": "stable.example.com/v1", "kind": "CronTab", "metadata": {"name": name}, "spec": spec});
+    let mut request =
+        Standalone::request(Verb::Create, kind, "default", "").body(Body::Manifest(manifest));
     request.options.field_validation = FieldValidation::Ignore;
     cluster.call(request)
 }
@@ -64,7 +65,10 @@ fn an_object_is_defaulted_pruned_and_shown_as_its_definition_says() {
     let stored = object(put(&mut cluster, kind, "a", spec));
     let value = stored.to_value();
     assert_eq!(value["spec"], json!({"cronSpec": "* * * * *", "replicas": 1, "max": 10}));
-    assert_eq!((&value["apiVersion"], &value["kind"]), (&json!("stable.example.com/v1"), &json!("CronTab")));
+    assert_eq!(
+        (&value["apiVersion"], &value["kind"]),
+        (&json!("stable.example.com/v1"), &json!("CronTab"))
+    );
     assert_eq!(value["metadata"]["generation"], 1);
     let names: Vec<_> = columns(kind).iter().map(|column| column.name).collect();
     assert_eq!(names, ["Name", "Spec", "Replicas", "Age"]);
@@ -77,7 +81,12 @@ fn schema_violations_are_rejected_with_upstream_messages() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     assert_eq!(
-        rejection(put(&mut cluster, kind, "a", json!({"cronSpec": "* *", "replicas": 11, "color": "green"}))),
+        rejection(put(
+            &mut cluster,
+            kind,
+            "a",
+            json!({"cronSpec": "* *", "replicas": 11, "color": "green"})
+        )),
         "CronTab.stable.example.com \"a\" is invalid: [spec.color: Unsupported value: \"green\": supported values: \"red\", \
          \"blue\", spec.cronSpec: Invalid value: \"* *\": spec.cronSpec in body should match \
          '^(\\d+|\\*)(\\s+(\\d+|\\*)){4}$', spec.replicas: Invalid value: 11: spec.replicas in body should be less than or equal \
@@ -91,7 +100,12 @@ fn schema_violations_are_rejected_with_upstream_messages() {
          to complete validation]"
     );
     assert_eq!(
-        rejection(put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *", "replicas": 5, "max": 3}))),
+        rejection(put(
+            &mut cluster,
+            kind,
+            "a",
+            json!({"cronSpec": "* * * * *", "replicas": 5, "max": 3})
+        )),
         "CronTab.stable.example.com \"a\" is invalid: spec: Invalid value: replicas must not exceed max"
     );
 }
@@ -106,8 +120,11 @@ fn a_rule_may_compare_with_the_older_state() {
         rejection(cluster.call(fewer)),
         "CronTab.stable.example.com \"a\" is invalid: spec: Invalid value: max may only grow"
     );
-    let more =
-        object(cluster.call(patch(kind, PatchType::Merge, json!({"spec": {"max": 20}, "status": {"replicas": 1}}))));
+    let more = object(cluster.call(patch(
+        kind,
+        PatchType::Merge,
+        json!({"spec": {"max": 20}, "status": {"replicas": 1}}),
+    )));
     assert_eq!((more.meta().generation, more.to_value().get("status").cloned()), (Some(2), None));
     let strategic = patch(kind, PatchType::Strategic, json!({"spec": {"max": 30}}));
     assert_eq!(cluster.call(strategic).unwrap_err().code, 415);
@@ -118,10 +135,13 @@ fn status_and_scale_are_subresources() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap();
-    let status = patch(kind, PatchType::Merge, json!({"spec": {"max": 99}, "status": {"replicas": 1}}));
+    let status =
+        patch(kind, PatchType::Merge, json!({"spec": {"max": 99}, "status": {"replicas": 1}}));
     let stored = object(cluster.call(status.part(Subresource::Status))).to_value();
     assert_eq!((&stored["status"], &stored["spec"]["max"]), (&json!({"replicas": 1}), &json!(10)));
-    let scale = Standalone::request(Verb::Update, kind, "default", "a").part(Subresource::Scale).body(Body::Scale(4));
+    let scale = Standalone::request(Verb::Update, kind, "default", "a")
+        .part(Subresource::Scale)
+        .body(Body::Scale(4));
     cluster.call(scale).unwrap();
     assert_eq!(cluster.get(kind, "default", "a").unwrap().to_value()["spec"]["replicas"], 4);
 }
@@ -131,10 +151,10 @@ fn status_is_validated_separately() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap();
-    let status = patch(kind, PatchType::Merge, json!({"status": {"replicas": "two"}})).part(Subresource::Status);
+    let status = patch(kind, PatchType::Merge, json!({"status": {"replicas": "two"}}))
+        .part(Subresource::Status);
     let rejected = rejection(cluster.call(status));
-    let expected =
-        "[status.replicas: Invalid value: \"string\": replicas in body must be of type integer: \"string\", ";
+    let expected = "[status.replicas: Invalid value: \"string\": replicas in body must be of type integer: \"string\", ";
     assert!(rejected.contains(expected), "{rejected}");
 }
 
@@ -143,8 +163,11 @@ fn without_a_definition_there_is_no_such_resource() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     let name = "crontabs.stable.example.com";
-    let deleted = delete(&mut cluster, Kind::CustomResourceDefinition, name, DeleteOptions::default());
-    assert!(object(deleted).meta().finalizers.as_ref().is_some_and(|finalizers| finalizers.len() == 1));
+    let deleted =
+        delete(&mut cluster, Kind::CustomResourceDefinition, name, DeleteOptions::default());
+    assert!(
+        object(deleted).meta().finalizers.as_ref().is_some_and(|finalizers| finalizers.len() == 1)
+    );
     let rejected = put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap_err();
     assert_eq!(
         (rejected.code, rejected.message.as_str()),
@@ -168,8 +191,8 @@ fn a_definition_must_be_structural() {
     let mut cluster = cluster();
     let mut other = definition();
     other["metadata"]["name"] = json!("other");
-    other["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["max"] =
-        json!({"default": 1});
+    other["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
+        ["max"] = json!({"default": 1});
     assert_eq!(
         rejection(create(&mut cluster, other)),
         "CustomResourceDefinition.apiextensions.k8s.io \"other\" is invalid: [metadata.name: Invalid value: \"other\": must be \

@@ -4,7 +4,9 @@ use serde_json::{Value, json};
 
 use super::{bind, cluster, create, delete, deployment, object, patch, pod, rejection};
 use crate::standalone::Standalone;
-use crate::{Body, DeleteOptions, LogOptions, Options, PatchType, Payload, Propagation, Subresource, Verb};
+use crate::{
+    Body, DeleteOptions, LogOptions, Options, PatchType, Payload, Propagation, Subresource, Verb,
+};
 use podlab_engine::SimTime;
 use podlab_model::{Kind, Meta, Object};
 
@@ -16,13 +18,15 @@ fn namespace(name: &str) -> Value {
 fn namespace_is_removed_once_finalized() {
     let mut cluster = cluster();
     create(&mut cluster, namespace("team")).unwrap();
-    let gone = object(delete(&mut cluster, Kind::Namespace, "team", DeleteOptions::default())).to_value();
+    let gone =
+        object(delete(&mut cluster, Kind::Namespace, "team", DeleteOptions::default())).to_value();
     assert_eq!(
         (&gone["status"]["phase"], &gone["spec"]["finalizers"]),
         (&json!("Terminating"), &json!(["kubernetes"]))
     );
     let late = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "late"}});
-    let late = Standalone::request(Verb::Create, Kind::ConfigMap, "team", "").body(Body::Manifest(late));
+    let late =
+        Standalone::request(Verb::Create, Kind::ConfigMap, "team", "").body(Body::Manifest(late));
     let rejected = cluster.call(late).unwrap_err();
     assert_eq!(
         rejected.message,
@@ -33,7 +37,8 @@ fn namespace_is_removed_once_finalized() {
     if let Object::Namespace(namespace) = &mut finalized {
         std::sync::Arc::make_mut(namespace).spec.as_mut().unwrap().finalizers = None;
     }
-    let finalize = Standalone::request(Verb::Update, Kind::Namespace, "", "team").part(Subresource::Finalize);
+    let finalize =
+        Standalone::request(Verb::Update, Kind::Namespace, "", "team").part(Subresource::Finalize);
     cluster.call(finalize.body(Body::Object(finalized))).unwrap();
     assert!(cluster.get(Kind::Namespace, "", "team").is_none());
 }
@@ -42,7 +47,8 @@ fn namespace_is_removed_once_finalized() {
 fn a_pod_waits_for_the_account_of_a_new_namespace() {
     let mut cluster = cluster();
     create(&mut cluster, namespace("team")).unwrap();
-    let create = Standalone::request(Verb::Create, Kind::Pod, "team", "").body(Body::Manifest(pod("web")));
+    let create =
+        Standalone::request(Verb::Create, Kind::Pod, "team", "").body(Body::Manifest(pod("web")));
     assert_eq!(
         rejection(cluster.call(create.clone())),
         "pods \"web\" is forbidden: error looking up service account team/default: serviceaccount \"default\" not found"
@@ -56,11 +62,20 @@ fn a_pod_waits_for_the_account_of_a_new_namespace() {
 fn a_workload_is_scaled_without_knowing_its_kind() {
     let mut cluster = cluster();
     create(&mut cluster, deployment("web")).unwrap();
-    let scale = Standalone::request(Verb::Update, Kind::Deployment, "default", "web").part(Subresource::Scale);
-    let Payload::Scale(scaled) = cluster.call(scale.body(Body::Scale(3))).unwrap().payload else { panic!("no scale") };
-    assert_eq!((scaled.spec_replicas, scaled.status_replicas, &*scaled.selector), (3, 0, "app=web"));
+    let scale = Standalone::request(Verb::Update, Kind::Deployment, "default", "web")
+        .part(Subresource::Scale);
+    let Payload::Scale(scaled) = cluster.call(scale.body(Body::Scale(3))).unwrap().payload else {
+        panic!("no scale")
+    };
+    assert_eq!(
+        (scaled.spec_replicas, scaled.status_replicas, &*scaled.selector),
+        (3, 0, "app=web")
+    );
     let (_, cause) = cluster.trace().iter().next_back().unwrap();
-    assert_eq!((cause.verb, &*cause.object, &*cause.text), ("scale", "deployments/default/web", "replicas 1 → 3"));
+    assert_eq!(
+        (cause.verb, &*cause.object, &*cause.text),
+        ("scale", "deployments/default/web", "replicas 1 → 3")
+    );
 }
 
 #[test]
@@ -102,7 +117,9 @@ fn binding_clears_the_nominated_node() {
     let mut cluster = cluster();
     create(&mut cluster, pod("web")).unwrap();
     let nomination = json!({"status": {"nominatedNodeName": "n1"}});
-    cluster.call(patch(Kind::Pod, "web", PatchType::Merge, nomination).part(Subresource::Status)).unwrap();
+    cluster
+        .call(patch(Kind::Pod, "web", PatchType::Merge, nomination).part(Subresource::Status))
+        .unwrap();
     let pod = |cluster: &Standalone| cluster.get(Kind::Pod, "default", "web").unwrap().to_value();
     assert_eq!(pod(&cluster)["status"]["nominatedNodeName"], "n1");
     bind(&mut cluster, "web", "n2").unwrap();
@@ -114,7 +131,8 @@ fn eviction_sets_the_disruption_condition() {
     let mut cluster = cluster();
     create(&mut cluster, pod("web")).unwrap();
     bind(&mut cluster, "web", "n1").unwrap();
-    let evict = Standalone::request(Verb::Create, Kind::Pod, "default", "web").part(Subresource::Eviction);
+    let evict =
+        Standalone::request(Verb::Create, Kind::Pod, "default", "web").part(Subresource::Eviction);
     cluster.call(evict.body(Body::Delete(DeleteOptions::default()))).unwrap();
     let pod = cluster.get(Kind::Pod, "default", "web").unwrap().to_value();
     assert_eq!(pod["status"]["conditions"][1]["reason"], "EvictionByEvictionAPI");
@@ -125,17 +143,25 @@ fn eviction_sets_the_disruption_condition() {
 fn logs_come_from_the_node_of_the_pod() {
     let mut cluster = cluster();
     let mut two = pod("web");
-    two["spec"]["containers"] = json!([{"name": "a", "image": "x:1"}, {"name": "b", "image": "x:1"}]);
+    two["spec"]["containers"] =
+        json!([{"name": "a", "image": "x:1"}, {"name": "b", "image": "x:1"}]);
     create(&mut cluster, two).unwrap();
     bind(&mut cluster, "web", "n1").unwrap();
     let mut log = |name: &str, container: Option<&str>| {
         let options = LogOptions { container: container.map(Into::into), ..LogOptions::default() };
         cluster.call(
-            Standalone::request(Verb::Get, Kind::Pod, "default", name).part(Subresource::Log).body(Body::Log(options)),
+            Standalone::request(Verb::Get, Kind::Pod, "default", name)
+                .part(Subresource::Log)
+                .body(Body::Log(options)),
         )
     };
-    assert!(matches!(log("web", Some("a")).unwrap().payload, Payload::Proxy(node) if &*node == "n1"));
-    assert_eq!(rejection(log("web", None)), "a container name must be specified for pod web, choose one of: [a b]");
+    assert!(
+        matches!(log("web", Some("a")).unwrap().payload, Payload::Proxy(node) if &*node == "n1")
+    );
+    assert_eq!(
+        rejection(log("web", None)),
+        "a container name must be specified for pod web, choose one of: [a b]"
+    );
     assert_eq!(rejection(log("web", Some("c"))), "container c is not valid for pod web");
     assert_eq!(rejection(log("nobody", None)), "pods \"nobody\" not found");
 }
@@ -144,7 +170,8 @@ fn logs_come_from_the_node_of_the_pod() {
 fn a_dry_run_stores_nothing() {
     let mut cluster = cluster();
     let revision = cluster.revision();
-    let mut request = Standalone::request(Verb::Create, Kind::Pod, "default", "").body(Body::Manifest(pod("web")));
+    let mut request = Standalone::request(Verb::Create, Kind::Pod, "default", "")
+        .body(Body::Manifest(pod("web")));
     request.options = Options { dry_run: true, ..Options::default() };
     assert_eq!(object(cluster.call(request)).name(), "web");
     assert_eq!(cluster.revision(), revision);
@@ -164,7 +191,10 @@ fn a_priority_class_decides_the_priority() {
     let mut cluster = cluster();
     let mut critical = pod("critical");
     critical["spec"]["priorityClassName"] = "system-node-critical".into();
-    assert_eq!(object(create(&mut cluster, critical)).to_value()["spec"]["priority"], 2_000_001_000);
+    assert_eq!(
+        object(create(&mut cluster, critical)).to_value()["spec"]["priority"],
+        2_000_001_000
+    );
     let mut unknown = pod("unknown");
     unknown["spec"]["priorityClassName"] = "gold".into();
     assert_eq!(
@@ -184,8 +214,10 @@ fn a_collection_is_deleted_by_its_labels() {
     let mut request = Standalone::request(Verb::DeleteCollection, Kind::Pod, "default", "");
     request.options.label_selector = Some("app=x".into());
     cluster.call(request).unwrap();
-    let left: Vec<_> =
-        ["a", "b", "c"].into_iter().filter(|name| cluster.get(Kind::Pod, "default", name).is_some()).collect();
+    let left: Vec<_> = ["a", "b", "c"]
+        .into_iter()
+        .filter(|name| cluster.get(Kind::Pod, "default", name).is_some())
+        .collect();
     assert_eq!(left, ["b"]);
 }
 
@@ -224,25 +256,32 @@ fn limit_range_defaults_and_validates() {
 #[test]
 fn delete_returns_the_object_while_it_still_exists() {
     let mut cluster = cluster();
-    let held =
-        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "held", "finalizers": ["example.com/a"]}});
+    let held = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "held", "finalizers": ["example.com/a"]}});
     create(&mut cluster, held.clone()).unwrap();
     for _ in 0..2 {
         let left = object(delete(&mut cluster, Kind::ConfigMap, "held", DeleteOptions::default()));
         assert!(left.meta().deletion_timestamp.is_some());
     }
-    assert_eq!(rejection(create(&mut cluster, held)), "object is being deleted: configmaps \"held\" already exists");
+    assert_eq!(
+        rejection(create(&mut cluster, held)),
+        "object is being deleted: configmaps \"held\" already exists"
+    );
     let free = json!({"metadata": {"finalizers": null}});
     cluster.call(patch(Kind::ConfigMap, "held", PatchType::Merge, free)).unwrap();
     assert!(cluster.get(Kind::ConfigMap, "default", "held").is_none());
-    let plain =
-        object(create(&mut cluster, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "plain"}})));
+    let plain = object(create(
+        &mut cluster,
+        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "plain"}}),
+    ));
     let Payload::Status(status) =
         delete(&mut cluster, Kind::ConfigMap, "plain", DeleteOptions::default()).unwrap().payload
     else {
         panic!("a word is all that is left of it")
     };
-    assert_eq!(status.to_value()["details"], json!({"name": "plain", "kind": "configmaps", "uid": plain.meta().uid()}));
+    assert_eq!(
+        status.to_value()["details"],
+        json!({"name": "plain", "kind": "configmaps", "uid": plain.meta().uid()})
+    );
 }
 
 #[test]
@@ -259,12 +298,18 @@ fn ephemeral_containers_are_only_added() {
     let two = object(cluster.call(add("another"))).to_value();
     assert_eq!(two["spec"]["ephemeralContainers"].as_array().map(Vec::len), Some(2));
     let none = json!({"spec": {"ephemeralContainers": null}});
-    let rejected =
-        rejection(cluster.call(patch(Kind::Pod, "web", PatchType::Merge, none).part(Subresource::EphemeralContainers)));
-    assert!(rejected.contains("existing ephemeral containers \"debugger\" may not be removed"), "{rejected}");
-    let more = json!({"spec": {"containers": [{"name": "app", "resources": {"requests": {"cpu": "1"}}}]}});
-    let rejected =
-        rejection(cluster.call(patch(Kind::Pod, "web", PatchType::Strategic, more).part(Subresource::Resize)));
+    let rejected = rejection(cluster.call(
+        patch(Kind::Pod, "web", PatchType::Merge, none).part(Subresource::EphemeralContainers),
+    ));
+    assert!(
+        rejected.contains("existing ephemeral containers \"debugger\" may not be removed"),
+        "{rejected}"
+    );
+    let more =
+        json!({"spec": {"containers": [{"name": "app", "resources": {"requests": {"cpu": "1"}}}]}});
+    let rejected = rejection(
+        cluster.call(patch(Kind::Pod, "web", PatchType::Strategic, more).part(Subresource::Resize)),
+    );
     assert_eq!(
         rejected,
         "Pod \"web\" is invalid: spec: Invalid value: \"BestEffort\": Pod QOS Class may not change as a result of resizing"

@@ -37,11 +37,20 @@ fn pages_are_of_one_revision() {
     let first = list(&mut cluster, Options { limit: Some(2), ..Options::default() }).unwrap();
     assert_eq!((names(&first), first.remaining), (vec!["a", "b"], Some(1)));
     let token = first.continue_token.clone().unwrap();
-    assert_eq!(decode_token(&token), json!({"v": "meta.k8s.io/v1", "rv": revision, "start": "default/b\u{0}"}));
+    assert_eq!(
+        decode_token(&token),
+        json!({"v": "meta.k8s.io/v1", "rv": revision, "start": "default/b\u{0}"})
+    );
     create(&mut cluster, config("d")).unwrap();
-    let second =
-        list(&mut cluster, Options { limit: Some(2), continue_token: Some(token), ..Options::default() }).unwrap();
-    assert_eq!((names(&second), second.revision, second.continue_token.is_none()), (vec!["c"], revision, true));
+    let second = list(
+        &mut cluster,
+        Options { limit: Some(2), continue_token: Some(token), ..Options::default() },
+    )
+    .unwrap();
+    assert_eq!(
+        (names(&second), second.revision, second.continue_token.is_none()),
+        (vec!["c"], revision, true)
+    );
 }
 
 #[test]
@@ -55,17 +64,23 @@ fn expired_continue_token_returns_a_new_token() {
     create(&mut cluster, config("e")).unwrap();
     cluster.advance(SimTime::from_secs(901));
     let rejected =
-        list(&mut cluster, Options { continue_token: first.continue_token, ..Options::default() }).unwrap_err();
+        list(&mut cluster, Options { continue_token: first.continue_token, ..Options::default() })
+            .unwrap_err();
     assert_eq!((rejected.code, rejected.reason.as_str()), (410, "Expired"));
-    assert!(
-        rejected.message.starts_with("The provided continue parameter is too old to display a consistent list result.")
-    );
+    assert!(rejected.message.starts_with(
+        "The provided continue parameter is too old to display a consistent list result."
+    ));
     let token = rejected.to_value()["metadata"]["continue"].as_str().unwrap().to_owned();
     assert_eq!(decode_token(&token)["rv"], -1);
-    let rest = list(&mut cluster, Options { continue_token: Some(token.into()), ..Options::default() }).unwrap();
+    let rest =
+        list(&mut cluster, Options { continue_token: Some(token.into()), ..Options::default() })
+            .unwrap();
     assert_eq!(names(&rest), ["b", "c", "d", "e"]);
-    let exactly =
-        Options { resource_version: Some(1), resource_version_match: Some(VersionMatch::Exact), ..Options::default() };
+    let exactly = Options {
+        resource_version: Some(1),
+        resource_version_match: Some(VersionMatch::Exact),
+        ..Options::default()
+    };
     let rejected = list(&mut cluster, exactly).unwrap_err();
     assert_eq!(rejected.message, "The resourceVersion for the provided list is too old.");
     let mut watch = Standalone::request(Verb::Watch, Kind::ConfigMap, "default", "");
@@ -103,7 +118,11 @@ fn options_that_do_not_fit_together_are_refused_word_for_word() {
          resourceVersion is provided"
     );
     assert_eq!(
-        error_for(Options { resource_version_match: exact, resource_version: Some(0), ..Options::default() }),
+        error_for(Options {
+            resource_version_match: exact,
+            resource_version: Some(0),
+            ..Options::default()
+        }),
         "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden: resourceVersionMatch \"exact\" is \
          forbidden for resourceVersion \"0\""
     );
@@ -115,10 +134,18 @@ fn options_that_do_not_fit_together_are_refused_word_for_word() {
         error_for(Options { continue_token: Some("%".into()), ..Options::default() }),
         "invalid continue token: continue key is not valid: illegal base64 data at input byte 0"
     );
-    let ahead = list(&mut cluster, Options { resource_version: Some(9_999), ..Options::default() }).unwrap_err();
-    assert!(ahead.message.starts_with("Timeout: Too large resource version: 9999, current: "), "{}", ahead.message);
+    let ahead = list(&mut cluster, Options { resource_version: Some(9_999), ..Options::default() })
+        .unwrap_err();
+    assert!(
+        ahead.message.starts_with("Timeout: Too large resource version: 9999, current: "),
+        "{}",
+        ahead.message
+    );
     let details = ahead.details.unwrap();
-    assert_eq!((details.retry_after_seconds, &*details.causes[0].reason), (Some(1), "ResourceVersionTooLarge"));
+    assert_eq!(
+        (details.retry_after_seconds, &*details.causes[0].reason),
+        (Some(1), "ResourceVersionTooLarge")
+    );
 }
 
 #[test]
@@ -153,7 +180,10 @@ fn create_on_update_depends_on_the_kind() {
         let name = manifest["metadata"]["name"].as_str().unwrap().to_owned();
         Standalone::request(Verb::Update, kind, "default", &name).body(Body::Manifest(manifest))
     };
-    assert_eq!(rejection(cluster.call(put(Kind::ConfigMap, config("x")))), "configmaps \"x\" not found");
+    assert_eq!(
+        rejection(cluster.call(put(Kind::ConfigMap, config("x")))),
+        "configmaps \"x\" not found"
+    );
     let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "x"}, "spec": {}});
     assert!(cluster.call(put(Kind::Lease, lease)).is_ok());
 }
@@ -174,7 +204,8 @@ fn an_eviction_is_charged_to_the_budget() {
         "spec": {"minAvailable": 1, "selector": {"matchLabels": {"app": "web"}}}});
     create(&mut cluster, budget).unwrap();
     let mut evict = |name: &str| {
-        let request = Standalone::request(Verb::Create, Kind::Pod, "default", name).part(Subresource::Eviction);
+        let request = Standalone::request(Verb::Create, Kind::Pod, "default", name)
+            .part(Subresource::Eviction);
         cluster.call(request.body(Body::Delete(DeleteOptions::default())))
     };
     let rejected = evict("one").unwrap_err();
@@ -183,14 +214,19 @@ fn an_eviction_is_charged_to_the_budget() {
         (429, "Cannot evict pod as it would violate the pod's disruption budget.")
     );
     let details = rejected.details.unwrap();
-    assert_eq!(details.causes[0].message, "The disruption budget web is still being processed by the server.");
+    assert_eq!(
+        details.causes[0].message,
+        "The disruption budget web is still being processed by the server."
+    );
     assert_eq!(details.retry_after_seconds, Some(10));
     let status = json!({"status": {"observedGeneration": 1, "disruptionsAllowed": 1, "currentHealthy": 2, "desiredHealthy": 1,
         "expectedPods": 2}});
-    let request = patch(Kind::PodDisruptionBudget, "web", PatchType::Merge, status).part(Subresource::Status);
+    let request =
+        patch(Kind::PodDisruptionBudget, "web", PatchType::Merge, status).part(Subresource::Status);
     cluster.call(request).unwrap();
     let mut evict = |name: &str| {
-        let request = Standalone::request(Verb::Create, Kind::Pod, "default", name).part(Subresource::Eviction);
+        let request = Standalone::request(Verb::Create, Kind::Pod, "default", name)
+            .part(Subresource::Eviction);
         cluster.call(request.body(Body::Delete(DeleteOptions::default())))
     };
     evict("one").unwrap();
@@ -207,16 +243,16 @@ fn an_eviction_is_charged_to_the_budget() {
 fn dry_run_changes_nothing_but_detects_existing_objects() {
     let mut cluster = cluster_with_three_config_maps();
     let dry = |name: &str| {
-        let mut request =
-            Standalone::request(Verb::Create, Kind::ConfigMap, "default", "").body(Body::Manifest(config(name)));
+        let mut request = Standalone::request(Verb::Create, Kind::ConfigMap, "default", "")
+            .body(Body::Manifest(config(name)));
         request.options.dry_run = true;
         request
     };
     assert!(cluster.call(dry("new")).is_ok());
     assert!(cluster.get(Kind::ConfigMap, "default", "new").is_none());
     assert_eq!(rejection(cluster.call(dry("a"))), "configmaps \"a\" already exists");
-    let mut gone =
-        Standalone::request(Verb::Delete, Kind::ConfigMap, "default", "a").body(Body::Delete(DeleteOptions::default()));
+    let mut gone = Standalone::request(Verb::Delete, Kind::ConfigMap, "default", "a")
+        .body(Body::Delete(DeleteOptions::default()));
     gone.options.dry_run = true;
     assert!(cluster.call(gone).is_ok());
     assert!(cluster.get(Kind::ConfigMap, "default", "a").is_some());

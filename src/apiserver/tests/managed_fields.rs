@@ -9,11 +9,21 @@ fn managers(object: &Object) -> String {
     let value = object.to_value();
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let line = |one: &Value| {
-        let columns =
-            [text(&one["manager"]), text(&one["operation"]), text(&one["subresource"]), one["fieldsV1"].to_string()];
+        let columns = [
+            text(&one["manager"]),
+            text(&one["operation"]),
+            text(&one["subresource"]),
+            one["fieldsV1"].to_string(),
+        ];
         columns.join(" ")
     };
-    value["metadata"]["managedFields"].as_array().into_iter().flatten().map(line).collect::<Vec<_>>().join("\n")
+    value["metadata"]["managedFields"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(line)
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 fn get_with_managers(cluster: &mut Standalone, kind: Kind, name: &str) -> Object {
@@ -28,7 +38,11 @@ fn send(cluster: &mut Standalone, mut request: Request, manager: &str) -> Outcom
 }
 
 fn apply_request(manifest: &Value) -> Request {
-    let kind = Kind::from_gvk(manifest["apiVersion"].as_str().unwrap(), manifest["kind"].as_str().unwrap()).unwrap();
+    let kind = Kind::from_gvk(
+        manifest["apiVersion"].as_str().unwrap(),
+        manifest["kind"].as_str().unwrap(),
+    )
+    .unwrap();
     patch(kind, manifest["metadata"]["name"].as_str().unwrap(), PatchType::Apply, manifest.clone())
 }
 
@@ -55,8 +69,8 @@ fn config(data: Value) -> Value {
 #[test]
 fn creator_owns_submitted_and_defaulted_fields() {
     let mut cluster = cluster();
-    let request =
-        Standalone::request(Verb::Create, Kind::Deployment, "default", "").body(Body::Manifest(deployment("web")));
+    let request = Standalone::request(Verb::Create, Kind::Deployment, "default", "")
+        .body(Body::Manifest(deployment("web")));
     send(&mut cluster, request, "kubectl-create").unwrap();
     let web = get_with_managers(&mut cluster, Kind::Deployment, "web");
     let fields = &web.to_value()["metadata"]["managedFields"][0]["fieldsV1"];
@@ -71,14 +85,18 @@ fn creator_owns_submitted_and_defaulted_fields() {
                 "f:terminationGracePeriodSeconds": {}}}}})
     );
     let entry = &web.to_value()["metadata"]["managedFields"][0];
-    assert_eq!((&entry["apiVersion"], &entry["fieldsType"]), (&json!("apps/v1"), &json!("FieldsV1")));
+    assert_eq!(
+        (&entry["apiVersion"], &entry["fieldsType"]),
+        (&json!("apps/v1"), &json!("FieldsV1"))
+    );
     assert_eq!(entry["time"], "2026-01-05T08:00:00Z");
 }
 
 #[test]
 fn a_pod_is_managed_by_its_creator_and_its_kubelet() {
     let mut cluster = cluster();
-    let request = Standalone::request(Verb::Create, Kind::Pod, "default", "").body(Body::Manifest(pod("web")));
+    let request = Standalone::request(Verb::Create, Kind::Pod, "default", "")
+        .body(Body::Manifest(pod("web")));
     send(&mut cluster, request, "kubectl-run").unwrap();
     bind(&mut cluster, "web", "n1").unwrap();
     for phase in ["Pending", "Running"] {
@@ -90,7 +108,8 @@ fn a_pod_is_managed_by_its_creator_and_its_kubelet() {
             let ip = podlab_model::core::PodIP { ip: "10.244.1.2".into() };
             status.pod_ips = Some(vec![ip]);
         }
-        let request = Standalone::request(Verb::Patch, Kind::Pod, "default", "web").part(Subresource::Status);
+        let request =
+            Standalone::request(Verb::Patch, Kind::Pod, "default", "web").part(Subresource::Status);
         send(&mut cluster, request.body(Body::StatusOf(next)), "kubelet").unwrap();
     }
     insta::assert_snapshot!(managers(&get_with_managers(&mut cluster, Kind::Pod, "web")), @r#"
@@ -116,8 +135,7 @@ fn two_managers_who_want_the_same_field_are_in_conflict() {
         (&*first.reason, &*first.message, &*first.field),
         ("FieldManagerConflict", "conflict with \"team-a\"", ".spec.replicas")
     );
-    let part =
-        json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shared"}, "spec": {"replicas": 3}});
+    let part = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shared"}, "spec": {"replicas": 3}});
     force(&mut cluster, &part, "team-c").unwrap();
     insta::assert_snapshot!(managers(&get_with_managers(&mut cluster, Kind::Deployment, "shared")), @r#"
     team-a Apply  {"f:spec":{"f:selector":{},"f:template":{"f:metadata":{"f:labels":{"f:app":{}}},"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:image":{},"f:name":{}}}}}}}
@@ -130,16 +148,16 @@ fn two_managers_who_want_the_same_field_are_in_conflict() {
 #[test]
 fn scaling_takes_ownership_of_replicas() {
     let mut cluster = cluster();
-    let request =
-        Standalone::request(Verb::Create, Kind::Deployment, "default", "").body(Body::Manifest(shared(1, "nginx")));
+    let request = Standalone::request(Verb::Create, Kind::Deployment, "default", "")
+        .body(Body::Manifest(shared(1, "nginx")));
     send(&mut cluster, request, "kubectl-client-side-apply").unwrap();
-    let part =
-        json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shared"}, "spec": {"replicas": 3}});
+    let part = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "shared"}, "spec": {"replicas": 3}});
     assert_eq!(
         rejection(apply(&mut cluster, &part, "me")),
         "Apply failed with 1 conflict: conflict with \"kubectl-client-side-apply\" using apps/v1: .spec.replicas"
     );
-    let scale = Standalone::request(Verb::Update, Kind::Deployment, "default", "shared").part(Subresource::Scale);
+    let scale = Standalone::request(Verb::Update, Kind::Deployment, "default", "shared")
+        .part(Subresource::Scale);
     send(&mut cluster, scale.body(Body::Scale(2)), "kubectl").unwrap();
     assert_eq!(
         rejection(apply(&mut cluster, &part, "me")),
@@ -173,8 +191,10 @@ fn client_side_apply_hands_over_to_server_side_apply() {
     let mut cluster = cluster();
     let mut manifest = config(json!({"a": "1"}));
     let last = r#"{"apiVersion":"v1","data":{"a":"1"},"kind":"ConfigMap","metadata":{"annotations":{},"name":"conf","namespace":"default"}}"#;
-    manifest["metadata"]["annotations"] = json!({"kubectl.kubernetes.io/last-applied-configuration": last});
-    let request = Standalone::request(Verb::Create, Kind::ConfigMap, "default", "").body(Body::Manifest(manifest));
+    manifest["metadata"]["annotations"] =
+        json!({"kubectl.kubernetes.io/last-applied-configuration": last});
+    let request = Standalone::request(Verb::Create, Kind::ConfigMap, "default", "")
+        .body(Body::Manifest(manifest));
     send(&mut cluster, request, "kubectl-client-side-apply").unwrap();
     // As kubectl's migration of ownership does it.
     let before = get_with_managers(&mut cluster, Kind::ConfigMap, "conf").to_value();
@@ -183,7 +203,8 @@ fn client_side_apply_hands_over_to_server_side_apply() {
     entries[0]["operation"] = "Apply".into();
     let operations = json!([{"op": "replace", "path": "/metadata/managedFields", "value": entries},
         {"op": "replace", "path": "/metadata/resourceVersion", "value": before["metadata"]["resourceVersion"]}]);
-    send(&mut cluster, patch(Kind::ConfigMap, "conf", PatchType::Json, operations), "kubectl").unwrap();
+    send(&mut cluster, patch(Kind::ConfigMap, "conf", PatchType::Json, operations), "kubectl")
+        .unwrap();
     let taken = get_with_managers(&mut cluster, Kind::ConfigMap, "conf");
     assert!(managers(&taken).starts_with("kubectl Apply "), "{}", managers(&taken));
     let changed = object(apply(&mut cluster, &config(json!({"b": "2"})), "kubectl")).to_value();
@@ -195,13 +216,19 @@ fn kubectl_takes_over_without_conflict_what_its_client_side_apply_wrote() {
     let mut cluster = cluster();
     let mut manifest = config(json!({"a": "1"}));
     let last = r#"{"apiVersion":"v1","data":{"a":"1"},"kind":"ConfigMap","metadata":{"annotations":{},"name":"conf","namespace":"default"}}"#;
-    manifest["metadata"]["annotations"] = json!({"kubectl.kubernetes.io/last-applied-configuration": last});
-    let request = Standalone::request(Verb::Create, Kind::ConfigMap, "default", "").body(Body::Manifest(manifest));
+    manifest["metadata"]["annotations"] =
+        json!({"kubectl.kubernetes.io/last-applied-configuration": last});
+    let request = Standalone::request(Verb::Create, Kind::ConfigMap, "default", "")
+        .body(Body::Manifest(manifest));
     send(&mut cluster, request, "kubectl-client-side-apply").unwrap();
-    assert!(rejection(apply(&mut cluster, &config(json!({"a": "2"})), "other")).contains("kubectl-client-side-apply"));
+    assert!(
+        rejection(apply(&mut cluster, &config(json!({"a": "2"})), "other"))
+            .contains("kubectl-client-side-apply")
+    );
     let changed = object(apply(&mut cluster, &config(json!({"a": "2"})), "kubectl")).to_value();
     assert_eq!(changed["data"]["a"], "2");
-    let annotation = &changed["metadata"]["annotations"]["kubectl.kubernetes.io/last-applied-configuration"];
+    let annotation =
+        &changed["metadata"]["annotations"]["kubectl.kubernetes.io/last-applied-configuration"];
     assert!(annotation.as_str().unwrap().contains("\"a\":\"2\""), "{annotation}");
 }
 
@@ -210,7 +237,8 @@ fn managed_fields_can_be_forgotten_and_are_kept_when_left_out() {
     let mut cluster = cluster();
     apply(&mut cluster, &config(json!({"a": "1"})), "one").unwrap();
     let labelled = json!({"metadata": {"labels": {"x": "y"}}});
-    send(&mut cluster, patch(Kind::ConfigMap, "conf", PatchType::Merge, labelled), "kubectl-label").unwrap();
+    send(&mut cluster, patch(Kind::ConfigMap, "conf", PatchType::Merge, labelled), "kubectl-label")
+        .unwrap();
     insta::assert_snapshot!(managers(&get_with_managers(&mut cluster, Kind::ConfigMap, "conf")), @r#"
     one Apply  {"f:data":{"f:a":{}}}
     kubectl-label Update  {"f:metadata":{"f:labels":{".":{},"f:x":{}}}}
@@ -232,7 +260,12 @@ fn the_oldest_of_many_updaters_become_one() {
     for index in 0..12 {
         let data = json!({"data": {format!("k{index}"): "v"}});
         cluster.advance(SimTime::from_secs(index + 1));
-        send(&mut cluster, patch(Kind::ConfigMap, "conf", PatchType::Merge, data), &format!("m{index}")).unwrap();
+        send(
+            &mut cluster,
+            patch(Kind::ConfigMap, "conf", PatchType::Merge, data),
+            &format!("m{index}"),
+        )
+        .unwrap();
     }
     let text = managers(&get_with_managers(&mut cluster, Kind::ConfigMap, "conf"));
     assert_eq!(text.lines().count(), 10);
@@ -266,7 +299,10 @@ fn what_cannot_be_applied_is_refused_word_for_word() {
     );
     let mut managed = config(json!({}));
     managed["metadata"]["managedFields"] = json!([]);
-    assert_eq!(rejection(apply(&mut cluster, &managed, "me")), "metadata.managedFields must be nil");
+    assert_eq!(
+        rejection(apply(&mut cluster, &managed, "me")),
+        "metadata.managedFields must be nil"
+    );
     let mut forced = patch(Kind::ConfigMap, "conf", PatchType::Merge, json!({}));
     forced.options.force = true;
     assert_eq!(
@@ -283,7 +319,9 @@ fn omitted_field_reverts_to_its_default() {
         value["spec"]["template"]["spec"]["containers"][0]["ports"] = json!([port]);
         value
     };
-    let made = apply(&mut cluster, &with_port(json!({"containerPort": 80, "protocol": "TCP"})), "a").unwrap();
+    let made =
+        apply(&mut cluster, &with_port(json!({"containerPort": 80, "protocol": "TCP"})), "a")
+            .unwrap();
     assert!(made.is_new);
     let again = apply(&mut cluster, &with_port(json!({"containerPort": 80})), "a").unwrap();
     assert!(!again.is_new);
@@ -296,22 +334,30 @@ fn applying_a_scale_detects_conflicts() {
     let mut cluster = cluster();
     apply(&mut cluster, &shared(1, "nginx"), "a").unwrap();
     let scale = json!({"apiVersion": "autoscaling/v1", "kind": "Scale", "metadata": {"name": "shared"}, "spec": {"replicas": 4}});
-    let request = || patch(Kind::Deployment, "shared", PatchType::Apply, scale.clone()).part(Subresource::Scale);
+    let request = || {
+        patch(Kind::Deployment, "shared", PatchType::Apply, scale.clone()).part(Subresource::Scale)
+    };
     let rejected = rejection(send(&mut cluster, request(), "scaler"));
     insta::assert_snapshot!(rejected, @r#"Apply failed with 1 conflict: conflict with "a": .spec.replicas"#);
     let mut forced = request();
     forced.options.force = true;
-    let Payload::Scale(scale) = send(&mut cluster, forced, "scaler").unwrap().payload else { panic!("no scale") };
+    let Payload::Scale(scale) = send(&mut cluster, forced, "scaler").unwrap().payload else {
+        panic!("no scale")
+    };
     assert_eq!(scale.spec_replicas, 4);
     let managers = managers(&get_with_managers(&mut cluster, Kind::Deployment, "shared"));
     assert!(managers.contains("scaler Apply scale {\"f:spec\":{\"f:replicas\":{}}}"), "{managers}");
     let merged = json!([{"op": "replace", "path": "/spec/replicas", "value": 2}]);
-    let request = patch(Kind::Deployment, "shared", PatchType::Json, merged).part(Subresource::Scale);
-    let Payload::Scale(scale) = send(&mut cluster, request, "b").unwrap().payload else { panic!("no scale") };
+    let request =
+        patch(Kind::Deployment, "shared", PatchType::Json, merged).part(Subresource::Scale);
+    let Payload::Scale(scale) = send(&mut cluster, request, "b").unwrap().payload else {
+        panic!("no scale")
+    };
     assert_eq!(scale.spec_replicas, 2);
     let rejected = rejection(send(
         &mut cluster,
-        self::patch(Kind::Deployment, "shared", PatchType::Apply, scale.to_value()).part(Subresource::Scale),
+        self::patch(Kind::Deployment, "shared", PatchType::Apply, scale.to_value())
+            .part(Subresource::Scale),
         "",
     ));
     assert!(rejected.contains("fieldManager: Required value"), "{rejected}");

@@ -15,7 +15,9 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::standalone::Standalone;
-use super::{Body, DeleteOptions, FieldValidation, Outcome, Payload, Subresource, Verb, WatchEventKind};
+use super::{
+    Body, DeleteOptions, FieldValidation, Outcome, Payload, Subresource, Verb, WatchEventKind,
+};
 use super::{PatchType, Request};
 use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
@@ -25,9 +27,14 @@ fn cluster() -> Standalone {
 }
 
 fn create(cluster: &mut Standalone, manifest: Value) -> Outcome {
-    let kind = Kind::from_gvk(manifest["apiVersion"].as_str().unwrap(), manifest["kind"].as_str().unwrap()).unwrap();
+    let kind = Kind::from_gvk(
+        manifest["apiVersion"].as_str().unwrap(),
+        manifest["kind"].as_str().unwrap(),
+    )
+    .unwrap();
     let namespace = if kind.is_namespaced() { "default" } else { "" };
-    let mut request = Standalone::request(Verb::Create, kind, namespace, "").body(Body::Manifest(manifest));
+    let mut request =
+        Standalone::request(Verb::Create, kind, namespace, "").body(Body::Manifest(manifest));
     request.options.field_validation = FieldValidation::Strict;
     cluster.call(request)
 }
@@ -56,13 +63,15 @@ fn patch(kind: Kind, name: &str, type_: PatchType, patch: Value) -> Request {
 }
 
 fn bind(cluster: &mut Standalone, name: &str, node: &str) -> Outcome {
-    let request = Standalone::request(Verb::Create, Kind::Pod, "default", name).part(Subresource::Binding);
+    let request =
+        Standalone::request(Verb::Create, Kind::Pod, "default", name).part(Subresource::Binding);
     cluster.call(request.body(Body::Binding(node.into())))
 }
 
 fn delete(cluster: &mut Standalone, kind: Kind, name: &str, options: DeleteOptions) -> Outcome {
     let namespace = if kind.is_namespaced() { "default" } else { "" };
-    cluster.call(Standalone::request(Verb::Delete, kind, namespace, name).body(Body::Delete(options)))
+    cluster
+        .call(Standalone::request(Verb::Delete, kind, namespace, name).body(Body::Delete(options)))
 }
 
 #[test]
@@ -70,7 +79,10 @@ fn a_pod_gets_its_defaults() {
     let mut cluster = cluster();
     let pod = object(create(&mut cluster, pod("web"))).to_value();
     assert_eq!(pod["spec"]["tolerations"].as_array().unwrap().len(), 2);
-    assert_eq!(pod["spec"]["volumes"][0]["projected"]["sources"][0]["serviceAccountToken"]["expirationSeconds"], 3607);
+    assert_eq!(
+        pod["spec"]["volumes"][0]["projected"]["sources"][0]["serviceAccountToken"]["expirationSeconds"],
+        3607
+    );
     assert_eq!(pod["spec"]["containers"][0]["imagePullPolicy"], "IfNotPresent");
     assert_eq!(pod["spec"]["terminationGracePeriodSeconds"], 30);
     assert_eq!(pod["spec"]["preemptionPolicy"], "PreemptLowerPriority");
@@ -94,12 +106,16 @@ fn a_pod_lives_from_creation_to_deletion() {
         "Operation cannot be fulfilled on pods/binding \"web\": pod web is already assigned to node \"n1\""
     );
     let actual = cluster.take_watched();
-    assert_eq!((actual.len(), actual[0].0, actual[0].1[0].kind), (1, call_id, WatchEventKind::Added));
+    assert_eq!(
+        (actual.len(), actual[0].0, actual[0].1[0].kind),
+        (1, call_id, WatchEventKind::Added)
+    );
     let mut running = cluster.get(Kind::Pod, "default", "web").unwrap();
     if let Object::Pod(pod) = &mut running {
         Arc::make_mut(pod).status_mut().phase = Some("Running".into());
     }
-    let status = Standalone::request(Verb::Patch, Kind::Pod, "default", "web").part(Subresource::Status);
+    let status =
+        Standalone::request(Verb::Patch, Kind::Pod, "default", "web").part(Subresource::Status);
     let response = object(cluster.call(status.body(Body::StatusOf(running)))).to_value();
     assert_eq!(response["status"]["phase"], "Running");
     assert_eq!(response["status"]["conditions"][0]["type"], "PodScheduled");
@@ -111,7 +127,10 @@ fn a_pod_lives_from_creation_to_deletion() {
     delete(&mut cluster, Kind::Pod, "web", now).unwrap();
     assert!(cluster.get(Kind::Pod, "default", "web").is_none());
     let kinds: Vec<_> = cluster.take_watched().iter().map(|(_, events)| events[0].kind).collect();
-    assert_eq!(kinds, [WatchEventKind::Modified, WatchEventKind::Modified, WatchEventKind::Deleted]);
+    assert_eq!(
+        kinds,
+        [WatchEventKind::Modified, WatchEventKind::Modified, WatchEventKind::Deleted]
+    );
     let verbs: Vec<_> = cluster.trace().iter().map(|(_, cause)| cause.verb).rev().take(4).collect();
     assert_eq!(verbs, ["delete", "delete", "patch status", "bind"]);
 }
@@ -125,12 +144,16 @@ fn invalid_pods_are_refused_word_for_word() {
         "Pod \"Bad_Name\" is invalid: metadata.name: Invalid value: \"Bad_Name\": a lowercase RFC 1123 subdomain must"
     ));
     let empty = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "empty"}, "spec": {"containers": []}});
-    assert_eq!(rejection(create(&mut cluster, empty)), "Pod \"empty\" is invalid: spec.containers: Required value");
+    assert_eq!(
+        rejection(create(&mut cluster, empty)),
+        "Pod \"empty\" is invalid: spec.containers: Required value"
+    );
     let many = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "many"}, "spec": {"restartPolicy": "Sometimes", "containers": [
         {"name": "app", "image": ""},
         {"name": "app", "image": "nginx:1.27", "imagePullPolicy": "Never2", "ports": [{"containerPort": 70000}, {"containerPort": 80, "protocol": "HTTP"}]}]}});
     let causes = create(&mut cluster, many).unwrap_err().details.unwrap().causes;
-    let actual: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> =
+        causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
         actual,
         [
@@ -145,7 +168,8 @@ fn invalid_pods_are_refused_word_for_word() {
     let resources = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "qty"}, "spec": {"containers": [
         {"name": "app", "image": "nginx:1.27", "resources": {"requests": {"cpu": 2}, "limits": {"cpu": 1, "memory": -1}}}]}});
     let causes = create(&mut cluster, resources).unwrap_err().details.unwrap().causes;
-    let actual: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> =
+        causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
         actual,
         [
@@ -158,7 +182,8 @@ fn invalid_pods_are_refused_word_for_word() {
         "volumes": [{"name": "a"}, {"name": "a", "emptyDir": {}}],
         "containers": [{"name": "app", "image": "nginx:1.27", "volumeMounts": [{"name": "b", "mountPath": ""}]}]}});
     let causes = create(&mut cluster, volumes).unwrap_err().details.unwrap().causes;
-    let actual: Vec<_> = causes.iter().skip(1).map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> =
+        causes.iter().skip(1).map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
         actual,
         [
@@ -203,17 +228,22 @@ fn names_and_revisions_must_agree() {
     assert_eq!(rejection(cluster.call(get("nobody"))), "pods \"nobody\" not found");
     let mut stale = created.clone();
     stale.meta_mut().resource_version = Some("1".into());
-    let update = Standalone::request(Verb::Update, Kind::ConfigMap, "default", "one").body(Body::Object(stale));
+    let update = Standalone::request(Verb::Update, Kind::ConfigMap, "default", "one")
+        .body(Body::Object(stale));
     assert_eq!(
         rejection(cluster.call(update)),
         "Operation cannot be fulfilled on configmaps \"one\": the object has been modified; please apply your changes to the latest version and try again"
     );
-    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}});
+    let namespace =
+        json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}});
     assert_eq!(rejection(create(&mut cluster, namespace)), "namespaces \"default\" already exists");
     let system = delete(&mut cluster, Kind::Namespace, "kube-system", DeleteOptions::default());
-    assert_eq!(rejection(system), "namespaces \"kube-system\" is forbidden: this namespace may not be deleted");
-    let elsewhere =
-        Standalone::request(Verb::Create, Kind::Pod, "no-such-namespace", "").body(Body::Manifest(pod("x")));
+    assert_eq!(
+        rejection(system),
+        "namespaces \"kube-system\" is forbidden: this namespace may not be deleted"
+    );
+    let elsewhere = Standalone::request(Verb::Create, Kind::Pod, "no-such-namespace", "")
+        .body(Body::Manifest(pod("x")));
     assert_eq!(rejection(cluster.call(elsewhere)), "namespaces \"no-such-namespace\" not found");
 }
 
@@ -222,7 +252,8 @@ fn patches_of_every_kind() {
     let mut cluster = cluster();
     create(&mut cluster, deployment("web")).unwrap();
     let side = json!({"spec": {"template": {"spec": {"containers": [{"name": "side", "image": "busybox:1.36"}]}}}});
-    let patched = object(cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, side))).to_value();
+    let patched =
+        object(cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, side))).to_value();
     let names = |value: &Value| -> Vec<String> {
         let all = value["spec"]["template"]["spec"]["containers"].as_array().unwrap();
         all.iter().map(|one| one["name"].as_str().unwrap().to_owned()).collect()
@@ -239,22 +270,28 @@ fn patches_of_every_kind() {
     cluster.call(patch(Kind::Deployment, "web", PatchType::Merge, same)).unwrap();
     assert_eq!(cluster.revision(), revision);
     let two = json!({"spec": {"replicas": "two"}});
-    let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, two)).unwrap_err();
+    let rejected =
+        cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, two)).unwrap_err();
     assert_eq!(
         rejected.details.unwrap().causes[0].message,
         "Invalid value: \"map[spec:map[replicas:two]]\": unrecognized type: int32"
     );
     let conversions = [
-        (json!({"spec": {"template": {"spec": {"volumes": {"name": "data"}}}}}), "cannot restore slice from map"),
+        (
+            json!({"spec": {"template": {"spec": {"volumes": {"name": "data"}}}}}),
+            "cannot restore slice from map",
+        ),
         (json!({"metadata": {"labels": "web"}}), "cannot restore map from string"),
         (json!({"spec": {"template": "nginx"}}), "cannot restore struct from: string"),
     ];
     for (wrong, expected) in conversions {
-        let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, wrong)).unwrap_err();
+        let rejected =
+            cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, wrong)).unwrap_err();
         assert!(rejected.message.ends_with(expected), "{}", rejected.message);
     }
     let selector = json!({"spec": {"selector": {"matchLabels": {"app": "other"}}}});
-    let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, selector)).unwrap_err();
+    let rejected =
+        cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, selector)).unwrap_err();
     assert_eq!(
         rejected.message,
         "Deployment.apps \"web\" is invalid: [spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: `selector` does not match template `labels`, spec.selector: Invalid value: {\"matchLabels\":{\"app\":\"other\"}}: field is immutable]"
@@ -294,7 +331,8 @@ fn quota_is_charged_on_admission() {
         let hard = quota.spec.as_ref().unwrap().hard.clone();
         quota.status = Some(podlab_model::core::ResourceQuotaStatus { hard, used: None });
     }
-    let status = Standalone::request(Verb::Update, Kind::ResourceQuota, "default", "compute").part(Subresource::Status);
+    let status = Standalone::request(Verb::Update, Kind::ResourceQuota, "default", "compute")
+        .part(Subresource::Status);
     cluster.call(status.body(Body::Object(counted))).unwrap();
     assert_eq!(
         rejection(create(&mut cluster, pod("bare"))),
@@ -306,7 +344,9 @@ fn quota_is_charged_on_admission() {
         pod
     };
     create(&mut cluster, pod_requesting("fits", "600m")).unwrap();
-    let used = cluster.get(Kind::ResourceQuota, "default", "compute").unwrap().to_value()["status"]["used"].clone();
+    let used = cluster.get(Kind::ResourceQuota, "default", "compute").unwrap().to_value()["status"]
+        ["used"]
+        .clone();
     assert_eq!(used, json!({"pods": "1", "requests.cpu": "600m"}));
     assert_eq!(
         rejection(create(&mut cluster, pod_requesting("over", "500m"))),
@@ -321,7 +361,8 @@ fn services_get_addresses_and_ports() {
         json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": {"type": "NodePort", "selector": {"app": name},
             "ports": [port]}})
     };
-    let one = object(create(&mut cluster, service("one", json!({"port": 80, "nodePort": 30080})))).to_value();
+    let one = object(create(&mut cluster, service("one", json!({"port": 80, "nodePort": 30080}))))
+        .to_value();
     assert!(one["spec"]["clusterIP"].as_str().unwrap().starts_with("10."));
     assert_eq!(
         rejection(create(&mut cluster, service("two", json!({"port": 80, "nodePort": 30080})))),
@@ -347,7 +388,9 @@ fn lists_come_in_pages() {
     }
     let mut request = Standalone::request(Verb::List, Kind::Pod, "default", "");
     request.options.limit = Some(2);
-    let Payload::List(first) = cluster.call(request.clone()).unwrap().payload else { panic!("no list") };
+    let Payload::List(first) = cluster.call(request.clone()).unwrap().payload else {
+        panic!("no list")
+    };
     assert_eq!((first.items.len(), first.remaining), (2, Some(1)));
     create(&mut cluster, pod("d")).unwrap();
     request.options.continue_token = first.continue_token;
@@ -378,7 +421,8 @@ fn forbidden_pod_update_reports_a_diff() {
          \"DNSPolicy\": \"ClusterFirst\",\n  \"NodeSelector\": null,\n"
     );
     let command = json!({"spec": {"containers": [{"name": "app", "command": ["sleep"]}]}});
-    let rejected = rejection(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, command)));
+    let rejected =
+        rejection(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, command)));
     assert_eq!(
         difference(&rejected),
         "@@ -93,7 +93,9 @@\n   {\n    \"Name\": \"app\",\n    \"Image\": \"nginx:1.27\",\n-   \"Command\": null,\n\

@@ -6,7 +6,8 @@ use podlab_model::pod_event::{Api, PodEvent, Report, Text, event_name};
 use super::*;
 use crate::pack_queue::KEYS_MIN;
 
-/// The answers to the creation and to a patch of the count, and what a watch gets; with `managedFields`.
+/// The answers to the creation and to a patch of the count, and what a watch gets; with
+/// `managedFields`.
 fn outcomes(mut cluster: Standalone, name: &str, body: Body) -> Vec<String> {
     let request = |verb, name| {
         let mut request = Standalone::request(verb, Kind::Event, "default", name);
@@ -19,11 +20,16 @@ fn outcomes(mut cluster: Standalone, name: &str, body: Body) -> Vec<String> {
     let count = Body::Patch(PatchType::Strategic, json!({"count": 2}));
     let requests = [request(Verb::Create, name).body(body), request(Verb::Patch, name).body(count)];
     let answer = |outcome: Outcome| {
-        outcome.map_or_else(|status| status.message, |it| it.object().unwrap().to_value().to_string())
+        outcome
+            .map_or_else(|status| status.message, |it| it.object().unwrap().to_value().to_string())
     };
     let mut outcomes = Vec::from(requests.map(|request| answer(cluster.call(request))));
     outcomes.extend(
-        cluster.take_watched().iter().flat_map(|(_, events)| events).map(|it| it.object.to_value().to_string()),
+        cluster
+            .take_watched()
+            .iter()
+            .flat_map(|(_, events)| events)
+            .map(|it| it.object.to_value().to_string()),
     );
     outcomes.push(format!("{:?} {:?}", cluster.store().backend(), cluster.trace().iter().last()));
     outcomes
@@ -32,7 +38,8 @@ fn outcomes(mut cluster: Standalone, name: &str, body: Body) -> Vec<String> {
 #[test]
 fn both_forms_are_stored_and_refused_alike() {
     let mut cluster = cluster();
-    let pods = ["web".to_owned(), "x".repeat(250)].map(|name| object(create(&mut cluster, pod(&name))));
+    let pods =
+        ["web".to_owned(), "x".repeat(250)].map(|name| object(create(&mut cluster, pod(&name))));
     for number in cluster.store().key_count()..KEYS_MIN {
         let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": format!("l{number}")}});
         create(&mut cluster, lease).unwrap();
@@ -50,7 +57,15 @@ fn both_forms_are_stored_and_refused_alike() {
     for (about, api, message, expected) in cases {
         let text = Text::new("spec.containers{app}", "Started", message);
         let (source, host) = ("kubelet".into(), "node-1".into());
-        let report = Report { source, host, nanos: 0x1887_c5f2, at: now, is_warning: false, api: api.clone(), text };
+        let report = Report {
+            source,
+            host,
+            nanos: 0x1887_c5f2,
+            at: now,
+            is_warning: false,
+            api: api.clone(),
+            text,
+        };
         let pod = about.get::<podlab_model::Pod>().unwrap().metadata.compact().unwrap().clone();
         let (name, event) = (event_name(pod.name(), report.nanos), PodEvent { pod, report });
         let plain = outcomes(cluster.clone(), &name, Body::Object(event.to_event().into()));

@@ -1,4 +1,5 @@
-//! Tests of the `status` and `approval` subresources. The expected messages are those of a real control plane.
+//! Tests of the `status` and `approval` subresources. The expected messages are those of a real
+//! control plane.
 
 use serde_json::{Value, json};
 
@@ -7,11 +8,12 @@ use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
 use podlab_model::Kind;
 
-const REQUEST: &str =
-    "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==";
+const REQUEST: &str = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==";
 
 fn patch_status(cluster: &mut Standalone, kind: Kind, name: &str, status: Value) -> crate::Outcome {
-    cluster.call(patch(kind, name, PatchType::Merge, json!({"status": status})).part(Subresource::Status))
+    cluster.call(
+        patch(kind, name, PatchType::Merge, json!({"status": status})).part(Subresource::Status),
+    )
 }
 
 #[test]
@@ -27,7 +29,8 @@ fn numbers_in_a_status_agree() {
          status.availableReplicas: Invalid value: 9: cannot be greater than status.replicas, \
          status.availableReplicas: Invalid value: 9: cannot be greater than readyReplicas]"
     );
-    patch_status(&mut cluster, Kind::Deployment, "w", json!({"replicas": 3, "readyReplicas": 2})).unwrap();
+    patch_status(&mut cluster, Kind::Deployment, "w", json!({"replicas": 3, "readyReplicas": 2}))
+        .unwrap();
 }
 
 #[test]
@@ -51,7 +54,8 @@ fn a_request_for_a_certificate_is_decided_once() {
     let created = object(create(&mut cluster, manifest)).to_value();
     assert_ne!(created["spec"]["username"], "someone else");
     let mut decide = |types: &[&str]| {
-        let conditions: Vec<_> = types.iter().map(|type_| json!({"type": type_, "status": "True"})).collect();
+        let conditions: Vec<_> =
+            types.iter().map(|type_| json!({"type": type_, "status": "True"})).collect();
         let patch = patch(
             Kind::CertificateSigningRequest,
             "ann",

@@ -51,7 +51,10 @@ fn objects_come_and_go_with_their_labels() {
         cluster.call(patch(Kind::Pod, "a", PatchType::Merge, change)).unwrap();
     }
     let received: Vec<_> = kinds(&mut cluster).into_iter().map(|(kind, _)| kind).collect();
-    assert_eq!(received, [WatchEventKind::Added, WatchEventKind::Modified, WatchEventKind::Deleted]);
+    assert_eq!(
+        received,
+        [WatchEventKind::Added, WatchEventKind::Modified, WatchEventKind::Deleted]
+    );
 }
 
 #[test]
@@ -67,10 +70,16 @@ fn bookmarks_come_every_minute_and_old_revisions_are_gone_after_compaction() {
     create(&mut cluster, pod("b")).unwrap();
     cluster.advance(SimTime::from_secs(601));
     let _before = cluster.take_closed();
-    assert!(matches!(cluster.call(watch(Some(from - 1), None)).unwrap().payload, crate::Payload::Watching));
+    assert!(matches!(
+        cluster.call(watch(Some(from - 1), None)).unwrap().payload,
+        crate::Payload::Watching
+    ));
     let expired = cluster.take_closed().pop().unwrap().1.unwrap();
     assert!(expired.is(Reason::Expired) && expired.code == 410);
-    assert_eq!(expired.message, format!("too old resource version: {} ({})", from - 1, cluster.store().compacted()));
+    assert_eq!(
+        expired.message,
+        format!("too old resource version: {} ({})", from - 1, cluster.store().compacted())
+    );
 }
 
 #[test]
@@ -89,7 +98,10 @@ fn selectors_that_cannot_be_read_are_refused() {
     let mut cluster = cluster();
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.label_selector = Some("a in (b".into());
-    assert_eq!(rejection(cluster.call(list)), "unable to parse requirement: found '', expected: ',' or ')'");
+    assert_eq!(
+        rejection(cluster.call(list)),
+        "unable to parse requirement: found '', expected: ',' or ')'"
+    );
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.field_selector = Some("spec.nothing=1".into());
     assert_eq!(rejection(cluster.call(list)), "field label not supported: spec.nothing");
@@ -103,5 +115,8 @@ fn a_list_may_ask_for_a_revision_that_is_not_there_yet() {
     list.options.resource_version = Some(ahead);
     let rejected = cluster.call(list).unwrap_err();
     assert_eq!((rejected.code, cluster.now()), (504, SimTime::from_secs(3)));
-    assert_eq!(rejected.message, format!("Timeout: Too large resource version: {ahead}, current: {}", ahead - 5));
+    assert_eq!(
+        rejected.message,
+        format!("Timeout: Too large resource version: {ahead}, current: {}", ahead - 5)
+    );
 }

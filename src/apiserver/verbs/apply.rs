@@ -1,4 +1,5 @@
-//! The server-side apply handler: merges the configuration, then stores the result as a create or an update.
+//! The server-side apply handler: merges the configuration, then stores the result as a create or
+//! an update.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/patch.go`, `applyPatcher`.
 
@@ -80,8 +81,9 @@ fn reject_uid(ctx: &WriteCtx<'_>, configuration: &Value) -> Result<(), Box<Statu
     match configuration["metadata"]["uid"].as_str().filter(|uid| !uid.is_empty()) {
         None => Ok(()),
         Some(uid) => {
-            let detail =
-                format!("uid mismatch: the provided object specified uid {uid}, and no existing object was found");
+            let detail = format!(
+                "uid mismatch: the provided object specified uid {uid}, and no existing object was found"
+            );
             Err(Box::new(Status::conflict(request.kind, &request.name, &detail)))
         }
     }

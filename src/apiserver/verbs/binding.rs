@@ -25,12 +25,15 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let Body::Binding(node) = &ctx.inbound.request.body else {
         return Err(Box::new(Status::bad_request("the request has no binding in its body")));
     };
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
+        return Err(ctx.not_found());
+    };
     let Some(pod) = Pod::of(&old) else { return Err(ctx.not_found()) };
     let name = pod.metadata.name();
     let conflict = |reason: String| {
         let resource = Kind::Pod.plural();
-        let message = format!("Operation cannot be fulfilled on {resource}/binding \"{name}\": {reason}");
+        let message =
+            format!("Operation cannot be fulfilled on {resource}/binding \"{name}\": {reason}");
         Box::new(Status { message, ..Status::conflict(Kind::Pod, name, "") })
     };
     if node.is_empty() {
@@ -42,7 +45,10 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         return Err(conflict(format!("pod {name} is being deleted, cannot be assigned to a host")));
     }
     if !pod.node_name().is_empty() {
-        return Err(conflict(format!("pod {name} is already assigned to node \"{}\"", pod.node_name())));
+        return Err(conflict(format!(
+            "pod {name} is already assigned to node \"{}\"",
+            pod.node_name()
+        )));
     }
     if pod.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
         return Err(conflict(format!("pod {name} has non-empty .spec.schedulingGates")));
@@ -59,7 +65,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     bound.set_node_name(Arc::clone(node));
     admission::copy_topology_labels(&mut bound, ctx.store);
     let now = ctx.now;
-    bound.status = ctx.interner.scheduled_status(&pod.status, now, |status| set_scheduled(status, now));
+    bound.status =
+        ctx.interner.scheduled_status(&pod.status, now, |status| set_scheduled(status, now));
     let text = || format!("to {node}");
     ctx.record_cause("bind", &old, Some(entry), text);
     let bound = bound.into();

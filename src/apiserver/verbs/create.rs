@@ -1,5 +1,5 @@
-//! The `create` verb. Source: `apiserver/pkg/endpoints/handlers/create.go`, `registry/rest/create.go`,
-//! `registry/generic/registry/store.go`.
+//! The `create` verb. Source: `apiserver/pkg/endpoints/handlers/create.go`,
+//! `registry/rest/create.go`, `registry/generic/registry/store.go`.
 
 use std::sync::Arc;
 
@@ -46,13 +46,16 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
     }
 }
 
-/// In a large cluster, stores an Event about a Pod as its recorder sent it. `None` unless it is known to pass admission and
-/// validation unchanged.
+/// In a large cluster, stores an Event about a Pod as its recorder sent it. `None` unless it is
+/// known to pass admission and validation unchanged.
 fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     let request = &ctx.inbound.request;
     let Body::PodEvent(event) = &request.body else { return None };
     let is_admitted = ctx.admission_cache.as_ref()?.is_active(&request.namespace);
-    if !is_admitted || ctx.store.key_count() < KEYS_MIN || !registry::event::is_valid(&request.name, event) {
+    if !is_admitted
+        || ctx.store.key_count() < KEYS_MIN
+        || !registry::event::is_valid(&request.name, event)
+    {
         return None;
     }
     let mut event = PodEvent::clone(event);
@@ -62,7 +65,17 @@ fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     let cause = ctx.record_cause_of("create", || request.key(), None, String::new);
     let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
     let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
-    Some(Write { txn, key, has_generated_name: false, body: None, reply: Reply::Written, charges: Vec::new() }.into())
+    Some(
+        Write {
+            txn,
+            key,
+            has_generated_name: false,
+            body: None,
+            reply: Reply::Written,
+            charges: Vec::new(),
+        }
+        .into(),
+    )
 }
 
 /// Creates the object that server-side apply produced.
@@ -77,7 +90,10 @@ pub(super) fn from_apply(
 }
 
 /// Checks names, applies defaults, records field ownership and runs `admit`.
-fn prepare(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<(Ownership, Reservations), Box<Status>> {
+fn prepare(
+    object: &mut Object,
+    ctx: &mut WriteCtx<'_>,
+) -> Result<(Ownership, Reservations), Box<Status>> {
     check_names(object, ctx)?;
     let request = &ctx.inbound.request;
     let mut submitted = None;
@@ -92,7 +108,8 @@ fn prepare(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<(Ownership, Re
     registry::apply_defaults(object);
     let ownership = ctx.ownership_after_create(object);
     let reservations = admit(object, ctx)?;
-    if let (Some(submitted), Object::Pod(pod), Some(cache)) = (submitted, object, &mut ctx.admission_cache)
+    if let (Some(submitted), Object::Pod(pod), Some(cache)) =
+        (submitted, object, &mut ctx.admission_cache)
         && reservations.charges.is_empty()
         && ctx.warnings.is_empty()
     {
@@ -110,7 +127,10 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     registry::apply_feature_gates(object, None, ctx.gates);
     registry::prepare_for_create(object, ctx.now);
     if let Object::CertificateSigningRequest(request) = object {
-        registry::certificate_signing_request::set_requester(Arc::make_mut(request), &ctx.inbound.request.user);
+        registry::certificate_signing_request::set_requester(
+            Arc::make_mut(request),
+            &ctx.inbound.request.user,
+        );
     }
     registry::validate(object)?;
     ctx.warnings.extend(registry::warnings::for_object(object, None));
@@ -120,7 +140,9 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     }
     ctx.interner.intern_metadata(object);
     let allocations = match object {
-        Object::Service(service) => allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random, ctx.now)?,
+        Object::Service(service) => {
+            allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random, ctx.now)?
+        }
         _ => AllocationChanges::default(),
     };
     let charges = resource_quota::charges(object, None, &ctx.admission_ctx())
@@ -144,7 +166,8 @@ fn build_txn(
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
     ctx.converter().convert_for_storage(&mut object)?;
-    let has_generated_name = object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
+    let has_generated_name =
+        object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
     let cause = ctx.record_cause("create", &object, None, String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
@@ -155,8 +178,8 @@ fn build_txn(
     Ok(Write { txn, key, has_generated_name, body, reply: Reply::Written, charges }.into())
 }
 
-/// Fills in the name and namespace from the request, and rejects a different namespace or a resourceVersion. Source:
-/// `EnsureObjectNamespaceMatchesRequestNamespace`.
+/// Fills in the name and namespace from the request, and rejects a different namespace or a
+/// resourceVersion. Source: `EnsureObjectNamespaceMatchesRequestNamespace`.
 fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status>> {
     let request = &ctx.inbound.request;
     if request.kind.is_namespaced() {
@@ -171,9 +194,14 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
         object.meta_mut().namespace = None;
     }
     if object.resource_version().is_some_and(|revision| !revision.is_empty()) {
-        return Err(Box::new(Status::bad_request("resourceVersion should not be set on objects to be created")));
+        return Err(Box::new(Status::bad_request(
+            "resourceVersion should not be set on objects to be created",
+        )));
     }
-    if object.name().is_empty() && object.common().generate_name.is_none() && !request.name.is_empty() {
+    if object.name().is_empty()
+        && object.common().generate_name.is_none()
+        && !request.name.is_empty()
+    {
         object.meta_mut().name = Some(request.name.to_string());
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! The `delete` verb, with grace periods and finalizers. Evictions use it too.
 //!
-//! Source: `apiserver/pkg/registry/rest/delete.go`, `registry/generic/registry/store.go`, `pkg/registry/core/pod/strategy.go`.
+//! Source: `apiserver/pkg/registry/rest/delete.go`, `registry/generic/registry/store.go`,
+//! `pkg/registry/core/pod/strategy.go`.
 
 use std::sync::Arc;
 
@@ -31,7 +32,9 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         _ => &defaults,
     };
     admission::admit_delete(&mut ctx.admission_ctx())?;
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
+        return Err(ctx.not_found());
+    };
     check_preconditions(&old, options)?;
     admission::validate_delete(&old, &mut ctx.admission_ctx())?;
     let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
@@ -46,7 +49,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         set_disruption_condition(Arc::make_mut(pod), ctx);
     }
     let grace = grace_period_seconds(&object, options);
-    let must_wait = grace > 0 || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
+    let must_wait = grace > 0
+        || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
     let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
         if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
     if !must_wait && !has_namespace_finalizers {
@@ -63,10 +67,15 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
     let step = update::store(ctx, entry, &old, object, Change { ownership, ..Change::new(verb) })?;
-    Ok(if is_eviction { step.with_reply(Reply::Fixed(Box::new(super::binding::created_status()))) } else { step })
+    Ok(if is_eviction {
+        step.with_reply(Reply::Fixed(Box::new(super::binding::created_status())))
+    } else {
+        step
+    })
 }
 
-/// Custom resources are deleted before their definition. Source: `registry/customresourcedefinition/etcd.go`, `Delete`.
+/// Custom resources are deleted before their definition. Source:
+/// `registry/customresourcedefinition/etcd.go`, `Delete`.
 fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteCtx<'_>) {
     let meta = &mut definition.metadata;
     if meta.is_terminating() {
@@ -80,7 +89,10 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
         type_: "Terminating".into(),
         status: "True".into(),
         reason: Some("InstanceDeletionPending".into()),
-        message: Some("CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon".into()),
+        message: Some(
+            "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"
+                .into(),
+        ),
         last_transition_time: Some(time::time(ctx.now)),
         ..CustomResourceDefinitionCondition::default()
     });
@@ -89,21 +101,30 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
 /// Whether an object that is being deleted has nothing left to wait for.
 pub(super) fn is_removable(object: &Object) -> bool {
     let meta = object.common();
-    if !meta.is_terminating() || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
+    if !meta.is_terminating()
+        || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty())
+    {
         return false;
     }
     match object {
         // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
         Object::Pod(_) => meta.deletion_grace_period_seconds == Some(0),
-        Object::Namespace(namespace) => {
-            namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_none_or(Vec::is_empty)
-        }
+        Object::Namespace(namespace) => namespace
+            .spec
+            .as_ref()
+            .and_then(|spec| spec.finalizers.as_ref())
+            .is_none_or(Vec::is_empty),
         _ => true,
     }
 }
 
 /// Builds the transaction that removes an object from etcd.
-pub(super) fn remove(ctx: &mut WriteCtx<'_>, entry: &KeyValue<Stored>, object: Object, verb: &'static str) -> Step {
+pub(super) fn remove(
+    ctx: &mut WriteCtx<'_>,
+    entry: &KeyValue<Stored>,
+    object: Object,
+    verb: &'static str,
+) -> Step {
     let payload = deletion_response(ctx, entry, &object);
     if ctx.is_dry_run() {
         return payload.into();
@@ -116,15 +137,20 @@ pub(super) fn remove(ctx: &mut WriteCtx<'_>, entry: &KeyValue<Stored>, object: O
         _ => AllocationChanges::default(),
     };
     let deletion_record = Stored::new(Record::Deletion(key.clone()), cause);
-    let put_record = Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
+    let put_record =
+        Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
     let removed = Op::Delete(KeyRange::Key(etcd_key.clone()));
     let txn = Txn {
-        compare: vec![Compare { key: etcd_key.clone(), condition: Condition::ModRevision(entry.mod_revision) }],
+        compare: vec![Compare {
+            key: etcd_key.clone(),
+            condition: Condition::ModRevision(entry.mod_revision),
+        }],
         success: [removed, put_record].into_iter().chain(allocations.ops(&key, cause)).collect(),
         failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
     let reply = Reply::Fixed(Box::new(payload));
-    Write { txn, key: etcd_key, has_generated_name: false, body: None, reply, charges: Vec::new() }.into()
+    Write { txn, key: etcd_key, has_generated_name: false, body: None, reply, charges: Vec::new() }
+        .into()
 }
 
 /// The deleted object for Pods and a few other kinds; otherwise a `Success` Status.
@@ -171,7 +197,8 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
         );
         return Err(precondition_failed(&key, &reason));
     }
-    if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision()) {
+    if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision())
+    {
         let reason = format!(
             "the ResourceVersion in the precondition ({revision}) does not match the ResourceVersion in record ({}). \
              The object might have been modified",
@@ -182,16 +209,22 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
     Ok(())
 }
 
-/// Unlike other conflicts, the message names the kind rather than the resource. Source: `rest.BeforeDelete`.
+/// Unlike other conflicts, the message names the kind rather than the resource. Source:
+/// `rest.BeforeDelete`.
 fn precondition_failed(key: &ObjectKey, reason: &str) -> Box<Status> {
     let info = key.kind.info();
-    let kind = if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
+    let kind = if info.group.is_empty() {
+        info.name.to_owned()
+    } else {
+        format!("{}.{}", info.name, info.group)
+    };
     let message = format!("Operation cannot be fulfilled on {kind} \"{}\": {reason}", key.name);
     Box::new(Status { message, ..Status::conflict(key.kind, &key.name, reason) })
 }
 
 /// Kinds that predate the garbage collector orphan their dependents by default.
-/// Source: `DefaultGarbageCollectionPolicy` of the strategies, `pkg/registry/batch/job/storage/storage.go`.
+/// Source: `DefaultGarbageCollectionPolicy` of the strategies,
+/// `pkg/registry/batch/job/storage/storage.go`.
 fn default_propagation(old: &Object, ctx: &mut WriteCtx<'_>) -> Option<Propagation> {
     if !matches!(old, Object::Job(_) | Object::ReplicationController(_)) {
         return None;
@@ -227,7 +260,8 @@ fn set_propagation(meta: &mut ObjectMeta, propagation: Option<Propagation>) {
 /// 0 for all kinds but Pods. Source: `podStrategy.CheckGracefulDelete`.
 fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
     let Object::Pod(pod) = object else { return 0 };
-    let requested = options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
+    let requested =
+        options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
     // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
     let requested = if requested < 0 { 1 } else { requested };
     match (pod.metadata.common().deletion_grace_period_seconds, options.grace_period_seconds) {
@@ -239,7 +273,8 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
     }
 }
 
-/// Sets `deletionTimestamp` and the grace period; the first deletion also increments the generation.
+/// Sets `deletionTimestamp` and the grace period; the first deletion also increments the
+/// generation.
 fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     let duration = |seconds: i64| SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0));
     if let Object::Namespace(namespace) = object
@@ -258,9 +293,13 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
         meta.generation = Some(generation + 1);
     }
     let (mut ends_at, mut grace) = (ctx.now + duration(grace), grace);
-    if let (Some(before), Some(seconds)) = (&meta.deletion_timestamp, meta.deletion_grace_period_seconds) {
-        // The period counts from the first deletion. If it has already elapsed, it ends now and a non-zero period becomes 1 s.
-        let shortened = time::sim_time(before.0).saturating_sub(duration(seconds)) + duration(grace);
+    if let (Some(before), Some(seconds)) =
+        (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
+    {
+        // The period counts from the first deletion. If it has already elapsed, it ends now and a
+        // non-zero period becomes 1 s.
+        let shortened =
+            time::sim_time(before.0).saturating_sub(duration(seconds)) + duration(grace);
         ends_at = shortened.max(ctx.now);
         if shortened < ctx.now && grace != 0 {
             grace = 1;
@@ -269,7 +308,8 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     meta.deletion_timestamp = Some(time::time(ends_at));
     meta.deletion_grace_period_seconds = Some(grace);
     if let Object::Namespace(namespace) = object {
-        // Upstream's Namespace storage sets no grace period. Source: `pkg/registry/core/namespace/storage/storage.go`.
+        // Upstream's Namespace storage sets no grace period. Source:
+        // `pkg/registry/core/namespace/storage/storage.go`.
         Arc::make_mut(namespace).metadata.deletion_grace_period_seconds = None;
     }
 }

@@ -29,16 +29,19 @@ const DISRUPTION_ALLOWED: &str = "DisruptionAllowed";
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
     let old = object_of(current);
     let Some(pod) = old.as_ref().and_then(Pod::of) else { return Err(ctx.not_found()) };
-    let admission_objects =
-        || (json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)}), Value::Null);
+    let admission_objects = || {
+        (
+            json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)}),
+            Value::Null,
+        )
+    };
     admission::validate_subresource(admission_objects, old.as_ref(), &mut ctx.admission_ctx())?;
     let budgets = if can_ignore_budget(pod) { Vec::new() } else { matching_budgets(ctx, pod) };
     let (entry, budget) = match &budgets[..] {
         [] => return delete::attempt(ctx, current),
         [only] => only,
         _ => {
-            let message =
-                "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
+            let message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
             return Err(Box::new(Status::new(500, Reason::Unknown, message)));
         }
     };
@@ -46,14 +49,19 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         return delete::attempt(ctx, current);
     }
     let charged = charge(budget, pod, ctx)?;
-    let key = storage_key::for_object(Kind::PodDisruptionBudget, budget.metadata.namespace(), budget.metadata.name());
+    let key = storage_key::for_object(
+        Kind::PodDisruptionBudget,
+        budget.metadata.namespace(),
+        budget.metadata.name(),
+    );
     let (entry, compared) = (Arc::clone(entry), key.clone());
     let mut step = delete::attempt(ctx, current)?;
     if let Step::Write(write) = &mut step {
         let cause = ctx.cause.unwrap_or_default();
         let ownership = entry.value.ownership().clone();
         let value = Stored::with_ownership(Record::Object(charged.into()), cause, ownership);
-        let unchanged = Compare { key: compared, condition: Condition::ModRevision(entry.mod_revision) };
+        let unchanged =
+            Compare { key: compared, condition: Condition::ModRevision(entry.mod_revision) };
         write.txn.compare.push(unchanged);
         write.txn.success.push(Op::Put { key, value, lease: None });
     }
@@ -69,11 +77,15 @@ fn can_ignore_budget(pod: &Pod) -> bool {
     pod.is_terminal() || pod.phase() == "Pending" || pod.metadata.is_terminating()
 }
 
-fn matching_budgets(ctx: &WriteCtx<'_>, pod: &Pod) -> Vec<(Arc<KeyValue<Stored>>, Arc<PodDisruptionBudget>)> {
+fn matching_budgets(
+    ctx: &WriteCtx<'_>,
+    pod: &Pod,
+) -> Vec<(Arc<KeyValue<Stored>>, Arc<PodDisruptionBudget>)> {
     let range = storage_key::range(Kind::PodDisruptionBudget, pod.metadata.namespace());
     let selects = |budget: &PodDisruptionBudget| {
         let selector = budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
-        Selector::from_typed(selector).is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
+        Selector::from_typed(selector)
+            .is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
     };
     let found = ctx.store.iter(&range).filter_map(|entry| {
         let budget = Stored::read_as::<PodDisruptionBudget>(entry)?;
@@ -84,11 +96,13 @@ fn matching_budgets(ctx: &WriteCtx<'_>, pod: &Pod) -> Vec<(Arc<KeyValue<Stored>>
 
 /// Whether an unready Pod may be evicted without charging the budget.
 fn allows_unhealthy_eviction(budget: &PodDisruptionBudget) -> bool {
-    let policy = budget.spec.as_ref().and_then(|spec| spec.unhealthy_pod_eviction_policy.as_deref());
+    let policy =
+        budget.spec.as_ref().and_then(|spec| spec.unhealthy_pod_eviction_policy.as_deref());
     if policy == Some("AlwaysAllow") {
         return true;
     }
-    let healthy = budget.status.as_ref().map(|status| (status.current_healthy, status.desired_healthy));
+    let healthy =
+        budget.status.as_ref().map(|status| (status.current_healthy, status.desired_healthy));
     healthy.is_some_and(|(current, desired)| current >= desired && desired.unwrap_or(0) > 0)
 }
 
@@ -101,19 +115,24 @@ fn charge(
     let name = budget.metadata.name();
     let status = budget.status.clone().unwrap_or_default();
     if status.observed_generation.unwrap_or(0) < budget.metadata.generation.unwrap_or(0) {
-        let detail = format!("The disruption budget {name} is still being processed by the server.");
+        let detail =
+            format!("The disruption budget {name} is still being processed by the server.");
         return Err(budget_violation(&detail, Some(RETRY_SECONDS)));
     }
-    let forbidden = |detail: &str| Err(Box::new(Status::forbidden(Kind::PodDisruptionBudget, name, detail)));
+    let forbidden =
+        |detail: &str| Err(Box::new(Status::forbidden(Kind::PodDisruptionBudget, name, detail)));
     let allowed = status.disruptions_allowed.unwrap_or(0);
     if allowed < 0 {
         return forbidden("pdb disruptions allowed is negative");
     }
     if status.disrupted_pods.as_ref().is_some_and(|pods| pods.len() > DISRUPTED_MAX) {
-        return forbidden("DisruptedPods map too big - too many evictions not confirmed by PDB controller");
+        return forbidden(
+            "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
+        );
     }
     if allowed == 0 {
-        let condition = status.conditions.iter().flatten().find(|one| one.type_ == DISRUPTION_ALLOWED);
+        let condition =
+            status.conditions.iter().flatten().find(|one| one.type_ == DISRUPTION_ALLOWED);
         let detail = match condition.filter(|one| one.reason == "SyncFailed") {
             Some(failed) => format!(
                 "The disruption budget {name} does not allow evicting pods currently because it failed sync: {}",
@@ -131,13 +150,18 @@ fn charge(
     let mut status = status;
     status.disruptions_allowed = Some(allowed - 1);
     if allowed == 1 {
-        for condition in status.conditions.iter_mut().flatten().filter(|one| one.type_ == DISRUPTION_ALLOWED) {
+        for condition in
+            status.conditions.iter_mut().flatten().filter(|one| one.type_ == DISRUPTION_ALLOWED)
+        {
             condition.status = "False".into();
             condition.reason = "InsufficientPods".into();
             condition.last_transition_time = time::time(ctx.now);
         }
     }
-    status.disrupted_pods.get_or_insert_default().insert(pod.metadata.name().to_owned(), time::time(ctx.now));
+    status
+        .disrupted_pods
+        .get_or_insert_default()
+        .insert(pod.metadata.name().to_owned(), time::time(ctx.now));
     charged.status = Some(status);
     charged.metadata.resource_version = None;
     Ok(charged)
@@ -146,7 +170,12 @@ fn charge(
 fn budget_violation(detail: &str, retry_after_seconds: Option<u32>) -> Box<Status> {
     let message = "Cannot evict pod as it would violate the pod's disruption budget.";
     let mut status = Status::new(429, Reason::TooManyRequests, message);
-    let cause = FieldCause { reason: "DisruptionBudget".into(), message: detail.to_owned(), field: String::new() };
-    status.details = Some(Box::new(Details { causes: vec![cause], retry_after_seconds, ..Details::default() }));
+    let cause = FieldCause {
+        reason: "DisruptionBudget".into(),
+        message: detail.to_owned(),
+        field: String::new(),
+    };
+    status.details =
+        Some(Box::new(Details { causes: vec![cause], retry_after_seconds, ..Details::default() }));
     Box::new(status)
 }

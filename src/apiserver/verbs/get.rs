@@ -13,8 +13,10 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<Payload, 
     let not_found = || Box::new(Status::not_found(request.kind, &request.name));
     let key = storage_key::for_object(request.kind, &request.namespace, &request.name);
     let managed_fields = request.options.managed_fields;
-    let object =
-        store.get(&key).and_then(|entry| Stored::read_for_response(entry, managed_fields)).ok_or_else(not_found)?;
+    let object = store
+        .get(&key)
+        .and_then(|entry| Stored::read_for_response(entry, managed_fields))
+        .ok_or_else(not_found)?;
     if request.subresource == Subresource::Scale {
         return scale::from_object(&object).map(Payload::Scale).ok_or_else(not_found);
     }

@@ -1,6 +1,7 @@
 //! The `list` verb: selectors, pagination and past revisions.
 //!
-//! Source: `apiserver/pkg/endpoints/handlers/get.go`, `apiserver/pkg/storage/etcd3/store.go`, `apiserver/pkg/storage/continue.go`,
+//! Source: `apiserver/pkg/endpoints/handlers/get.go`, `apiserver/pkg/storage/etcd3/store.go`,
+//! `apiserver/pkg/storage/continue.go`,
 //! `apimachinery/pkg/apis/meta/internalversion/validation/validation.go`.
 
 use std::sync::Arc;
@@ -24,7 +25,8 @@ const CONTINUE_EXPIRED: &str = "The provided continue parameter is too old to di
     between the time the first chunk was returned and now may show up in the list.";
 const REVISION_EXPIRED: &str = "The resourceVersion for the provided list is too old.";
 
-/// The revision of the list (`None`: the latest), and the last key returned, without the kind's prefix.
+/// The revision of the list (`None`: the latest), and the last key returned, without the kind's
+/// prefix.
 struct ContinueToken {
     revision: Option<Revision>,
     last: String,
@@ -41,20 +43,32 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
     let matching = options.resource_version_match;
     if verb == Verb::Watch {
         if options.send_initial_events.is_some() && matching != Some(VersionMatch::NotOlderThan) {
-            errors.forbidden(field, "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan");
+            errors.forbidden(
+                field,
+                "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan",
+            );
         }
         if options.send_initial_events.is_none() && matching.is_some() {
-            errors.forbidden(field, "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided");
+            errors.forbidden(
+                field,
+                "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided",
+            );
         }
         if matching == Some(VersionMatch::Exact) {
             errors.unsupported(field, "Exact", &["NotOlderThan"]);
         }
     } else {
         if matching.is_some() && options.resource_version.is_none() {
-            errors.forbidden(field, "resourceVersionMatch is forbidden unless resourceVersion is provided");
+            errors.forbidden(
+                field,
+                "resourceVersionMatch is forbidden unless resourceVersion is provided",
+            );
         }
         if matching == Some(VersionMatch::Exact) && options.resource_version == Some(0) {
-            errors.forbidden(field, "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\"");
+            errors.forbidden(
+                field,
+                "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\"",
+            );
         }
         if options.send_initial_events.is_some() {
             errors.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list");
@@ -63,7 +77,11 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
     if matching.is_some() && continues {
         errors.forbidden(field, "resourceVersionMatch is forbidden when continue is provided");
     }
-    if errors.is_empty() { Ok(()) } else { Err(Box::new(errors.into_invalid("ListOptions.meta.k8s.io", ""))) }
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        Err(Box::new(errors.into_invalid("ListOptions.meta.k8s.io", "")))
+    }
 }
 
 /// Reads the objects that a request selects.
@@ -74,12 +92,17 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
     let selection = Selection::from_request(request)?;
     let options = &request.options;
     let limit = options.limit.filter(|limit| *limit > 0);
-    let from = options.continue_token.as_deref().filter(|token| !token.is_empty()).map(parse_token).transpose()?;
+    let from = options
+        .continue_token
+        .as_deref()
+        .filter(|token| !token.is_empty())
+        .map(parse_token)
+        .transpose()?;
     let paginator = Paginator { request, selection, store, limit };
     match from {
-        Some(_) if options.resource_version.is_some_and(|revision| revision != 0) => {
-            Err(Box::new(Status::bad_request("specifying resource version is not allowed when using continue")))
-        }
+        Some(_) if options.resource_version.is_some_and(|revision| revision != 0) => Err(Box::new(
+            Status::bad_request("specifying resource version is not allowed when using continue"),
+        )),
         Some(from) => paginator.next_page(from),
         None => match exact_revision(options) {
             Some(revision) => {
@@ -101,7 +124,8 @@ fn exact_revision(options: &Options) -> Option<Revision> {
     let revision = options.resource_version.filter(|revision| *revision > 0)?;
     // Legacy behaviour: without `resourceVersionMatch`, a limit implies an exact match.
     let is_exact = options.resource_version_match == Some(VersionMatch::Exact)
-        || (options.resource_version_match.is_none() && options.limit.is_some_and(|limit| limit > 0));
+        || (options.resource_version_match.is_none()
+            && options.limit.is_some_and(|limit| limit > 0));
     is_exact.then_some(Revision(revision))
 }
 
@@ -132,13 +156,15 @@ impl Paginator<'_> {
         let mut last = "";
         for entry in entries.by_ref() {
             if self.limit == Some(list.items.len()) {
-                list.continue_token = Some(token_after(self.store.revision(), self.request.kind, last));
+                list.continue_token =
+                    Some(token_after(self.store.revision(), self.request.kind, last));
                 list.remaining = self.selection.is_everything().then(|| 1 + entries.count());
                 break;
             }
             if self.selects(entry) {
                 last = &entry.key;
-                list.items.extend(Stored::read_for_response(entry, self.request.options.managed_fields));
+                list.items
+                    .extend(Stored::read_for_response(entry, self.request.options.managed_fields));
             }
         }
         list
@@ -149,8 +175,9 @@ impl Paginator<'_> {
         let found = self.store.range(range, None, Some(revision)).ok()?;
         let entries: Vec<_> = found.kvs.iter().filter(|entry| self.selects(entry)).collect();
         let taken = entries.len().min(self.limit.unwrap_or(usize::MAX));
-        let read_entry =
-            |entry: &&Arc<KeyValue<Stored>>| Stored::read_for_response(entry, self.request.options.managed_fields);
+        let read_entry = |entry: &&Arc<KeyValue<Stored>>| {
+            Stored::read_for_response(entry, self.request.options.managed_fields)
+        };
         let items = entries[..taken].iter().filter_map(read_entry).collect();
         let mut list = List { items, revision: revision.0, ..List::default() };
         if let Some(last) = entries.get(taken.saturating_sub(1)).filter(|_| taken < entries.len()) {
@@ -186,7 +213,9 @@ fn token_after(revision: Revision, kind: Kind, last: &str) -> Arc<str> {
 fn encode_token(revision: i64, start: &str) -> Arc<str> {
     // The field order matches Go's.
     let start = Value::from(format!("{start}\0"));
-    URL_SAFE_NO_PAD.encode(format!("{{\"v\":\"meta.k8s.io/v1\",\"rv\":{revision},\"start\":{start}}}")).into()
+    URL_SAFE_NO_PAD
+        .encode(format!("{{\"v\":\"meta.k8s.io/v1\",\"rv\":{revision},\"start\":{start}}}"))
+        .into()
 }
 
 fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
@@ -194,11 +223,16 @@ fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
         let message = format!("invalid continue token: continue key is not valid{detail}");
         Box::new(Status::bad_request(message))
     };
-    let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|error| invalid(&format!(": {}", base64_error(&error))))?;
-    let value: Value = serde_json::from_slice(&bytes).map_err(|error| invalid(&format!(": {error}")))?;
+    let bytes = URL_SAFE_NO_PAD
+        .decode(token)
+        .map_err(|error| invalid(&format!(": {}", base64_error(&error))))?;
+    let value: Value =
+        serde_json::from_slice(&bytes).map_err(|error| invalid(&format!(": {error}")))?;
     let version = value["v"].as_str().unwrap_or_default();
     if version != "meta.k8s.io/v1" {
-        return Err(invalid(&format!(": server does not recognize this encoded version {version}")));
+        return Err(invalid(&format!(
+            ": server does not recognize this encoded version {version}"
+        )));
     }
     let revision = value["rv"].as_i64().unwrap_or(0);
     let start = value["start"].as_str().unwrap_or_default();
@@ -221,7 +255,8 @@ fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
 /// Go's message. Source: `encoding/base64`, `CorruptInputError`.
 fn base64_error(error: &base64::DecodeError) -> String {
     let at = match error {
-        base64::DecodeError::InvalidByte(at, _) | base64::DecodeError::InvalidLastSymbol { offset: at, .. } => *at,
+        base64::DecodeError::InvalidByte(at, _)
+        | base64::DecodeError::InvalidLastSymbol { offset: at, .. } => *at,
         base64::DecodeError::InvalidLength(at) => *at,
         base64::DecodeError::InvalidPadding => 0,
     };

@@ -1,7 +1,8 @@
-//! The verb handlers. Given an object's current state, each returns a response or a transaction to propose.
+//! The verb handlers. Given an object's current state, each returns a response or a transaction to
+//! propose.
 //!
-//! Handlers do not modify the store. If the transaction finds that the object has changed, the server calls them again with the
-//! live state (upstream's `GuaranteedUpdate`).
+//! Handlers do not modify the store. If the transaction finds that the object has changed, the
+//! server calls them again with the live state (upstream's `GuaranteedUpdate`).
 
 mod apply;
 pub(super) mod binding;
@@ -47,8 +48,8 @@ pub(super) struct WriteCtx<'a> {
     pub(super) inbound: &'a Inbound,
     pub(super) random: &'a mut Stream,
     pub(super) warnings: &'a mut Vec<Arc<str>>,
-    /// The object of a component's create request, moved out of the request so that it can be modified without a copy. A
-    /// rejection puts it back here.
+    /// The object of a component's create request, moved out of the request so that it can be
+    /// modified without a copy. A rejection puts it back here.
     pub(super) owned_body: Option<Object>,
     pub(super) trace: &'a mut Trace,
     /// The cause recorded by an earlier attempt.
@@ -87,7 +88,8 @@ pub(super) struct Write {
     pub(super) charges: Vec<Charge>,
 }
 
-/// The object of a request that is stored without a copy. The request gives it up, and gets it back for a retry.
+/// The object of a request that is stored without a copy. The request gives it up, and gets it back
+/// for a retry.
 #[derive(Clone, Debug)]
 pub(super) struct TakenBody {
     pub(super) value: Stored,
@@ -133,17 +135,26 @@ impl WriteCtx<'_> {
     }
 
     /// The entry with a custom resource as the client would read it.
-    pub(super) fn in_requested_version(&mut self, current: &CurrentEntry) -> Result<CurrentEntry, Box<Status>> {
+    pub(super) fn in_requested_version(
+        &mut self,
+        current: &CurrentEntry,
+    ) -> Result<CurrentEntry, Box<Status>> {
         let kind = self.inbound.request.kind;
         let outdated = object_of(current).filter(|object| conversion::is_needed(object, kind));
-        let (Some(entry), Some(mut object)) = (current, outdated) else { return Ok(current.clone()) };
+        let (Some(entry), Some(mut object)) = (current, outdated) else {
+            return Ok(current.clone());
+        };
         self.converter().convert(&mut object, kind)?;
-        let value =
-            Stored::with_ownership(Record::Object(object), entry.value.cause(), entry.value.ownership().clone());
+        let value = Stored::with_ownership(
+            Record::Object(object),
+            entry.value.cause(),
+            entry.value.ownership().clone(),
+        );
         Ok(Some(Arc::new(KeyValue { value, ..KeyValue::clone(entry) })))
     }
 
-    /// Records the write in the causal trace; retries reuse the same cause. `entry` is what the write replaces.
+    /// Records the write in the causal trace; retries reuse the same cause. `entry` is what the
+    /// write replaces.
     pub(super) fn record_cause(
         &mut self,
         verb: &'static str,
@@ -168,11 +179,17 @@ impl WriteCtx<'_> {
         let parent = self.inbound.cause;
         let cause = if self.trace.is_recording() {
             // Most texts are empty, and the default needs no allocation.
-            let text = Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
-            // The trace is never shortened, and most of a long one is the renewals of the same leases.
+            let text =
+                Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
+            // The trace is never shortened, and most of a long one is the renewals of the same
+            // leases.
             let path = key().path();
-            let known = entry.and_then(|entry| self.trace.get(entry.value.cause())).map(|cause| &cause.object);
-            let object = known.filter(|known| ***known == *path).map_or_else(|| path.as_str().into(), Arc::clone);
+            let known = entry
+                .and_then(|entry| self.trace.get(entry.value.cause()))
+                .map(|cause| &cause.object);
+            let object = known
+                .filter(|known| ***known == *path)
+                .map_or_else(|| path.as_str().into(), Arc::clone);
             let actor = Arc::clone(&self.inbound.actor);
             self.trace.record(Cause { parent, at: self.now, actor, verb, object, text })
         } else {
@@ -183,7 +200,11 @@ impl WriteCtx<'_> {
     }
 
     /// Whether the user may grant what this role or binding grants.
-    pub(super) fn check_escalation(&self, object: &Object, old: Option<&Object>) -> Result<(), Box<Status>> {
+    pub(super) fn check_escalation(
+        &self,
+        object: &Object,
+        old: Option<&Object>,
+    ) -> Result<(), Box<Status>> {
         self.authorizer.check_escalation(object, old, &self.inbound.request, self.store)
     }
 

@@ -65,7 +65,13 @@ impl WriteCtx<'_> {
         sent: Submitted<'_>,
         next: &Object,
     ) -> Ownership {
-        entry.value.ownership().after_update(self.writer(), (&entry.value, old), sent, next, self.interner)
+        entry.value.ownership().after_update(
+            self.writer(),
+            (&entry.value, old),
+            sent,
+            next,
+            self.interner,
+        )
     }
 
     /// For a change that has no field manager, such as a binding.
@@ -84,7 +90,11 @@ impl WriteCtx<'_> {
             return SubmittedManagers::Keep;
         }
         let submitted = SubmittedManagers::take(object.meta_mut());
-        if self.inbound.request.subresource == Subresource::None { submitted } else { SubmittedManagers::Keep }
+        if self.inbound.request.subresource == Subresource::None {
+            submitted
+        } else {
+            SubmittedManagers::Keep
+        }
     }
 
     pub(super) fn ownership_after_replace(
@@ -99,7 +109,9 @@ impl WriteCtx<'_> {
                 return self.ownership_after_update(entry, old, Submitted::Subresource, sent);
             }
             // No built-in plug-in changes a Node on update, and a copy of one is large.
-            SubmittedManagers::Keep if !self.has_dynamic_admission && is_node_with_same_status(sent, old) => {
+            SubmittedManagers::Keep
+                if !self.has_dynamic_admission && is_node_with_same_status(sent, old) =>
+            {
                 return self.ownership_after_update(entry, old, Submitted::Final, sent);
             }
             SubmittedManagers::Keep => {
@@ -110,14 +122,23 @@ impl WriteCtx<'_> {
             SubmittedManagers::Replace(managers) => managers,
         };
         let known = Ownership::from_managers(&base);
-        let changed =
-            known.after_update(self.writer(), (&entry.value, old), Submitted::Preliminary(sent), sent, self.interner);
+        let changed = known.after_update(
+            self.writer(),
+            (&entry.value, old),
+            Submitted::Preliminary(sent),
+            sent,
+            self.interner,
+        );
         Ownership::from_managers(&changed.managers(sent))
     }
 
     /// Adds `managedFields` if the request wants them.
     pub(super) fn for_response(&self, object: Object, ownership: &Ownership) -> Object {
-        if self.inbound.request.options.managed_fields { ownership.with_managed_fields(object) } else { object }
+        if self.inbound.request.options.managed_fields {
+            ownership.with_managed_fields(object)
+        } else {
+            object
+        }
     }
 }
 

@@ -36,7 +36,9 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if let (PatchType::Strategic, Kind::Custom(_)) = (*type_, request.kind) {
         return Err(strategic_merge_unsupported());
     }
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
+        return Err(ctx.not_found());
+    };
     let base = if touches_managed_fields(patch) {
         entry.value.ownership().with_managed_fields(old.clone())
     } else {
@@ -44,8 +46,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     };
     let reduced = reduced_node(&base, patch).filter(|_| request.subresource == Subresource::None);
     let value = apply_patch(*type_, reduced.as_ref().unwrap_or(&base), patch)?;
-    let (mut object, unknown) =
-        decode::patched(request.kind, value).map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
+    let (mut object, unknown) = decode::patched(request.kind, value)
+        .map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
     if let (Some(_), Object::Node(new), Object::Node(old)) = (&reduced, &mut object, &old) {
         let new = Arc::make_mut(new);
         new.status.clone_from(&old.status);
@@ -70,7 +72,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     update::replace(ctx, entry, &old, object)
 }
 
-/// Most of a Node is its status and labels, which need not pass through JSON for a patch that leaves them alone.
+/// Most of a Node is its status and labels, which need not pass through JSON for a patch that
+/// leaves them alone.
 fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
     let node = object.get::<Node>()?;
     let leaves_status = patch.as_object()?.keys().all(|key| key == "metadata" || key == "spec");
@@ -80,7 +83,9 @@ fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
 }
 
 fn may_touch_labels(patch: &Value) -> bool {
-    let is_harmless = |fields: &Map<_, _>| fields.keys().all(|key| key == "annotations" || key == "resourceVersion");
+    let is_harmless = |fields: &Map<_, _>| {
+        fields.keys().all(|key| key == "annotations" || key == "resourceVersion")
+    };
     patch.get("metadata").is_some_and(|metadata| !metadata.as_object().is_some_and(is_harmless))
 }
 
@@ -95,7 +100,9 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
             _ => "value",
         };
         let prefix = if type_ == PatchType::Merge { "error decoding patch: " } else { "" };
-        let message = format!("{prefix}json: cannot unmarshal {found} into Go value of type map[string]interface {{}}");
+        let message = format!(
+            "{prefix}json: cannot unmarshal {found} into Go value of type map[string]interface {{}}"
+        );
         return Err(Box::new(Status::bad_request(message)));
     }
     if type_ == PatchType::Json {
@@ -104,8 +111,10 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
     match type_ {
         PatchType::Json => patch::apply_json(&before, patch).map_err(|_| unprocessable()),
         PatchType::Merge | PatchType::Apply => Ok(patch::apply_merge(&before, patch)),
-        PatchType::Strategic => patch::apply_strategic(&before, patch, Schema::for_kind(old.kind().name()))
-            .map_err(|error| strategic_merge_error(&error)),
+        PatchType::Strategic => {
+            patch::apply_strategic(&before, patch, Schema::for_kind(old.kind().name()))
+                .map_err(|error| strategic_merge_error(&error))
+        }
     }
 }
 
@@ -131,9 +140,10 @@ fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
 /// Source: `interpretStrategicMergePatchError`.
 fn strategic_merge_error(error: &PatchError) -> Box<Status> {
     match error {
-        PatchError::NotAnObject | PatchError::PrimitiveList | PatchError::RetainKeys | PatchError::SetElementOrder => {
-            Box::new(Status::bad_request(error.to_string()))
-        }
+        PatchError::NotAnObject
+        | PatchError::PrimitiveList
+        | PatchError::RetainKeys
+        | PatchError::SetElementOrder => Box::new(Status::bad_request(error.to_string())),
         PatchError::ListOfLists => unprocessable(),
         _ => Box::new(Status::new(500, Reason::Unknown, error.to_string())),
     }
@@ -172,7 +182,9 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
     }
     let after = patch::apply_json(&before, patch).unwrap_or(before);
     let mut touched = Value::Object(Map::new());
-    for path in patch.as_array().into_iter().flatten().filter_map(|operation| operation["path"].as_str()) {
+    for path in
+        patch.as_array().into_iter().flatten().filter_map(|operation| operation["path"].as_str())
+    {
         let Some((parent, _)) = path.rsplit_once('/') else { continue };
         let place = parent.split('/').skip(1).fold(&mut touched, |place, step| &mut place[step]);
         if place.is_null() {
@@ -196,7 +208,9 @@ fn invalid(value: &str, reason: &str) -> Box<Status> {
 fn touches_managed_fields(patch: &Value) -> bool {
     let at = |operation: &Value, field: &str| {
         let path = operation[field].as_str();
-        path.is_some_and(|path| path.starts_with("/metadata/managedFields") || matches!(path, "" | "/metadata"))
+        path.is_some_and(|path| {
+            path.starts_with("/metadata/managedFields") || matches!(path, "" | "/metadata")
+        })
     };
     match patch {
         Value::Array(operations) => operations.iter().any(|one| at(one, "path") || at(one, "from")),
@@ -217,7 +231,11 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
     if manager.len() > MANAGER_LENGTH_MAX {
         errors.too_long("fieldManager", MANAGER_LENGTH_MAX);
     }
-    if errors.is_empty() { Ok(()) } else { Err(Box::new(errors.into_invalid("PatchOptions.meta.k8s.io", ""))) }
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        Err(Box::new(errors.into_invalid("PatchOptions.meta.k8s.io", "")))
+    }
 }
 
 /// Custom objects have no merge keys. Source: `negotiation.NewUnsupportedMediaTypeError`.

@@ -1,6 +1,8 @@
-//! The `log`, `exec`, `attach` and `portforward` subresources: validates the container, then proxies to the kubelet.
+//! The `log`, `exec`, `attach` and `portforward` subresources: validates the container, then
+//! proxies to the kubelet.
 //!
-//! Source: `pkg/registry/core/pod/strategy.go`, `LogLocation`, `ExecLocation`, `AttachLocation`, `PortForwardLocation`.
+//! Source: `pkg/registry/core/pod/strategy.go`, `LogLocation`, `ExecLocation`, `AttachLocation`,
+//! `PortForwardLocation`.
 
 use serde_json::{Value, json};
 
@@ -39,8 +41,13 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
     }
     match request.body {
         // A Pod without a node has no logs yet.
-        Body::Log(_) => Ok(Payload::Stream(crate::StreamChunk { exit_code: Some(0), ..Default::default() })),
-        _ => Err(Box::new(Status::bad_request(format!("pod {} does not have a host assigned", pod.metadata.name())))),
+        Body::Log(_) => {
+            Ok(Payload::Stream(crate::StreamChunk { exit_code: Some(0), ..Default::default() }))
+        }
+        _ => Err(Box::new(Status::bad_request(format!(
+            "pod {} does not have a host assigned",
+            pod.metadata.name()
+        )))),
     }
 }
 
@@ -62,7 +69,9 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
         _ => ("PodPortForwardOptions", json!({})),
     };
     let mut object = json!({"apiVersion": "v1", "kind": kind});
-    for (field, value) in options.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
+    for (field, value) in
+        options.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null())
+    {
         object[field] = value.clone();
     }
     admission::validate_subresource(|| (object, Value::Null), None, &mut ctx.admission_ctx())?;
@@ -71,7 +80,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
 
 fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     let name = pod.metadata.name();
-    let init: Vec<_> = pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
+    let init: Vec<_> =
+        pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
     let bad_request = |message: String| Err(Box::new(Status::bad_request(message)));
     if container.is_empty() {
@@ -85,7 +95,10 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
         return bad_request(format!("a container name must be specified for pod {name}, {choice}"));
     }
     let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
-    if main.contains(&container) || init.contains(&container) || ephemeral.any(|one| one.name == container) {
+    if main.contains(&container)
+        || init.contains(&container)
+        || ephemeral.any(|one| one.name == container)
+    {
         return Ok(());
     }
     bad_request(format!("container {container} is not valid for pod {name}"))

@@ -21,7 +21,9 @@ use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
 
 /// Sets the number of replicas. Fails with 404 if the object does not exist or cannot be scaled.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
+        return Err(ctx.not_found());
+    };
     if let Body::Patch(type_, _) = &ctx.inbound.request.body {
         super::patch::check_options(*type_, &ctx.inbound.request.options)?;
     }
@@ -36,7 +38,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Body::Patch(type_, patch) => {
             let scale = from_object(&old).ok_or_else(|| ctx.not_found())?;
             let patched_scale = apply_patch(*type_, &scale, patch)?;
-            let revision = patched_scale["metadata"]["resourceVersion"].as_str().unwrap_or_default();
+            let revision =
+                patched_scale["metadata"]["resourceVersion"].as_str().unwrap_or_default();
             if !revision.is_empty() && revision != scale.revision.to_string() {
                 return Err(Box::new(Status::modified(&old.key())));
             }
@@ -55,15 +58,24 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             Arc::make_mut(deployment).spec_mut().replicas = Some(desired);
         }
         Object::ReplicaSet(set) => Arc::make_mut(set).spec_mut().replicas = Some(desired),
-        Object::StatefulSet(set) => Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(desired),
+        Object::StatefulSet(set) => {
+            Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(desired)
+        }
         Object::ReplicationController(controller) => {
             Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(desired);
         }
-        Object::Custom(custom) => set_custom_replicas(Arc::make_mut(custom), desired).ok_or_else(|| ctx.not_found())?,
+        Object::Custom(custom) => {
+            set_custom_replicas(Arc::make_mut(custom), desired).ok_or_else(|| ctx.not_found())?
+        }
         _ => return Err(ctx.not_found()),
     }
-    let scale_json = |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
-    admission::validate_subresource(|| (scale_json(&object), scale_json(&old)), Some(&old), &mut ctx.admission_ctx())?;
+    let scale_json =
+        |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
+    admission::validate_subresource(
+        || (scale_json(&object), scale_json(&old)),
+        Some(&old),
+        &mut ctx.admission_ctx(),
+    )?;
     if object != old
         && let Some(generation) = object.meta().generation
     {
@@ -73,19 +85,24 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Some(ownership) => ownership,
         None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
     };
-    Ok(match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })? {
-        step @ Step::Write(_) => step.with_reply(Reply::Scale),
-        Step::Respond(Payload::Object(object)) => {
-            Payload::Scale(from_object(&object).ok_or_else(|| ctx.not_found())?).into()
-        }
-        other => other,
-    })
+    Ok(
+        match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })?
+        {
+            step @ Step::Write(_) => step.with_reply(Reply::Scale),
+            Step::Respond(Payload::Object(object)) => {
+                Payload::Scale(from_object(&object).ok_or_else(|| ctx.not_found())?).into()
+            }
+            other => other,
+        },
+    )
 }
 
 /// A Scale has no lists, so a strategic merge patch equals a merge patch.
 fn apply_patch(type_: PatchType, scale: &Scale, patch: &Value) -> Result<Value, Box<Status>> {
     match type_ {
-        PatchType::Json => patch::apply_json(&scale.to_value(), patch).map_err(|_| super::patch::unprocessable()),
+        PatchType::Json => {
+            patch::apply_json(&scale.to_value(), patch).map_err(|_| super::patch::unprocessable())
+        }
         _ => Ok(patch::apply_merge(&scale.to_value(), patch)),
     }
 }
@@ -94,13 +111,16 @@ fn replicas_in(scale: &Value) -> Result<i32, Box<Status>> {
     match &scale["spec"]["replicas"] {
         Value::Null => Ok(0),
         number => number.as_i64().and_then(|number| i32::try_from(number).ok()).ok_or_else(|| {
-            let message = format!("Scale in version \"v1\" cannot be handled as a Scale: spec.replicas: {number}");
+            let message = format!(
+                "Scale in version \"v1\" cannot be handled as a Scale: spec.replicas: {number}"
+            );
             Box::new(Status::bad_request(message))
         }),
     }
 }
 
-/// Server-side apply of a Scale: applies its replicas to the workload, where they may conflict with other managers.
+/// Server-side apply of a Scale: applies its replicas to the workload, where they may conflict with
+/// other managers.
 ///
 /// Source: `managedfields/scalehandler.go`.
 fn apply(
@@ -116,7 +136,9 @@ fn apply(
     }
     let (request, kind) = (&ctx.inbound.request, old.kind());
     let path = match old {
-        Object::Custom(custom) => custom.kind.definition().scale.as_ref().map(|scale| scale.spec_replicas_path.clone()),
+        Object::Custom(custom) => {
+            custom.kind.definition().scale.as_ref().map(|scale| scale.spec_replicas_path.clone())
+        }
         _ => Some(".spec.replicas".to_owned()),
     };
     let path = path.ok_or_else(|| ctx.not_found())?;
@@ -124,7 +146,8 @@ fn apply(
     let mut parent = json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": {"name": old.name()}});
     if !requested.is_null() {
         let steps = path.split('.').filter(|step| !step.is_empty());
-        *steps.fold(&mut parent, |place, step| &mut place[step]) = replicas_in(configuration)?.into();
+        *steps.fold(&mut parent, |place, step| &mut place[step]) =
+            replicas_in(configuration)?.into();
     }
     let apply_request = ApplyRequest {
         configuration: &parent,
@@ -135,17 +158,23 @@ fn apply(
         now: ctx.now,
     };
     let managers = entry.value.ownership().managers(old);
-    let (value, managers) = managed_fields::apply(Some(old), managers, apply_request).map_err(|mut status| {
-        // Report conflicts in terms of the Scale, not the workload.
-        let (workload_version, scale_version) = (format!("using {}", kind.api_version()), "using autoscaling/v1");
-        status.message = status.message.replace(&workload_version, scale_version).replace(&path, ".spec.replicas");
-        for cause in status.details.iter_mut().flat_map(|details| &mut details.causes) {
-            cause.message = cause.message.replace(&workload_version, scale_version);
-            cause.field = cause.field.replace(&path, ".spec.replicas");
-        }
-        status
-    })?;
-    let replicas = path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
+    let (value, managers) =
+        managed_fields::apply(Some(old), managers, apply_request).map_err(|mut status| {
+            // Report conflicts in terms of the Scale, not the workload.
+            let (workload_version, scale_version) =
+                (format!("using {}", kind.api_version()), "using autoscaling/v1");
+            status.message = status
+                .message
+                .replace(&workload_version, scale_version)
+                .replace(&path, ".spec.replicas");
+            for cause in status.details.iter_mut().flat_map(|details| &mut details.causes) {
+                cause.message = cause.message.replace(&workload_version, scale_version);
+                cause.field = cause.field.replace(&path, ".spec.replicas");
+            }
+            status
+        })?;
+    let replicas =
+        path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
     let replicas = replicas.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or(1);
     Ok((replicas, Ownership::from_managers(&managers)))
 }
@@ -177,15 +206,21 @@ pub(crate) fn from_object(object: &Object) -> Option<Scale> {
         Object::ReplicationController(controller) => {
             let spec = controller.spec.as_ref()?;
             let status = controller.status.as_ref().map_or(0, |status| status.replicas);
-            let selector = Selector::from_labels(&spec.selector.clone().unwrap_or_default()).to_string();
+            let selector =
+                Selector::from_labels(&spec.selector.clone().unwrap_or_default()).to_string();
             (spec.replicas.unwrap_or(1), status, selector.into())
         }
         Object::Custom(custom) => {
             let paths = custom.kind.definition().scale.as_ref()?;
-            let number =
-                |path: &str| custom.get_path(path).and_then(Value::as_i64).and_then(|it| i32::try_from(it).ok());
-            let selector = paths.label_selector_path.as_deref().and_then(|path| custom.get_path(path)?.as_str());
-            let (spec, status) = (number(&paths.spec_replicas_path), number(&paths.status_replicas_path));
+            let number = |path: &str| {
+                custom.get_path(path).and_then(Value::as_i64).and_then(|it| i32::try_from(it).ok())
+            };
+            let selector = paths
+                .label_selector_path
+                .as_deref()
+                .and_then(|path| custom.get_path(path)?.as_str());
+            let (spec, status) =
+                (number(&paths.spec_replicas_path), number(&paths.status_replicas_path));
             (spec.unwrap_or(0), status.unwrap_or(0), selector.unwrap_or_default().into())
         }
         _ => return None,
@@ -216,5 +251,8 @@ fn set_custom_replicas(object: &mut CustomObject, replicas: i32) -> Option<()> {
 }
 
 fn selector_string(selector: &LabelSelector) -> Arc<str> {
-    Selector::from_typed(Some(selector)).map(|selector| selector.to_string()).unwrap_or_default().into()
+    Selector::from_typed(Some(selector))
+        .map(|selector| selector.to_string())
+        .unwrap_or_default()
+        .into()
 }

@@ -1,5 +1,5 @@
-//! The `update` verb, for objects and their subresources. Source: `apiserver/pkg/registry/rest/update.go`,
-//! `registry/generic/registry/store.go`.
+//! The `update` verb, for objects and their subresources. Source:
+//! `apiserver/pkg/registry/rest/update.go`, `registry/generic/registry/store.go`.
 
 use std::sync::Arc;
 
@@ -19,7 +19,11 @@ use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, objec
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
     let request = &ctx.inbound.request;
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
-        return if creates_on_update(request) { super::create::attempt(ctx) } else { Err(ctx.not_found()) };
+        return if creates_on_update(request) {
+            super::create::attempt(ctx)
+        } else {
+            Err(ctx.not_found())
+        };
     };
     if let Body::StatusOf(sent) = &request.body {
         return patch_status(ctx, entry, &old, sent);
@@ -32,9 +36,24 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
 
 /// Kinds that a PUT creates. Source: `AllowCreateOnUpdate` of the strategies.
 fn creates_on_update(request: &Request) -> bool {
-    use Kind::{ClusterRole, ClusterRoleBinding, Endpoints, Event, Lease, LimitRange, Role, RoleBinding, Service};
-    let kinds = [ClusterRole, ClusterRoleBinding, Endpoints, Event, Lease, LimitRange, Role, RoleBinding, Service];
-    request.verb == Verb::Update && request.subresource == Subresource::None && kinds.contains(&request.kind)
+    use Kind::{
+        ClusterRole, ClusterRoleBinding, Endpoints, Event, Lease, LimitRange, Role, RoleBinding,
+        Service,
+    };
+    let kinds = [
+        ClusterRole,
+        ClusterRoleBinding,
+        Endpoints,
+        Event,
+        Lease,
+        LimitRange,
+        Role,
+        RoleBinding,
+        Service,
+    ];
+    request.verb == Verb::Update
+        && request.subresource == Subresource::None
+        && kinds.contains(&request.kind)
 }
 
 /// Handles a component's typed status patch (`Body::StatusOf`).
@@ -106,18 +125,29 @@ fn admit_and_store(
             store(ctx, entry, old, result, Change { ownership, ..Change::new("finalize") })
         }
         Subresource::Approval => {
-            let (Object::CertificateSigningRequest(sent), Object::CertificateSigningRequest(before)) = (&object, old)
+            let (
+                Object::CertificateSigningRequest(sent),
+                Object::CertificateSigningRequest(before),
+            ) = (&object, old)
             else {
                 return Err(ctx.not_found());
             };
-            let object = registry::certificate_signing_request::update_approval(sent, before, ctx.now)?.into();
+            let object =
+                registry::certificate_signing_request::update_approval(sent, before, ctx.now)?
+                    .into();
             admission::validate_approval(before, &ctx.admission_ctx())?;
             store(ctx, entry, old, object, Change { ownership, ..Change::new("decide") })
         }
         Subresource::EphemeralContainers => {
             let object = registry::pod_subresources::with_ephemeral_containers(&object, old)?;
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
-            store(ctx, entry, old, object, Change { ownership, ..Change::new("add ephemeral containers") })
+            store(
+                ctx,
+                entry,
+                old,
+                object,
+                Change { ownership, ..Change::new("add ephemeral containers") },
+            )
         }
         Subresource::Resize => {
             let object = registry::pod_subresources::resized(&object, old)?;
@@ -167,7 +197,8 @@ impl Change {
     }
 }
 
-/// The last step of an update: a no-op, a put, or the removal of a terminating object that is no longer held.
+/// The last step of an update: a no-op, a put, or the removal of a terminating object that is no
+/// longer held.
 pub(super) fn store(
     ctx: &mut WriteCtx<'_>,
     entry: &KeyValue<Stored>,
@@ -196,7 +227,8 @@ pub(super) fn store(
     ctx.converter().convert_for_storage(&mut object)?;
     ownership.deduplicate(&object);
     ctx.interner.intern_metadata(&mut object);
-    let cause = ctx.record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
+    let cause = ctx
+        .record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
     let etcd_key = Arc::clone(&entry.key);
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let is_body = matches!(&ctx.inbound.request.body, Body::Object(sent) if sent.same(&object));
@@ -204,7 +236,15 @@ pub(super) fn store(
     let mut txn = Txn::update(etcd_key.clone(), entry.mod_revision, value.clone(), lease);
     allocations.add_to(&mut txn, &value);
     let body = is_body.then_some(TakenBody { value, revision: Some(entry.mod_revision) });
-    Ok(Write { txn, key: etcd_key, has_generated_name: false, body, reply: Reply::Written, charges }.into())
+    Ok(Write {
+        txn,
+        key: etcd_key,
+        has_generated_name: false,
+        body,
+        reply: Reply::Written,
+        charges,
+    }
+    .into())
 }
 
 /// The object's name and namespace must match the request's.
@@ -212,14 +252,19 @@ pub(super) fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(),
     let request = &ctx.inbound.request;
     let name = object.name();
     if name.is_empty() && request.verb == Verb::Update {
-        let message =
-            format!("the name of the object ({} based on URL) was undeterminable: name must be provided", request.name);
+        let message = format!(
+            "the name of the object ({} based on URL) was undeterminable: name must be provided",
+            request.name
+        );
         return Err(Box::new(Status::bad_request(message)));
     }
     if name.is_empty() {
         object.meta_mut().name = Some(request.name.to_string());
     } else if *name != *request.name {
-        let message = format!("the name of the object ({name}) does not match the name on the URL ({})", request.name);
+        let message = format!(
+            "the name of the object ({name}) does not match the name on the URL ({})",
+            request.name
+        );
         return Err(Box::new(Status::bad_request(message)));
     }
     if request.kind.is_namespaced() {
@@ -258,7 +303,11 @@ fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<S
     if let (Some(time), None) = (&meta.deletion_timestamp, &before.deletion_timestamp) {
         errors.invalid("metadata.deletionTimestamp", serde_json::json!(time), "field is immutable");
     }
-    if errors.is_empty() { Ok(()) } else { Err(Box::new(errors.into_status(object.kind(), object.name()))) }
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        Err(Box::new(errors.into_status(object.kind(), object.name())))
+    }
 }
 
 fn uid_precondition(object: &Object, old: &Object) -> Box<Status> {

@@ -1,4 +1,5 @@
-//! The changes of a watch that wait for a conversion webhook. One batch is converted at a time, which keeps their order.
+//! The changes of a watch that wait for a conversion webhook. One batch is converted at a time,
+//! which keeps their order.
 
 use crate::effect::Effect;
 use crate::request::WatchEvent;
@@ -41,17 +42,27 @@ impl Watches {
     }
 
     /// Sends the converted changes, or ends the watch with `error`.
-    pub(crate) fn finish_batch(&mut self, batch: Batch, error: Option<Box<Status>>, effects: &mut Vec<Effect>) {
+    pub(crate) fn finish_batch(
+        &mut self,
+        batch: Batch,
+        error: Option<Box<Status>>,
+        effects: &mut Vec<Effect>,
+    ) {
         // The caller may have closed the watch meanwhile.
         let Some(backlog) = self.backlogs.remove(&batch.watch) else { return };
         let watch = &self.watches[&batch.watch];
         if error.is_some() {
-            effects.push(Effect::WatchClosed { caller: watch.caller, call_id: watch.call_id, status: error });
+            effects.push(Effect::WatchClosed {
+                caller: watch.caller,
+                call_id: watch.call_id,
+                status: error,
+            });
             return self.close(watch.caller, watch.call_id);
         }
         watch.send_all(&batch.changes, backlog.bookmark, effects);
         if !backlog.changes.is_empty() {
-            self.backlogs.insert(batch.watch, Backlog { changes: backlog.changes, ..Backlog::default() });
+            self.backlogs
+                .insert(batch.watch, Backlog { changes: backlog.changes, ..Backlog::default() });
         }
     }
 }

@@ -46,8 +46,13 @@ impl Index {
             && [&self.by_namespace, &self.by_name, &self.by_node].iter().all(|all| all.is_empty())
     }
 
-    /// Calls `visit` once for each watch that may match the change, with the node if it watches one.
-    pub(super) fn for_each_candidate(&self, change: &Change, mut visit: impl FnMut(WatchId, Option<&str>)) {
+    /// Calls `visit` once for each watch that may match the change, with the node if it watches
+    /// one.
+    pub(super) fn for_each_candidate(
+        &self,
+        change: &Change,
+        mut visit: impl FnMut(WatchId, Option<&str>),
+    ) {
         let object = change.object();
         self.cluster_wide.iter().for_each(|id| visit(*id, None));
         let mut visit_bucket = |buckets: &Buckets, key: &str, node: Option<&str>| {

@@ -1,10 +1,10 @@
 //! Open watches, and the fan-out of changes to them.
 //!
-//! The store of the server's own etcd member plays the role of upstream's watch cache: it lags when the member lags, and its
-//! history reaches back to the last compaction.
+//! The store of the server's own etcd member plays the role of upstream's watch cache: it lags when
+//! the member lags, and its history reaches back to the last compaction.
 //!
-//! **Invariant.** The cost of a change is proportional to the number of watches that may match it: watches of one node's Pods
-//! or of one object are found by index.
+//! **Invariant.** The cost of a change is proportional to the number of watches that may match it:
+//! watches of one node's Pods or of one object are found by index.
 
 mod backlog;
 mod index;
@@ -36,7 +36,8 @@ struct Watch {
     caller: Caller,
     call_id: CallId,
     selection: Selection,
-    /// Saves reading the selection, which for one of thousands of kubelets is not in the processor's cache.
+    /// Saves reading the selection, which for one of thousands of kubelets is not in the
+    /// processor's cache.
     is_only_by_node: bool,
     /// Changes up to this revision have been sent or were not requested.
     seen: Revision,
@@ -70,8 +71,15 @@ pub(super) struct NewWatch {
 }
 
 impl Watch {
-    fn send_all(&self, changes: &[Change], bookmark: Option<WatchEvent>, effects: &mut Vec<Effect>) {
-        let events = changes.iter().filter_map(|change| change.to_watch_event(&self.selection, self.managed_fields));
+    fn send_all(
+        &self,
+        changes: &[Change],
+        bookmark: Option<WatchEvent>,
+        effects: &mut Vec<Effect>,
+    ) {
+        let events = changes
+            .iter()
+            .filter_map(|change| change.to_watch_event(&self.selection, self.managed_fields));
         let events: Vec<_> = events.chain(bookmark).collect();
         if !events.is_empty() {
             effects.push(Effect::Watch { caller: self.caller, call_id: self.call_id, events });
@@ -81,29 +89,37 @@ impl Watch {
     /// `node` is the one under which the watch is indexed.
     fn event_for(&self, change: &Change, node: Option<&str>) -> Option<WatchEvent> {
         match node.filter(|_| self.is_only_by_node) {
-            Some(node) => {
-                change.event_where(|pod| is_same_text(node_of(Some(pod)), node), Kind::Pod, self.managed_fields)
-            }
+            Some(node) => change.event_where(
+                |pod| is_same_text(node_of(Some(pod)), node),
+                Kind::Pod,
+                self.managed_fields,
+            ),
             None => change.to_watch_event(&self.selection, self.managed_fields),
         }
     }
 
     /// Appends to this watch's pending batch, or starts a new one.
     fn send(&mut self, event: WatchEvent, effects: &mut Vec<Effect>) {
-        if let Some(Effect::Watch { caller, call_id, events }) = effects.get_mut(self.last_effect_index)
+        if let Some(Effect::Watch { caller, call_id, events }) =
+            effects.get_mut(self.last_effect_index)
             && (*caller, *call_id) == (self.caller, self.call_id)
         {
             events.push(event);
             return;
         }
         self.last_effect_index = effects.len();
-        effects.push(Effect::Watch { caller: self.caller, call_id: self.call_id, events: vec![event] });
+        effects.push(Effect::Watch {
+            caller: self.caller,
+            call_id: self.call_id,
+            events: vec![event],
+        });
     }
 }
 
 impl Watches {
     pub(super) fn open(&mut self, new_watch: NewWatch) -> WatchId {
-        let NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields } = new_watch;
+        let NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields } =
+            new_watch;
         self.close(caller, call_id);
         self.next_id += 1;
         self.index.entry(selection.kind()).or_default().add(self.next_id, &selection);
@@ -163,15 +179,23 @@ impl Watches {
     pub(super) fn close_all(&mut self, effects: &mut Vec<Effect>) {
         self.watches.sort_unstable_keys();
         for watch in self.watches.values() {
-            effects.push(Effect::WatchClosed { caller: watch.caller, call_id: watch.call_id, status: None });
+            effects.push(Effect::WatchClosed {
+                caller: watch.caller,
+                call_id: watch.call_id,
+                status: None,
+            });
         }
         *self = Self { next_id: self.next_id, ..Self::default() };
     }
 
     /// Closes the watches that have timed out.
     pub(super) fn expire(&mut self, now: SimTime, effects: &mut Vec<Effect>) {
-        let mut expired: Vec<_> =
-            self.watches.iter().filter(|(_, watch)| watch.until <= now).map(|(id, _)| *id).collect();
+        let mut expired: Vec<_> = self
+            .watches
+            .iter()
+            .filter(|(_, watch)| watch.until <= now)
+            .map(|(id, _)| *id)
+            .collect();
         expired.sort_unstable();
         for id in expired {
             let Some(watch) = self.watches.get(&id) else { continue };
@@ -186,18 +210,32 @@ impl Watches {
         let mut empty = BTreeMap::new();
         self.watches.sort_unstable_keys();
         let caught_up = self.watches.iter_mut().filter(|(id, _)| !self.backlogs.contains_key(id));
-        for watch in caught_up.map(|(_, watch)| watch).filter(|watch| watch.bookmarks && watch.seen < revision) {
+        for watch in caught_up
+            .map(|(_, watch)| watch)
+            .filter(|watch| watch.bookmarks && watch.seen < revision)
+        {
             watch.seen = revision;
             let kind = watch.selection.kind();
-            let object = empty.entry(kind).or_insert_with(|| with_revision(&Object::empty(kind), revision)).clone();
-            let event =
-                WatchEvent { kind: WatchEventKind::Bookmark, object, revision: revision.0, cause: CauseId::NONE };
-            effects.push(Effect::Watch { caller: watch.caller, call_id: watch.call_id, events: vec![event] });
+            let object = empty
+                .entry(kind)
+                .or_insert_with(|| with_revision(&Object::empty(kind), revision))
+                .clone();
+            let event = WatchEvent {
+                kind: WatchEventKind::Bookmark,
+                object,
+                revision: revision.0,
+                cause: CauseId::NONE,
+            };
+            effects.push(Effect::Watch {
+                caller: watch.caller,
+                call_id: watch.call_id,
+                events: vec![event],
+            });
         }
     }
 
-    /// Sends changes to the matching watches. The events of one watch at one instant are batched, as a client reads several
-    /// from its connection at once.
+    /// Sends changes to the matching watches. The events of one watch at one instant are batched,
+    /// as a client reads several from its connection at once.
     pub(super) fn fan_out(&mut self, events: &[Event<Stored>], effects: &mut Vec<Effect>) {
         for event in events {
             // Mostly nobody watches Events, and to read one may mean to build it.
@@ -206,18 +244,27 @@ impl Watches {
             {
                 continue;
             }
-            let Some(change) = Change::from_event(event, || events.iter().find_map(deletion_cause).unwrap_or_default())
-            else {
+            let Some(change) = Change::from_event(event, || {
+                events.iter().find_map(deletion_cause).unwrap_or_default()
+            }) else {
                 continue;
             };
             if let Some(Object::CustomResourceDefinition(definition)) = &change.after {
                 let served = kinds_of(definition);
-                self.watches.values_mut().for_each(|watch| watch.selection.follow_definition(&served));
+                self.watches
+                    .values_mut()
+                    .for_each(|watch| watch.selection.follow_definition(&served));
             }
             let Some(index) = self.index.get(&change.kind()) else { continue };
             index.for_each_candidate(&change, |id, node| {
-                let Some(watch) = self.watches.get_mut(&id).filter(|watch| watch.seen < event.revision) else { return };
-                if conversion::has_webhook(watch.selection.kind()) || self.backlogs.contains_key(&id) {
+                let Some(watch) =
+                    self.watches.get_mut(&id).filter(|watch| watch.seen < event.revision)
+                else {
+                    return;
+                };
+                if conversion::has_webhook(watch.selection.kind())
+                    || self.backlogs.contains_key(&id)
+                {
                     self.backlogs.entry(id).or_default().changes.push(change.clone());
                 } else if let Some(watch_event) = watch.event_for(&change, node) {
                     // The transaction may hold more for this watch.
@@ -250,14 +297,17 @@ pub(super) struct Change {
 }
 
 impl Change {
-    /// `None` if the etcd event is not about an object. `deleted_by` supplies the cause of a deletion.
+    /// `None` if the etcd event is not about an object. `deleted_by` supplies the cause of a
+    /// deletion.
     fn from_event(event: &Event<Stored>, deleted_by: impl FnOnce() -> CauseId) -> Option<Self> {
-        let after = event.current.as_ref().and_then(|current| current.value.object_at(event.revision));
+        let after =
+            event.current.as_ref().and_then(|current| current.value.object_at(event.revision));
         let previous = event.previous.as_ref().and_then(|previous| Stored::read(previous));
         if after.is_none() && previous.is_none() {
             return None;
         }
-        // The previous state is sent only if the object was deleted or stopped matching, and then with the new revision.
+        // The previous state is sent only if the object was deleted or stopped matching, and then
+        // with the new revision.
         let before = previous.map(|object| match after {
             Some(_) => object,
             None => with_revision(&object, event.revision),
@@ -281,21 +331,33 @@ impl Change {
     }
 
     /// The event for a watch with this selection, if any.
-    pub(super) fn to_watch_event(&self, selection: &Selection, managed_fields: bool) -> Option<WatchEvent> {
+    pub(super) fn to_watch_event(
+        &self,
+        selection: &Selection,
+        managed_fields: bool,
+    ) -> Option<WatchEvent> {
         self.event_where(|object| selection.matches(object), selection.kind(), managed_fields)
     }
 
-    fn event_where(&self, matches: impl Fn(&Object) -> bool, served: Kind, managed_fields: bool) -> Option<WatchEvent> {
+    fn event_where(
+        &self,
+        matches: impl Fn(&Object) -> bool,
+        served: Kind,
+        managed_fields: bool,
+    ) -> Option<WatchEvent> {
         let [matched_before, matched_after] =
             [&self.before, &self.after].map(|side| side.as_ref().filter(|it| matches(it)));
         let (kind, object) = match (matched_before, matched_after) {
             (None, None) => return None,
             (None, Some(object)) => (WatchEventKind::Added, object.clone()),
             (Some(_), Some(object)) => (WatchEventKind::Modified, object.clone()),
-            (Some(object), None) if self.after.is_none() => (WatchEventKind::Deleted, object.clone()),
+            (Some(object), None) if self.after.is_none() => {
+                (WatchEventKind::Deleted, object.clone())
+            }
             (Some(object), None) => (WatchEventKind::Deleted, with_revision(object, self.revision)),
         };
-        let mut object = if managed_fields { self.ownership.with_managed_fields(object) } else { object };
+        let mut object =
+            if managed_fields { self.ownership.with_managed_fields(object) } else { object };
         conversion::relabel(&mut object, served);
         Some(WatchEvent { kind, object, revision: self.revision.0, cause: self.cause })
     }
@@ -318,12 +380,22 @@ pub(super) fn initial_changes(store: &Store<Stored>, selection: &Selection) -> V
 /// The bookmark that ends the initial events. Source: `metav1.InitialEventsAnnotationKey`.
 pub(super) fn initial_events_end(kind: Kind, revision: Revision) -> WatchEvent {
     let mut object = with_revision(&Object::empty(kind), revision);
-    object.meta_mut().annotations = Some([("k8s.io/initial-events-end".to_owned(), "true".to_owned())].into());
-    WatchEvent { kind: WatchEventKind::Bookmark, object, revision: revision.0, cause: CauseId::NONE }
+    object.meta_mut().annotations =
+        Some([("k8s.io/initial-events-end".to_owned(), "true".to_owned())].into());
+    WatchEvent {
+        kind: WatchEventKind::Bookmark,
+        object,
+        revision: revision.0,
+        cause: CauseId::NONE,
+    }
 }
 
 /// The changes after revision `seen`; `None` if they have been compacted.
-pub(super) fn changes_since(store: &Store<Stored>, selection: &Selection, seen: Revision) -> Option<Vec<Change>> {
+pub(super) fn changes_since(
+    store: &Store<Stored>,
+    selection: &Selection,
+    seen: Revision,
+) -> Option<Vec<Change>> {
     let range = selection.key_range();
     let events = store.events(&range, seen.next()).ok()?;
     let node = selection.required_node();
@@ -331,13 +403,23 @@ pub(super) fn changes_since(store: &Store<Stored>, selection: &Selection, seen: 
         let mut states = event.current.iter().chain(&event.previous);
         node.is_none_or(|node| states.any(|entry| *entry.value.node() == *node))
     });
-    Some(events.filter_map(|event| Change::from_event(event, || deletion_cause_at(store, event.revision))).collect())
+    Some(
+        events
+            .filter_map(|event| {
+                Change::from_event(event, || deletion_cause_at(store, event.revision))
+            })
+            .collect(),
+    )
 }
 
 fn deletion_cause_at(store: &Store<Stored>, revision: Revision) -> CauseId {
     let key = KeyRange::key(storage_key::LAST_DELETION);
     let first = store.events(&key, revision).ok().and_then(|mut events| events.next().cloned());
-    first.filter(|event| event.revision == revision).as_ref().and_then(deletion_cause).unwrap_or_default()
+    first
+        .filter(|event| event.revision == revision)
+        .as_ref()
+        .and_then(deletion_cause)
+        .unwrap_or_default()
 }
 
 fn deletion_cause(event: &Event<Stored>) -> Option<CauseId> {

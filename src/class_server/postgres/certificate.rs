@@ -3,7 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use tokio_rustls::rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use tokio_rustls::rustls::client::danger::{
+    HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
+};
 use tokio_rustls::rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use tokio_rustls::rustls::crypto::{
     WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature_with_raw_key,
@@ -11,7 +13,9 @@ use tokio_rustls::rustls::crypto::{
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use tokio_rustls::rustls::server::ParsedCertificate;
-use tokio_rustls::rustls::{CertificateError, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
+use tokio_rustls::rustls::{
+    CertificateError, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
+};
 use x509_parser::certificate::X509Certificate;
 use x509_parser::x509::X509Version;
 
@@ -38,7 +42,8 @@ pub(super) struct Verifier {
 
 pub(super) fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
     let read = || {
-        let found: Vec<_> = CertificateDer::pem_slice_iter(&std::fs::read(path)?).collect::<Result<_, _>>()?;
+        let found: Vec<_> =
+            CertificateDer::pem_slice_iter(&std::fs::read(path)?).collect::<Result<_, _>>()?;
         ensure!(!found.is_empty(), "there is no certificate in PEM");
         Ok(found)
     };
@@ -46,7 +51,8 @@ pub(super) fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'stati
 }
 
 fn parse<'c>(certificate: &'c CertificateDer<'_>) -> Result<X509Certificate<'c>, Error> {
-    let (_, parsed) = x509_parser::parse_x509_certificate(certificate).map_err(|_| CertificateError::BadEncoding)?;
+    let (_, parsed) = x509_parser::parse_x509_certificate(certificate)
+        .map_err(|_| CertificateError::BadEncoding)?;
     Ok(parsed)
 }
 
@@ -54,10 +60,12 @@ impl Verifier {
     pub(super) fn new(check: &Check, algorithms: WebPkiSupportedAlgorithms) -> Result<Self> {
         let trusted = match check {
             Check::Nothing => Vec::new(),
-            Check::Authority(authorities) | Check::AuthorityAndName(authorities) => match authorities {
-                Authorities::System => rustls_native_certs::load_native_certs().certs,
-                Authorities::File(path) => read_certificates(path).context("sslrootcert")?,
-            },
+            Check::Authority(authorities) | Check::AuthorityAndName(authorities) => {
+                match authorities {
+                    Authorities::System => rustls_native_certs::load_native_certs().certs,
+                    Authorities::File(path) => read_certificates(path).context("sslrootcert")?,
+                }
+            }
         };
         Ok(Self { check: check.clone(), trusted, algorithms })
     }
@@ -71,9 +79,13 @@ impl Verifier {
     ) -> Result<(), Error> {
         let parsed = parse(certificate)?;
         let validity = parsed.validity();
-        if !(validity.not_before.timestamp()..=validity.not_after.timestamp()).contains(&now.as_secs().cast_signed()) {
+        if !(validity.not_before.timestamp()..=validity.not_after.timestamp())
+            .contains(&now.as_secs().cast_signed())
+        {
             let (from, to) = (validity.not_before, validity.not_after);
-            return Err(Error::General(format!("its certificate is valid only from {from} to {to}")));
+            return Err(Error::General(format!(
+                "its certificate is valid only from {from} to {to}"
+            )));
         }
 
         // A self-signed certificate is commonly its own authority.
@@ -102,7 +114,13 @@ impl Verifier {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(self.trusted.iter().cloned());
         let end = ParsedCertificate::try_from(certificate)?;
-        match verify_server_cert_signed_by_trust_anchor(&end, &roots, intermediates, now, self.algorithms.all) {
+        match verify_server_cert_signed_by_trust_anchor(
+            &end,
+            &roots,
+            intermediates,
+            now,
+            self.algorithms.all,
+        ) {
             Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => Err(unknown()),
             verified => verified,
         }
@@ -118,12 +136,17 @@ fn check_name(certificate: &CertificateDer<'_>, server: &ServerName<'_>) -> Resu
 
     let host = server.to_str();
     let is_host = |name: &str| match name.strip_prefix("*.") {
-        Some(domain) => host.split_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(domain)),
+        Some(domain) => {
+            host.split_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(domain))
+        }
         None => name.eq_ignore_ascii_case(&host),
     };
     match parsed.subject().iter_common_name().next().and_then(|name| name.as_str().ok()) {
         Some(name) if is_host(name) => Ok(()),
-        _ => Err(Error::General(format!("its certificate is for \"{}\", not for {host}", parsed.subject()))),
+        _ => Err(Error::General(format!(
+            "its certificate is for \"{}\", not for {host}",
+            parsed.subject()
+        ))),
     }
 }
 
@@ -154,7 +177,8 @@ impl ServerCertVerifier for Verifier {
         verify_tls12_signature(message, certificate, signature, &self.algorithms)
     }
 
-    /// By the key alone, since rustls reads no certificate of version 1, which `openssl x509 -req` makes.
+    /// By the key alone, since rustls reads no certificate of version 1, which `openssl x509 -req`
+    /// makes.
     fn verify_tls13_signature(
         &self,
         message: &[u8],

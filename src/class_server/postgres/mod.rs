@@ -43,13 +43,17 @@ pub(super) struct Address {
 impl From<Config> for Address {
     fn from(config: Config) -> Self {
         let is_required = config.get_ssl_mode() == SslMode::Require;
-        let check = if is_required { Check::AuthorityAndName(Authorities::System) } else { Check::Nothing };
+        let check =
+            if is_required { Check::AuthorityAndName(Authorities::System) } else { Check::Nothing };
         Self { config, check, identity: None }
     }
 }
 
 impl Address {
-    pub(super) fn new(mut parameters: Parameters, variable: impl Fn(&str) -> Option<String>) -> Result<Self> {
+    pub(super) fn new(
+        mut parameters: Parameters,
+        variable: impl Fn(&str) -> Option<String>,
+    ) -> Result<Self> {
         parameters.retain(|_, value| !value.is_empty());
         for (key, name) in VARIABLES {
             if let Some(value) = variable(name).filter(|value| !value.is_empty()) {
@@ -59,7 +63,9 @@ impl Address {
 
         let (mode, check) = take_mode(&mut parameters, default_root(variable))?;
         let identity = match (parameters.remove("sslcert"), parameters.remove("sslkey")) {
-            (Some(certificate), key) => Some((PathBuf::from(&certificate), key.unwrap_or(certificate).into())),
+            (Some(certificate), key) => {
+                Some((PathBuf::from(&certificate), key.unwrap_or(certificate).into()))
+            }
             (None, Some(_)) => bail!("sslkey needs sslcert"),
             (None, None) => None,
         };
@@ -80,15 +86,17 @@ impl Address {
     pub(super) fn tls(&self) -> Result<MakeRustlsConnect> {
         let provider = Arc::new(ring::default_provider());
         let verifier = Verifier::new(&self.check, provider.signature_verification_algorithms)?;
-        let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+        let builder =
+            ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
         let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
 
         let mut config = match &self.identity {
             None => builder.with_no_client_auth(),
             Some((certificate, key)) => {
                 let chain = read_certificates(certificate).context("sslcert")?;
-                let key = PrivateKeyDer::from_pem_file(key)
-                    .with_context(|| format!("sslkey: {}: no key in PEM without a password", key.display()))?;
+                let key = PrivateKeyDer::from_pem_file(key).with_context(|| {
+                    format!("sslkey: {}: no key in PEM without a password", key.display())
+                })?;
                 builder.with_client_auth_cert(chain, key).context("sslcert and sslkey")?
             }
         };
@@ -112,17 +120,26 @@ impl std::fmt::Display for Address {
 }
 
 fn default_root(variable: impl Fn(&str) -> Option<String>) -> Option<PathBuf> {
-    let (folder, file) =
-        if cfg!(windows) { ("APPDATA", "postgresql/root.crt") } else { ("HOME", ".postgresql/root.crt") };
+    let (folder, file) = if cfg!(windows) {
+        ("APPDATA", "postgresql/root.crt")
+    } else {
+        ("HOME", ".postgresql/root.crt")
+    };
     Some(Path::new(&variable(folder)?).join(file)).filter(|path| path.exists())
 }
 
-fn take_mode(parameters: &mut Parameters, default_root: Option<PathBuf>) -> Result<(SslMode, Check)> {
+fn take_mode(
+    parameters: &mut Parameters,
+    default_root: Option<PathBuf>,
+) -> Result<(SslMode, Check)> {
     let mode = parameters.remove("sslmode");
     let root = parameters.remove("sslrootcert");
     if root.as_deref() == Some("system") {
         // Anybody can get a certificate that the system trusts, for a name of their own.
-        ensure!(mode.is_none_or(|mode| mode == "verify-full"), "sslrootcert=system needs sslmode=verify-full");
+        ensure!(
+            mode.is_none_or(|mode| mode == "verify-full"),
+            "sslrootcert=system needs sslmode=verify-full"
+        );
         return Ok((SslMode::Require, Check::AuthorityAndName(Authorities::System)));
     }
 
@@ -131,10 +148,13 @@ fn take_mode(parameters: &mut Parameters, default_root: Option<PathBuf>) -> Resu
         "disable" => (SslMode::Disable, Check::Nothing),
         "allow" | "prefer" => (SslMode::Prefer, Check::Nothing),
         "require" => (SslMode::Require, authorities.map_or(Check::Nothing, Check::Authority)),
-        "verify-ca" => {
-            (SslMode::Require, Check::Authority(authorities.context("sslmode=verify-ca needs sslrootcert=FILE")?))
+        "verify-ca" => (
+            SslMode::Require,
+            Check::Authority(authorities.context("sslmode=verify-ca needs sslrootcert=FILE")?),
+        ),
+        "verify-full" => {
+            (SslMode::Require, Check::AuthorityAndName(authorities.unwrap_or(Authorities::System)))
         }
-        "verify-full" => (SslMode::Require, Check::AuthorityAndName(authorities.unwrap_or(Authorities::System))),
         _ => bail!("sslmode is one of disable, allow, prefer, require, verify-ca and verify-full"),
     })
 }
@@ -152,7 +172,9 @@ fn config(parameters: &Parameters) -> Result<Config> {
             | ("ssl_min_protocol_version", "TLSv1" | "TLSv1.1" | "TLSv1.2") => continue,
             // Providers add these for other drivers, or to count who uses them.
             ("pgbouncer" | "supa", _) | ("schema", "public") => continue,
-            ("fallback_application_name", _) if parameters.contains_key("application_name") => continue,
+            ("fallback_application_name", _) if parameters.contains_key("application_name") => {
+                continue;
+            }
             ("fallback_application_name", name) => ("application_name", name),
             ("keepalives_count", count) => ("keepalives_retries", count),
             ("target_session_attrs", "primary") => ("target_session_attrs", "read-write"),
@@ -161,8 +183,11 @@ fn config(parameters: &Parameters) -> Result<Config> {
 
         let pair = format!("{key}='{}' ", value.replace('\\', "\\\\").replace('\'', "\\'"));
         pair.parse::<Config>().with_context(|| match key {
-            "port" => "the port is no number; in a URL, write / ? @ of a password as %2F %3F %40".to_owned(),
-            _ => format!("podlab cannot use the parameter {key} as it is given; change or remove it"),
+            "port" => "the port is no number; in a URL, write / ? @ of a password as %2F %3F %40"
+                .to_owned(),
+            _ => {
+                format!("podlab cannot use the parameter {key} as it is given; change or remove it")
+            }
         })?;
         text += &pair;
     }

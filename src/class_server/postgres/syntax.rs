@@ -1,4 +1,5 @@
-//! The two forms of an address of libpq: a URL, and `key=value` pairs. No message quotes a value, which may be a password.
+//! The two forms of an address of libpq: a URL, and `key=value` pairs. No message quotes a value,
+//! which may be a password.
 
 use std::collections::BTreeMap;
 
@@ -19,9 +20,12 @@ pub(crate) fn parameters(text: &str) -> Result<Option<Parameters>> {
     }
 
     let has_key = |key: &&str| {
-        let after_keys =
-            text.match_indices(key).filter(|(at, _)| *at == 0 || text[..*at].ends_with(char::is_whitespace));
-        after_keys.map(|(at, _)| text[at + key.len()..].trim_start()).any(|rest| rest.starts_with('='))
+        let after_keys = text
+            .match_indices(key)
+            .filter(|(at, _)| *at == 0 || text[..*at].ends_with(char::is_whitespace));
+        after_keys
+            .map(|(at, _)| text[at + key.len()..].trim_start())
+            .any(|rest| rest.starts_with('='))
     };
     TELLING_KEYS.iter().any(has_key).then(|| of_pairs(text)).transpose()
 }
@@ -30,18 +34,20 @@ pub(crate) fn parameters(text: &str) -> Result<Option<Parameters>> {
 fn of_url(text: &str) -> Result<Parameters> {
     let mut found = Parameters::new();
     let mut set = |key: &str, value: &str| {
-        let value = percent_decode_str(value).decode_utf8().context("an escape in the URL is no UTF-8")?;
+        let value =
+            percent_decode_str(value).decode_utf8().context("an escape in the URL is no UTF-8")?;
         found.insert(key.to_owned(), value.into_owned());
         anyhow::Ok(())
     };
 
     // An `@` among the parameters, as in `?user=ada@example`, does not end a password.
     let is_parameter = |before: &str| {
-        before
-            .split_once('?')
-            .is_some_and(|(start, query)| query.contains('=') && (start.contains('/') || !start.contains(':')))
+        before.split_once('?').is_some_and(|(start, query)| {
+            query.contains('=') && (start.contains('/') || !start.contains(':'))
+        })
     };
-    let (login, text) = text.split_once('@').filter(|(before, _)| !is_parameter(before)).unwrap_or(("", text));
+    let (login, text) =
+        text.split_once('@').filter(|(before, _)| !is_parameter(before)).unwrap_or(("", text));
     let (user, password) = login.split_once(':').unwrap_or((login, ""));
     set("user", user)?;
     set("password", password)?;
@@ -75,8 +81,10 @@ fn host_and_port(server: &str) -> (&str, &str) {
 fn of_pairs(mut text: &str) -> Result<Parameters> {
     let mut found = Parameters::new();
     while !text.is_empty() {
-        let pair = text.split_once('=').filter(|(key, _)| !key.trim_end().contains(char::is_whitespace));
-        let (key, rest) = pair.context("a word has no =; put a value with spaces in single quotes")?;
+        let pair =
+            text.split_once('=').filter(|(key, _)| !key.trim_end().contains(char::is_whitespace));
+        let (key, rest) =
+            pair.context("a word has no =; put a value with spaces in single quotes")?;
         let rest = rest.trim_start();
         let is_quoted = rest.starts_with('\'');
 

@@ -36,7 +36,8 @@ const BACKLOG: u32 = 8192;
 
 #[derive(Debug, clap::Args)]
 pub struct Classroom {
-    /// The programme: lessons that come with podlab, files, or folders [default: all that come with podlab].
+    /// The programme: lessons that come with podlab, files, or folders [default: all that come with
+    /// podlab].
     #[arg(value_name = "LESSON")]
     pub lessons: Vec<String>,
     /// Where to listen. 0.0.0.0 lets the room in; the port is 7636 unless you name one.
@@ -54,7 +55,8 @@ pub struct Classroom {
     /// Speak plain HTTP to a proxy that does the TLS, and believe its X-Forwarded-For.
     #[arg(long, conflicts_with = "tls_cert")]
     pub behind_proxy: bool,
-    /// A SQLite file, or for several servers postgres://… or "host=… dbname=…" [default: classroom.db in podlab's data folder].
+    /// A SQLite file, or for several servers postgres://… or "host=… dbname=…" [default:
+    /// classroom.db in podlab's data folder].
     #[arg(long, value_name = "FILE|URL", env = "PODLAB_DATABASE", hide_env_values = true)]
     pub database: Option<String>,
     /// The name of the class in the database. A class that exists goes on.
@@ -76,10 +78,17 @@ pub struct Classroom {
 
 fn listen_address(text: &str) -> Result<SocketAddr, String> {
     let bare = || text.parse().ok().map(|address: IpAddr| SocketAddr::new(address, DEFAULT_PORT));
-    text.parse().ok().or_else(bare).ok_or_else(|| "write it like 0.0.0.0 or 0.0.0.0:8443".to_owned())
+    text.parse()
+        .ok()
+        .or_else(bare)
+        .ok_or_else(|| "write it like 0.0.0.0 or 0.0.0.0:8443".to_owned())
 }
 
-pub fn classroom(args: &Classroom, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
+pub fn classroom(
+    args: &Classroom,
+    language: Option<Language>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let lessons = programme(&args.lessons)?;
     let site = match web::site(args.site.clone()) {
         Ok(site) => Some(site),
@@ -89,10 +98,20 @@ pub fn classroom(args: &Classroom, language: Option<Language>, out: &mut dyn Wri
     // A seat has two connections at most.
     let files_needed = 2 * u64::from(args.seats) + 100;
     if rlimit::increase_nofile_limit(u64::MAX).is_ok_and(|limit| limit < files_needed) {
-        writeln!(out, "{} seats need {files_needed} open files; raise the limit with `ulimit -n`.\n", args.seats)?;
+        writeln!(
+            out,
+            "{} seats need {files_needed} open files; raise the limit with `ulimit -n`.\n",
+            args.seats
+        )?;
     }
     let runtime = super::runtime()?;
-    let served = runtime.block_on(serve(args, lessons, site, language.unwrap_or_else(environment::language), out));
+    let served = runtime.block_on(serve(
+        args,
+        lessons,
+        site,
+        language.unwrap_or_else(environment::language),
+        out,
+    ));
     runtime.shutdown_background();
     Ok(served.map(|()| 0)?)
 }
@@ -114,7 +133,9 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
     }
     scenarios
         .iter()
-        .map(|scenario| ClassLesson::try_from(scenario.text.to_string()).map(Arc::new).map_err(Failure::input))
+        .map(|scenario| {
+            ClassLesson::try_from(scenario.text.to_string()).map(Arc::new).map_err(Failure::input)
+        })
         .collect()
 }
 
@@ -125,10 +146,15 @@ async fn serve(
     language: Language,
     out: &mut dyn Write,
 ) -> Result<()> {
-    let listener = listen(args.listen)
-        .with_context(|| format!("cannot listen at {} (--listen takes another address)", args.listen))?;
-    let (bound, scheme) = (listener.local_addr()?, if args.behind_proxy { "http" } else { "https" });
-    let url = args.url.clone().map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
+    let listener = listen(args.listen).with_context(|| {
+        format!("cannot listen at {} (--listen takes another address)", args.listen)
+    })?;
+    let (bound, scheme) =
+        (listener.local_addr()?, if args.behind_proxy { "http" } else { "https" });
+    let url = args
+        .url
+        .clone()
+        .map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
     let given = args
         .tls_cert
         .iter()
@@ -145,8 +171,15 @@ async fn serve(
     let (replica, log) = Replica::open(location(args)?, &args.class, new).await?;
     let settings = replica.class().settings.clone();
     let (acceptor, fingerprint) = given.map_or_else(|| tls::acceptor(&settings.certificate), Ok)?;
-    let own_fingerprint = (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
-    let greeting = greeting(args, &replica.class(), &url, own_fingerprint.as_deref(), settings.code == new_code);
+    let own_fingerprint =
+        (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
+    let greeting = greeting(
+        args,
+        &replica.class(),
+        &url,
+        own_fingerprint.as_deref(),
+        settings.code == new_code,
+    );
     let options = Options {
         url: url.to_string(),
         site,
@@ -174,9 +207,11 @@ async fn serve(
             language.tag(),
         ]);
         teach.env("PODLAB_TEACHER_SECRET", &settings.teacher_secret);
-        // The app replays seats. In a process of its own, nothing that a seat does can stop the server.
-        std::thread::Builder::new()
-            .spawn(move || io::stdin().lines().map_while(Result::ok).for_each(|_| drop(teach.status())))?;
+        // The app replays seats. In a process of its own, nothing that a seat does can stop the
+        // server.
+        std::thread::Builder::new().spawn(move || {
+            io::stdin().lines().map_while(Result::ok).for_each(|_| drop(teach.status()))
+        })?;
     }
     out.flush()?;
     tokio::select! {
@@ -203,7 +238,8 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     socket.listen(BACKLOG)
 }
 
-/// For 0.0.0.0, this computer's address on the default route. Connecting a UDP socket only looks up the route and sends nothing.
+/// For 0.0.0.0, this computer's address on the default route. Connecting a UDP socket only looks up
+/// the route and sends nothing.
 fn outside_address(bound: SocketAddr) -> SocketAddr {
     const DOCUMENTATION_ADDRESS: Ipv4Addr = Ipv4Addr::new(192, 0, 2, 1);
     let on_default_route = || {
@@ -218,7 +254,8 @@ fn location(args: &Classroom) -> Result<Target> {
     if let Some(given) = &args.database {
         return Target::parse(given, environment::variable);
     }
-    let folder = environment::data_folder().context("there is no home folder; name a file with --database")?;
+    let folder = environment::data_folder()
+        .context("there is no home folder; name a file with --database")?;
     std::fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
     Ok(Location::File(folder.join("classroom.db")).into())
 }
@@ -238,20 +275,42 @@ fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) ->
     Ok(Class::new(settings, lessons, ends_at))
 }
 
-fn greeting(args: &Classroom, class: &Class, url: &Address, own_fingerprint: Option<&str>, is_new: bool) -> String {
-    let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } = &class.settings;
+fn greeting(
+    args: &Classroom,
+    class: &Class,
+    url: &Address,
+    own_fingerprint: Option<&str>,
+    is_new: bool,
+) -> String {
+    let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } =
+        &class.settings;
     let until = |at: u64| match at.saturating_sub(now()).div_ceil(60) {
         minutes @ ..120 => format!("{minutes} min"),
         minutes => format!("{} h", minutes / 60),
     };
-    let end = if now() < class.ends_at { format!("ends in {}", until(class.ends_at)) } else { "has ended".to_owned() };
+    let end = if now() < class.ends_at {
+        format!("ends in {}", until(class.ends_at))
+    } else {
+        "has ended".to_owned()
+    };
     let is_local = args.listen.ip().is_loopback() && !args.behind_proxy;
     let lines = [
-        Some(format!("{}\nAddress      {url}\nCode         {code}", pages::qr_text(&url.to_string(), code))),
-        own_fingerprint.map(|fingerprint| format!("Certificate  {fingerprint} (self-signed: browsers warn once)")),
-        Some(format!("\nKeep these to yourself:\nTeacher      {url}#teach={}", grouped(teacher_secret))),
-        Some(format!("Projector    {url}projector/{projector_secret}\nResults      {url}results/{results_secret}/\n")),
-        is_local.then(|| "Only this computer can join. For the room, add --listen 0.0.0.0".to_owned()),
+        Some(format!(
+            "{}\nAddress      {url}\nCode         {code}",
+            pages::qr_text(&url.to_string(), code)
+        )),
+        own_fingerprint.map(|fingerprint| {
+            format!("Certificate  {fingerprint} (self-signed: browsers warn once)")
+        }),
+        Some(format!(
+            "\nKeep these to yourself:\nTeacher      {url}#teach={}",
+            grouped(teacher_secret)
+        )),
+        Some(format!(
+            "Projector    {url}projector/{projector_secret}\nResults      {url}results/{results_secret}/\n"
+        )),
+        is_local
+            .then(|| "Only this computer can join. For the room, add --listen 0.0.0.0".to_owned()),
         (!is_new).then(|| {
             format!(
                 "The class \"{}\" goes on with {} seats. --class NAME begins another.",
@@ -259,7 +318,10 @@ fn greeting(args: &Classroom, class: &Class, url: &Address, own_fingerprint: Opt
                 class.seats.len()
             )
         }),
-        Some(format!("The class {end}. Its names and inputs are deleted in {}.", until(*delete_at))),
+        Some(format!(
+            "The class {end}. Its names and inputs are deleted in {}.",
+            until(*delete_at)
+        )),
     ];
     lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
 }

@@ -38,26 +38,32 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         play::needs_terminal()?;
     }
     let (runtime, code) = (runtime()?, normalized(&args.code));
-    let (client, path) = (args.connection.client(&runtime, out)?, args.connection.file(&code, "json")?);
+    let (client, path) =
+        (args.connection.client(&runtime, out)?, args.connection.file(&code, "json")?);
     let saved = if path.exists() && !args.new_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
-        saved.map_err(|error| Failure::input(format!("{}: {error}; --new-seat begins anew", path.display())))?
+        saved.map_err(|error| {
+            Failure::input(format!("{}: {error}; --new-seat begins anew", path.display()))
+        })?
     } else {
         let name = match &args.name {
             None if code.len() != SECRET_LENGTH => ask("Your first name: ", "--name", out)?,
             name => name.clone().unwrap_or_default(),
         };
         let seat = SavedSeat::new(runtime.block_on(client.join(&code, &name))?);
-        // The old seat's file is the only key to it, and may hold inputs that the class has not got.
+        // The old seat's file is the only key to it, and may hold inputs that the class has not
+        // got.
         if path.exists() {
             std::fs::rename(&path, files::free_name(&path, |_| false))?;
         }
         seat
     };
-    let seat = SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
-        .with_trials(trial_process::start);
+    let seat =
+        SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
+            .with_trials(trial_process::start);
     let save = move |text: &str| {
-        files::write_atomically(&path, text.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))
+        files::write_atomically(&path, text.as_bytes())
+            .map_err(|error| format!("{}: {error}", path.display()))
     };
     save(&seat.saved_text()).map_err(Failure::input)?;
     let mut app = play::app(None, play::options(1, 1.0, language))?;
@@ -76,7 +82,10 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     }
     sync_while(&mut app, App::has_unsent_inputs);
     if app.has_unsent_inputs() {
-        writeln!(out, "Your last inputs have not reached the class. They are sent when you join it again.")?;
+        writeln!(
+            out,
+            "Your last inputs have not reached the class. They are sent when you join it again."
+        )?;
     }
     Ok(0)
 }

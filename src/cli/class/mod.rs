@@ -23,7 +23,8 @@ pub struct Connection {
     /// The address of the class.
     #[arg(value_parser = Address::parse)]
     pub address: Address,
-    /// The fingerprint that `podlab classroom` prints for its own certificate [default: show it and ask].
+    /// The fingerprint that `podlab classroom` prints for its own certificate [default: show it and
+    /// ask].
     #[arg(long)]
     pub fingerprint: Option<String>,
 }
@@ -46,7 +47,10 @@ impl Connection {
         if std::fs::read_to_string(&known).is_ok_and(|known| known == fingerprint) {
             return Ok(());
         }
-        writeln!(out, "The class has a certificate of its own, with the fingerprint {fingerprint}.")?;
+        writeln!(
+            out,
+            "The class has a certificate of its own, with the fingerprint {fingerprint}."
+        )?;
         let answer = ask("Is that the one that your teacher shows? [y/N] ", "--fingerprint", out)?;
         ensure!(answer.starts_with(['y', 'Y']), "nothing was sent to {}", self.address);
         Ok(files::write_atomically(&known, fingerprint.as_bytes())?)
@@ -54,9 +58,13 @@ impl Connection {
 
     /// Where this computer keeps something about the class.
     fn file(&self, key: &str, extension: &str) -> Result<PathBuf> {
-        let folder = environment::data_folder().context("there is no home folder; set PODLAB_DATA")?.join("classes");
+        let folder = environment::data_folder()
+            .context("there is no home folder; set PODLAB_DATA")?
+            .join("classes");
         std::fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
-        Ok(folder.join(&scenario_hash(&format!("{} {key}", self.address))[..16]).with_extension(extension))
+        Ok(folder
+            .join(&scenario_hash(&format!("{} {key}", self.address))[..16])
+            .with_extension(extension))
     }
 }
 

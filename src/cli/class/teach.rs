@@ -25,7 +25,8 @@ pub struct Teach {
     /// The teacher's secret [default: ask].
     #[arg(long, env = "PODLAB_TEACHER_SECRET", hide_env_values = true)]
     pub secret: Option<String>,
-    /// Instead of opening the app, save every attempt in this folder, for `podlab grade` and `podlab replay`.
+    /// Instead of opening the app, save every attempt in this folder, for `podlab grade` and
+    /// `podlab replay`.
     #[arg(long, value_name = "FOLDER")]
     pub export: Option<PathBuf>,
 }
@@ -33,17 +34,29 @@ pub struct Teach {
 pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     let runtime = runtime()?;
     let client = args.connection.client(&runtime, out)?;
-    let secret = args.secret.clone().map_or_else(|| ask("The teacher's secret: ", "--secret", out), Ok)?;
+    let secret =
+        args.secret.clone().map_or_else(|| ask("The teacher's secret: ", "--secret", out), Ok)?;
     let listed = runtime.block_on(client.expect(ATTEMPTS_PATH, &secret, None))?;
     if let Some(folder) = &args.export {
-        let ids: Vec<AttemptId> = serde_json::from_str(&listed).context("this is no class of podlab")?;
+        let ids: Vec<AttemptId> =
+            serde_json::from_str(&listed).context("this is no class of podlab")?;
         runtime.block_on(export(&client, &secret, &ids, folder))?;
-        writeln!(out, "{} attempts are in {1}; `podlab grade {1}` grades them", ids.len(), folder.display())?;
+        writeln!(
+            out,
+            "{} attempts are in {1}; `podlab grade {1}` grades them",
+            ids.len(),
+            folder.display()
+        )?;
         return Ok(0);
     }
     play::needs_terminal()?;
-    let mut app = play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
-    let teacher = TeacherClient::new(client.into_transport(runtime.handle().clone()), random_number(), secret);
+    let mut app =
+        play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
+    let teacher = TeacherClient::new(
+        client.into_transport(runtime.handle().clone()),
+        random_number(),
+        secret,
+    );
     app.teach_class(teacher.with_trials(trial_process::start));
     play::run_on_terminal(&mut app)?;
     Ok(0)
@@ -53,7 +66,8 @@ async fn export(client: &Client, secret: &str, ids: &[AttemptId], folder: &Path)
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
     for name in ids.iter().copied().map(file_name) {
         let text = client.expect(&format!("{ATTEMPTS_PATH}/{name}"), secret, None).await?;
-        // An earlier export is brought up to date. Another class has the same names for other people's attempts.
+        // An earlier export is brought up to date. Another class has the same names for other
+        // people's attempts.
         let path = files::free_name(&folder.join(&name), |other| author(other) == author(&text));
         files::write_shared(&path, &text)?;
     }

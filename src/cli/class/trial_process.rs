@@ -1,4 +1,5 @@
-//! The process that replays a seat's inputs before the app does: a job on each line of its input, a result on each of its output.
+//! The process that replays a seat's inputs before the app does: a job on each line of its input, a
+//! result on each of its output.
 
 use std::io::{self, BufRead, BufReader, Write};
 use std::process::{Child, Command, Stdio};
@@ -69,11 +70,15 @@ impl TrialProcess for ChildProcess {
     fn result(&mut self) -> Poll<Result<(), TrialFailure>> {
         Poll::Ready(match self.results.recv_timeout(WAIT) {
             Ok(result) => result.map_err(TrialFailure::Other),
-            Err(RecvTimeoutError::Timeout) if now() < self.started_at + TIME_MAX => return Poll::Pending,
-            Err(RecvTimeoutError::Timeout) => Err(TrialFailure::Other(format!("It takes longer than {TIME_MAX:?}."))),
-            Err(RecvTimeoutError::Disconnected) => {
-                Err(TrialFailure::Crashed("It meets a bug in podlab, or needs more than 2 GB.".to_owned()))
+            Err(RecvTimeoutError::Timeout) if now() < self.started_at + TIME_MAX => {
+                return Poll::Pending;
             }
+            Err(RecvTimeoutError::Timeout) => {
+                Err(TrialFailure::Other(format!("It takes longer than {TIME_MAX:?}.")))
+            }
+            Err(RecvTimeoutError::Disconnected) => Err(TrialFailure::Crashed(
+                "It meets a bug in podlab, or needs more than 2 GB.".to_owned(),
+            )),
         })
     }
 }

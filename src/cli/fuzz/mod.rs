@@ -89,7 +89,9 @@ impl FuzzArgs {
         let count = self.seeds.map_or(if is_single { 1 } else { DEFAULT_SEEDS }, NonZeroU64::get);
 
         let first = self.seed.unwrap_or(1);
-        let last = first.checked_add(count - 1).ok_or_else(|| Failure::input("the last seed would exceed 64 bits"))?;
+        let last = first
+            .checked_add(count - 1)
+            .ok_or_else(|| Failure::input("the last seed would exceed 64 bits"))?;
         Ok(first..=last)
     }
 }
@@ -131,7 +133,12 @@ fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>
     Ok(failures)
 }
 
-fn report(same: &[&FailedTrial], job: &Job, folder: &Path, out: &mut dyn Write) -> Result<(), Failure> {
+fn report(
+    same: &[&FailedTrial],
+    job: &Job,
+    folder: &Path,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
     let (failure, others) = same.split_first().expect("a bug was met at least once");
     let seed = failure.seed;
     let lesson = job.scenario.clone().unwrap_or_else(|| lesson_of_seed(seed));
@@ -144,11 +151,18 @@ fn report(same: &[&FailedTrial], job: &Job, folder: &Path, out: &mut dyn Write) 
 
     let steps = shrink(failure.steps.clone(), &mut |steps| {
         let trial = Job { seeds: seed..=seed, script: Some(steps.join("\n")), ..job.clone() };
-        trial.run().is_ok_and(|failures| failures.iter().any(|it| it.bug.signature() == failure.bug.signature()))
+        trial.run().is_ok_and(|failures| {
+            failures.iter().any(|it| it.bug.signature() == failure.bug.signature())
+        })
     });
 
-    let path = save(folder, seed, &script_text(&failure.bug, &steps)).with_context(|| folder.display().to_string())?;
-    let command = format!("podlab fuzz {} --seed {seed} --do {}", quoted(&lesson), quoted(&path.display().to_string()));
+    let path = save(folder, seed, &script_text(&failure.bug, &steps))
+        .with_context(|| folder.display().to_string())?;
+    let command = format!(
+        "podlab fuzz {} --seed {seed} --do {}",
+        quoted(&lesson),
+        quoted(&path.display().to_string())
+    );
     writeln!(out, "  shrunk from {} steps to {}: {command}\n", failure.steps.len(), steps.len())?;
     Ok(out.flush()?)
 }

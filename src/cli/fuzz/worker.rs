@@ -1,4 +1,5 @@
-//! Plays trials in a process of their own, because a panic, a hang or a full memory ends that process.
+//! Plays trials in a process of their own, because a panic, a hang or a full memory ends that
+//! process.
 
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Write};
@@ -64,7 +65,11 @@ impl Bug {
                 // Numbers and names of objects differ from seed to seed.
                 let text = self.to_string();
                 let words = text.lines().next().into_iter().flat_map(str::split_whitespace);
-                words.filter(|word| !word.contains(|sign: char| sign.is_ascii_digit() || sign == '-')).collect()
+                words
+                    .filter(|word| {
+                        !word.contains(|sign: char| sign.is_ascii_digit() || sign == '-')
+                    })
+                    .collect()
             }
         }
     }
@@ -76,7 +81,9 @@ impl fmt::Display for Bug {
             Self::Panic { place, message } => write!(f, "panic at {place}: {message}"),
             Self::Finding(text) => f.write_str(text),
             Self::Hang => f.write_str("a step takes longer than --timeout"),
-            Self::Died(status) => write!(f, "podlab dies, as when its stack or 2 GB of memory are full ({status})"),
+            Self::Died(status) => {
+                write!(f, "podlab dies, as when its stack or 2 GB of memory are full ({status})")
+            }
         }
     }
 }
@@ -94,7 +101,11 @@ impl Job {
     /// Removes the seeds that it has played.
     fn run_until_failure(&mut self) -> io::Result<Option<FailedTrial>> {
         let mut command = Command::new(std::env::current_exe()?);
-        command.arg("fuzz-worker").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+        command
+            .arg("fuzz-worker")
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null());
         let mut child = command.spawn()?;
         child.stdin.take().expect("it is piped").write_all(&serde_json::to_vec(self)?)?;
 
@@ -125,7 +136,8 @@ impl Job {
 
 /// The hidden command `fuzz-worker`. It ends at its first failure.
 pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
-    let job: Job = serde_json::from_str(&io::read_to_string(io::stdin())?).map_err(Failure::input)?;
+    let job: Job =
+        serde_json::from_str(&io::read_to_string(io::stdin())?).map_err(Failure::input)?;
     let heartbeat = start_watchdog(job.timeout)?;
     report_panics();
     limit_memory();
@@ -140,13 +152,16 @@ pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
 
     for seed in job.seeds {
         let name = job.scenario.clone().unwrap_or_else(|| lesson_of_seed(seed));
-        let scenario = sources::scenario(&name).expect("the lesson is built in, or the parent has opened it");
+        let scenario =
+            sources::scenario(&name).expect("the lesson is built in, or the parent has opened it");
         let plan = match &job.script {
             Some(script) => Plan::Script(parse_script(script).map_err(Failure::input)?),
             None => Plan::Seed,
         };
 
-        let finding = match podlab_fuzz::play(scenario, seed, plan, &mut |step| send(Message::Step(step.to_string()))) {
+        let finding = match podlab_fuzz::play(scenario, seed, plan, &mut |step| {
+            send(Message::Step(step.to_string()))
+        }) {
             Ok(Outcome::Passed) => {
                 send(Message::Passed);
                 continue;
@@ -177,7 +192,9 @@ fn start_watchdog(timeout: Duration) -> io::Result<mpsc::Sender<()>> {
 
 fn report_panics() {
     std::panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map_or_else(String::new, |place| format!("{}:{}", place.file(), place.line()));
+        let place = panic
+            .location()
+            .map_or_else(String::new, |place| format!("{}:{}", place.file(), place.line()));
         let message = panic.payload_as_str().unwrap_or("no message").to_owned();
         // If the parent has gone, nobody wants to know.
         drop(writeln!(io::stdout(), "{}", json!(Message::Failed(Bug::Panic { place, message }))));

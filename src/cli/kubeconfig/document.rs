@@ -8,9 +8,11 @@ use serde_json::{Map, Value, json};
 use podlab_model::yaml;
 
 /// Each list, and the field of its entries that holds their settings.
-const LISTS: [(&str, &str); 3] = [("clusters", "cluster"), ("users", "user"), ("contexts", "context")];
+const LISTS: [(&str, &str); 3] =
+    [("clusters", "cluster"), ("users", "user"), ("contexts", "context")];
 const CURRENT: &str = "current-context";
-/// The name of the extension that marks podlab's entries. kubectl keeps extensions when it writes the file.
+/// The name of the extension that marks podlab's entries. kubectl keeps extensions when it writes
+/// the file.
 const MARK: &str = "podlab.dev/served";
 /// In the mark: the context that was current before.
 const PREVIOUS: &str = "previous-context";
@@ -26,7 +28,8 @@ pub(super) struct Document {
 
 impl Document {
     pub(super) fn parse(text: &str) -> Result<Self> {
-        let mut documents = yaml::read("it", text).map_err(|error| anyhow::Error::msg(error.to_string()))?;
+        let mut documents =
+            yaml::read("it", text).map_err(|error| anyhow::Error::msg(error.to_string()))?;
         ensure!(documents.len() <= 1, "it has several YAML documents, and a kubeconfig has one");
         let fields = match documents.pop().map(|document| document.value) {
             None => Map::new(),
@@ -40,19 +43,28 @@ impl Document {
         };
         ensure!(is_kubeconfig, "it is no kubeconfig");
         for (list, _) in LISTS {
-            ensure!(fields.get(list).is_none_or(|it| it.is_array() || it.is_null()), "its `{list}` is no list");
+            ensure!(
+                fields.get(list).is_none_or(|it| it.is_array() || it.is_null()),
+                "its `{list}` is no list"
+            );
         }
 
-        let mut document = Self { fields, is_json: text.trim_start_matches('\u{feff}').trim_start().starts_with('{') };
+        let mut document = Self {
+            fields,
+            is_json: text.trim_start_matches('\u{feff}').trim_start().starts_with('{'),
+        };
         if document.is_from_older_podlab() {
-            document.fields.retain(|name, _| name != CURRENT && LISTS.iter().all(|(list, _)| list != name));
+            document
+                .fields
+                .retain(|name, _| name != CURRENT && LISTS.iter().all(|(list, _)| list != name));
         }
         Ok(document)
     }
 
     /// Earlier versions wrote a whole file without marks, and left it behind.
     fn is_from_older_podlab(&self) -> bool {
-        let has_only = |list: &str, name: &str| matches!(self.list(list), [entry] if entry["name"] == name);
+        let has_only =
+            |list: &str, name: &str| matches!(self.list(list), [entry] if entry["name"] == name);
         has_only("clusters", CLUSTER)
             && has_only("users", USER)
             && has_only("contexts", &format!("{USER}@{CLUSTER}"))
@@ -69,7 +81,9 @@ impl Document {
     }
 
     fn marks(&self) -> impl Iterator<Item = &Value> {
-        LISTS.iter().flat_map(|(list, field)| self.list(list).iter().filter_map(|entry| mark(entry, field)))
+        LISTS
+            .iter()
+            .flat_map(|(list, field)| self.list(list).iter().filter_map(|entry| mark(entry, field)))
     }
 
     /// The IDs of the podlabs that have entries.
@@ -82,17 +96,28 @@ impl Document {
             .collect()
     }
 
-    /// Adds the entries of podlab's own kubeconfig under names that are free, and makes its context the current one.
+    /// Adds the entries of podlab's own kubeconfig under names that are free, and makes its context
+    /// the current one.
     pub(super) fn add(&mut self, id: &str, own_text: &str) -> Result<()> {
-        let own = yaml::read("podlab", own_text).map_err(|error| anyhow::Error::msg(error.to_string()))?;
-        let Some(own) = own.into_iter().next().map(|document| document.value) else { bail!("there is nothing to add") };
+        let own = yaml::read("podlab", own_text)
+            .map_err(|error| anyhow::Error::msg(error.to_string()))?;
+        let Some(own) = own.into_iter().next().map(|document| document.value) else {
+            bail!("there is nothing to add")
+        };
 
-        let names: Vec<&Value> =
-            LISTS.iter().flat_map(|(list, _)| self.list(list)).map(|entry| &entry["name"]).collect();
-        let is_free =
-            |cluster: &String| names.iter().all(|name| *name != cluster && **name != format!("{USER}@{cluster}"));
+        let names: Vec<&Value> = LISTS
+            .iter()
+            .flat_map(|(list, _)| self.list(list))
+            .map(|entry| &entry["name"])
+            .collect();
+        let is_free = |cluster: &String| {
+            names.iter().all(|name| *name != cluster && **name != format!("{USER}@{cluster}"))
+        };
         let numbered = (2_u64..).map(|number| format!("{CLUSTER}-{number}"));
-        let cluster = std::iter::once(CLUSTER.to_owned()).chain(numbered).find(is_free).expect("numbers do not end");
+        let cluster = std::iter::once(CLUSTER.to_owned())
+            .chain(numbered)
+            .find(is_free)
+            .expect("numbers do not end");
         let context = format!("{USER}@{cluster}");
         // kubeadm has the same name for the administrator of every real cluster.
         let user = if names.is_empty() { USER } else { &context };
@@ -116,15 +141,20 @@ impl Document {
         Ok(())
     }
 
-    /// Removes the entries of one podlab. Whatever pointed to its context points to the one that was current before.
+    /// Removes the entries of one podlab. Whatever pointed to its context points to the one that
+    /// was current before.
     pub(super) fn remove(&mut self, id: &str) {
         let Some(own) = self.marks().find(|mark| mark["id"] == id).cloned() else { return };
-        let is_own = |entry: &Value, field: &str| mark(entry, field).is_some_and(|mark| mark["id"] == id);
+        let is_own =
+            |entry: &Value, field: &str| mark(entry, field).is_some_and(|mark| mark["id"] == id);
 
         // The user may have renamed or deleted the context.
         let contexts = self.list("contexts");
-        let mut gone: Vec<Value> =
-            contexts.iter().filter(|entry| is_own(entry, "context")).map(|entry| entry["name"].clone()).collect();
+        let mut gone: Vec<Value> = contexts
+            .iter()
+            .filter(|entry| is_own(entry, "context"))
+            .map(|entry| entry["name"].clone())
+            .collect();
         if contexts.iter().all(|entry| entry["name"] != own["context"]) {
             gone.push(own["context"].clone());
         }
@@ -133,7 +163,9 @@ impl Document {
             self.fields.insert(CURRENT.to_owned(), own[PREVIOUS].as_str().unwrap_or("").into());
         }
         for (list, field) in LISTS {
-            let Some(entries) = self.fields.get_mut(list).and_then(Value::as_array_mut) else { continue };
+            let Some(entries) = self.fields.get_mut(list).and_then(Value::as_array_mut) else {
+                continue;
+            };
             entries.retain(|entry| !is_own(entry, field));
             for previous in entries.iter_mut().filter_map(|entry| previous_context(entry, field)) {
                 if gone.contains(previous) {
@@ -161,10 +193,18 @@ impl Document {
 }
 
 fn mark<'e>(entry: &'e Value, field: &str) -> Option<&'e Value> {
-    entry[field]["extensions"].as_array()?.iter().find(|extension| extension["name"] == MARK)?.get("extension")
+    entry[field]["extensions"]
+        .as_array()?
+        .iter()
+        .find(|extension| extension["name"] == MARK)?
+        .get("extension")
 }
 
 fn previous_context<'e>(entry: &'e mut Value, field: &str) -> Option<&'e mut Value> {
     let extensions = entry.get_mut(field)?.get_mut("extensions")?.as_array_mut()?;
-    extensions.iter_mut().find(|extension| extension["name"] == MARK)?.get_mut("extension")?.get_mut(PREVIOUS)
+    extensions
+        .iter_mut()
+        .find(|extension| extension["name"] == MARK)?
+        .get_mut("extension")?
+        .get_mut(PREVIOUS)
 }

@@ -1,4 +1,5 @@
-//! The lock by which kubectl and kind guard a kubeconfig: whoever has created `FILE.lock` may change `FILE`.
+//! The lock by which kubectl and kind guard a kubeconfig: whoever has created `FILE.lock` may
+//! change `FILE`.
 
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -23,7 +24,10 @@ impl Lock {
                 Err(error) => return Err(error).with_context(|| path.display().to_string()),
             }
         }
-        bail!("{} says that another program is changing it; if none is, delete that file", path.display())
+        bail!(
+            "{} says that another program is changing it; if none is, delete that file",
+            path.display()
+        )
     }
 }
 

@@ -1,8 +1,10 @@
-//! The kubeconfig of a served cluster, which lasts as long as the cluster: a file of its own, or entries in one of the user's.
+//! The kubeconfig of a served cluster, which lasts as long as the cluster: a file of its own, or
+//! entries in one of the user's.
 //!
-//! While podlab has entries in a file `config`, two hidden files stand beside it. `.config.podlab-original` is the file as it
-//! was, since writing YAML anew loses comments and layout. `.config.podlab-ID` is held by the podlab that marks its entries with
-//! that ID: if nobody holds it, they are left over from one that was killed.
+//! While podlab has entries in a file `config`, two hidden files stand beside it.
+//! `.config.podlab-original` is the file as it was, since writing YAML anew loses comments and
+//! layout. `.config.podlab-ID` is held by the podlab that marks its entries with that ID: if nobody
+//! holds it, they are left over from one that was killed.
 
 mod document;
 mod lock;
@@ -39,7 +41,8 @@ impl Kubeconfig {
         let mut builder = tempfile::Builder::new();
         #[cfg(unix)]
         builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-        let folder = fs::create_dir_all(&parent).and_then(|()| builder.prefix("podlab-").tempdir_in(&parent));
+        let folder = fs::create_dir_all(&parent)
+            .and_then(|()| builder.prefix("podlab-").tempdir_in(&parent));
         let folder = folder.with_context(|| format!("cannot write in {}", parent.display()))?;
 
         let path = folder.path().join("kubeconfig");
@@ -56,13 +59,14 @@ impl Kubeconfig {
         Ok(Self { path, removal })
     }
 
-    /// Adds the cluster, user and context of `text` to a file, and makes that context the current one. After an error the file
-    /// is as it was.
+    /// Adds the cluster, user and context of `text` to a file, and makes that context the current
+    /// one. After an error the file is as it was.
     pub(crate) fn merged(path: &Path, text: &str) -> Result<Self> {
         let file = SharedFile { named: path.to_owned(), real: files::link_target(path) };
         let id = random_code(ID_LENGTH);
 
-        let sign_of_life = file.add(&id, text).with_context(|| format!("{} is left as it is", path.display()))?;
+        let sign_of_life =
+            file.add(&id, text).with_context(|| format!("{} is left as it is", path.display()))?;
         let removal = Cleanup::new(move || {
             drop(sign_of_life);
             let removed = file.remove(&id);
@@ -158,7 +162,10 @@ impl SharedFile {
     /// Brings back the original, if it says the same as `document`.
     fn write_without_podlab(&self, document: &Document) -> Result<()> {
         match read_if_present(&self.beside(ORIGINAL))? {
-            Some(original) if Document::parse(&original).is_ok_and(|original| original.says_the_same(document)) => {
+            Some(original)
+                if Document::parse(&original)
+                    .is_ok_and(|original| original.says_the_same(document)) =>
+            {
                 self.write(&original)
             }
             None if document.is_empty() => Ok(fs::remove_file(&self.real)?),

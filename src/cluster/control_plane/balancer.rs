@@ -1,9 +1,12 @@
-//! The load balancer in front of the API servers: polls `/readyz` and sends new connections to the healthy ones.
+//! The load balancer in front of the API servers: polls `/readyz` and sends new connections to the
+//! healthy ones.
 //!
-//! Models HAProxy with kubeadm's recommended configuration: a check every [`CHECK_PERIOD`], down after [`FALL`] failures, up
-//! after [`RISE`] successes; and `option redispatch` with `retries 1`: a refused connection is retried once on the next server.
+//! Models HAProxy with kubeadm's recommended configuration: a check every [`CHECK_PERIOD`], down
+//! after [`FALL`] failures, up after [`RISE`] successes; and `option redispatch` with `retries 1`:
+//! a refused connection is retried once on the next server.
 //!
-//! **Not modelled.** The five seconds (`timeout connect`) until HAProxy gives up on a machine that does not answer at all.
+//! **Not modelled.** The five seconds (`timeout connect`) until HAProxy gives up on a machine that
+//! does not answer at all.
 
 use podlab_engine::SimDuration;
 
@@ -54,8 +57,9 @@ impl Balancer {
     /// Picks a healthy server, round robin.
     pub(crate) fn pick(&mut self) -> Option<ControlPlaneIndex> {
         let count = self.servers.len();
-        let chosen =
-            (0..count).map(|offset| (self.next + offset) % count).find(|&server| self.servers[server].is_healthy)?;
+        let chosen = (0..count)
+            .map(|offset| (self.next + offset) % count)
+            .find(|&server| self.servers[server].is_healthy)?;
         self.next = (chosen + 1) % count;
         Some(ControlPlaneIndex(chosen))
     }
@@ -81,7 +85,10 @@ mod tests {
             (0..3).map(|_| balancer.record_check(ControlPlaneIndex(1), false)).collect::<Vec<_>>(),
             [false, false, true]
         );
-        assert_eq!((balancer.pick(), balancer.pick()), (Some(ControlPlaneIndex(0)), Some(ControlPlaneIndex(0))));
+        assert_eq!(
+            (balancer.pick(), balancer.pick()),
+            (Some(ControlPlaneIndex(0)), Some(ControlPlaneIndex(0)))
+        );
         assert_eq!(
             (0..2).map(|_| balancer.record_check(ControlPlaneIndex(1), true)).collect::<Vec<_>>(),
             [false, true]

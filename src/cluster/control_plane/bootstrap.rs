@@ -1,4 +1,5 @@
-//! The kube-apiserver post-start hook that creates a cluster's initial objects through ordinary API requests.
+//! The kube-apiserver post-start hook that creates a cluster's initial objects through ordinary API
+//! requests.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -8,7 +9,8 @@ use podlab_client::{Component, Ctx, Incoming, Timer};
 use podlab_engine::SimDuration;
 use podlab_model::Object;
 
-/// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of kube-apiserver poll every second.
+/// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of
+/// kube-apiserver poll every second.
 const RETRY_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
@@ -34,7 +36,9 @@ impl Bootstrap {
 
 impl Component for Bootstrap {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        for object in bootstrap_objects(&self.servers).into_iter().chain(std::mem::take(&mut self.addons)) {
+        for object in
+            bootstrap_objects(&self.servers).into_iter().chain(std::mem::take(&mut self.addons))
+        {
             self.create(object, ctx);
         }
     }

@@ -33,10 +33,13 @@ pub fn find(cluster: &Cluster, path: &str, accept: &str, encoding: Encoding) -> 
     let public_key = || cluster.spec.signing_key.as_ref()?.0.public_key();
     let (value, content_type) = match parts.as_slice() {
         ["version"] => {
-            let bytes = discovery::version(cluster.control_plane.served_version()).into_bytes().into();
+            let bytes =
+                discovery::version(cluster.control_plane.served_version()).into_bytes().into();
             return Some(Document { content_type: JSON.into(), bytes });
         }
-        [".well-known", "openid-configuration"] => (openid::configuration(SERVER_ADDRESS, public_key()), JSON),
+        [".well-known", "openid-configuration"] => {
+            (openid::configuration(SERVER_ADDRESS, public_key()), JSON)
+        }
         ["openid", "v1", "jwks"] => (openid::key_set(public_key()), "application/jwk-set+json"),
         ["api"] if is_aggregated => (discovery::aggregated_core(&catalog), discovery::AGGREGATED),
         ["apis"] if is_aggregated => (discovery::aggregated_apis(&catalog), discovery::AGGREGATED),
@@ -83,6 +86,7 @@ pub fn resolve_kind(cluster: &Cluster, path: &ResourcePath) -> Option<Kind> {
         .chain(Kind::virtual_kinds())
         .filter(is_named)
         .find(|kind| kind.info().is_served_as(&path.group, &path.version));
-    let has_group_version = |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
+    let has_group_version =
+        |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
     built_in.or_else(|| custom_kinds(cluster).into_iter().filter(is_named).find(has_group_version))
 }

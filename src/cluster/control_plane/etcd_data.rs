@@ -1,5 +1,6 @@
-//! What etcd makes of its data directory when it starts: it resumes a member, begins a new group from a restored snapshot, or
-//! joins a group to which it has been added. Error texts: `server/etcdserver/bootstrap.go`.
+//! What etcd makes of its data directory when it starts: it resumes a member, begins a new group
+//! from a restored snapshot, or joins a group to which it has been added. Error texts:
+//! `server/etcdserver/bootstrap.go`.
 
 use std::collections::BTreeMap;
 
@@ -40,14 +41,18 @@ impl ControlPlane {
         self.etcd_disks.snapshots.insert((store.revision().0, store.digest()), store);
     }
 
-    /// Machines that restore the same snapshot with the same options form one group, but each of them only once.
+    /// Machines that restore the same snapshot with the same options form one group, but each of
+    /// them only once.
     fn restored_group(&mut self, restore: Restore, position: usize) -> Vec<MemberId> {
         let latest = self.etcd_disks.restores.iter().rfind(|(known, _)| *known == restore);
-        if let Some((_, ids)) = latest.filter(|(_, ids)| self.etcd_peers.get(ids[position]).host.is_none()) {
+        if let Some((_, ids)) =
+            latest.filter(|(_, ids)| self.etcd_peers.get(ids[position]).host.is_none())
+        {
             return ids.clone();
         }
         let group = self.etcd_peers.new_group();
-        let ids: Vec<_> = restore.peers.iter().map(|address| self.etcd_peers.add(address, group)).collect();
+        let ids: Vec<_> =
+            restore.peers.iter().map(|address| self.etcd_peers.add(address, group)).collect();
         self.etcd_disks.restores.push((restore, ids.clone()));
         ids
     }
@@ -63,9 +68,9 @@ impl Cluster {
     ) -> Result<(), String> {
         let quota = match pod.flag("quota-backend-bytes") {
             Some("0") => QUOTA_DEFAULT,
-            Some(text) => text
-                .parse()
-                .map_err(|_| format!("invalid value {text:?} for flag -quota-backend-bytes: parse error"))?,
+            Some(text) => text.parse().map_err(|_| {
+                format!("invalid value {text:?} for flag -quota-backend-bytes: parse error")
+            })?,
             None => self.spec.etcd_quota_bytes().expect("the spec was checked"),
         };
         let directory = pod.data_dir();
@@ -85,7 +90,12 @@ impl Cluster {
         if self.control_plane.etcd_peers.get(id).is_removed { Err(REMOVED.into()) } else { Ok(()) }
     }
 
-    pub(crate) fn write_etcd_data(&mut self, host: ControlPlaneIndex, node: NodeIndex, directory: &str) {
+    pub(crate) fn write_etcd_data(
+        &mut self,
+        host: ControlPlaneIndex,
+        node: NodeIndex,
+        directory: &str,
+    ) {
         let text = serde_json::to_string(&Database::Member(self.control_plane[host].etcd.id().0))
             .expect("plain data is valid JSON");
         self.nodes[node].write_file(&format!("{directory}/{DATABASE_FILE}"), &text, self.now);
@@ -106,26 +116,44 @@ impl Cluster {
             Database::Member(id) if MemberId(id) == self.control_plane[host].etcd.id() => Ok(None),
             Database::Member(id) => {
                 let member = self.control_plane.etcd_disks.replaced.remove(&MemberId(id));
-                member
-                    .map(Some)
-                    .ok_or_else(|| "podlab does not model a data directory that was copied from another member".into())
+                member.map(Some).ok_or_else(|| {
+                    "podlab does not model a data directory that was copied from another member"
+                        .into()
+                })
             }
         }
     }
 
-    fn restored_member(&mut self, host: ControlPlaneIndex, mut restore: Restore) -> Result<Member<Stored>, String> {
-        let snapshot = self.control_plane.etcd_disks.snapshots.get(&(restore.snapshot.revision, restore.snapshot.hash));
-        let store =
-            Store::restored(snapshot.ok_or(INVALID_DATABASE)?, restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)));
+    fn restored_member(
+        &mut self,
+        host: ControlPlaneIndex,
+        mut restore: Restore,
+    ) -> Result<Member<Stored>, String> {
+        let snapshot = self
+            .control_plane
+            .etcd_disks
+            .snapshots
+            .get(&(restore.snapshot.revision, restore.snapshot.hash));
+        let store = Store::restored(
+            snapshot.ok_or(INVALID_DATABASE)?,
+            restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)),
+        );
         let address = control_plane_address(host).to_string();
         if let [only] = &mut restore.peers[..] {
             only.clone_from(&address);
         }
         let position = restore.peers.iter().position(|peer| *peer == address);
-        let position = position
-            .ok_or_else(|| format!("podlab: the --initial-cluster of the restore lacks this machine, {address}"))?;
+        let position = position.ok_or_else(|| {
+            format!("podlab: the --initial-cluster of the restore lacks this machine, {address}")
+        })?;
         let ids = self.control_plane.restored_group(restore, position);
-        Ok(Member::bootstrap(ids[position], &ids, store, *self.control_plane[host].etcd.raft().settings(), self.seed))
+        Ok(Member::bootstrap(
+            ids[position],
+            &ids,
+            store,
+            *self.control_plane[host].etcd.raft().settings(),
+            self.seed,
+        ))
     }
 
     fn joining_member(&self, host: ControlPlaneIndex) -> Result<Member<Stored>, String> {
@@ -133,15 +161,24 @@ impl Cluster {
         if nodes.len() == 1 {
             return Err("podlab does not model a new, empty etcd; restore a snapshot into the data directory".into());
         }
-        let running = nodes.iter().filter(|node| self.reachable_member(host, node.etcd.id()).is_some());
+        let running =
+            nodes.iter().filter(|node| self.reachable_member(host, node.etcd.id()).is_some());
         let asked = running.max_by_key(|node| (node.etcd.is_leader(), node.etcd.raft().applied()));
         let asked = asked.ok_or(
             "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
         )?;
         let address = control_plane_address(host).to_string();
-        match asked.etcd.raft().configuration().members().find(|id| peers.get(*id).address == address) {
+        match asked
+            .etcd
+            .raft()
+            .configuration()
+            .members()
+            .find(|id| peers.get(*id).address == address)
+        {
             None => Err("error validating peerURLs: member count is unequal".into()),
-            Some(id) if peers.get(id).host.is_some() => Err(format!("member {id} has already been bootstrapped")),
+            Some(id) if peers.get(id).host.is_some() => {
+                Err(format!("member {id} has already been bootstrapped"))
+            }
             Some(id) => Ok(Member::joining(id, *nodes[host].etcd.raft().settings(), self.seed)),
         }
     }

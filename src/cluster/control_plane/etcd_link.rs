@@ -1,4 +1,5 @@
-//! Connects each etcd member to its API server and its peers: proposals, results, watch events and Raft messages.
+//! Connects each etcd member to its API server and its peers: proposals, results, watch events and
+//! Raft messages.
 
 use podlab_apiserver::{self, ApiServer, Stored};
 use podlab_engine::{CauseId, SimTime};
@@ -31,9 +32,16 @@ impl ControlPlane {
 }
 
 impl Cluster {
-    pub(crate) fn on_etcd_message(&mut self, from: MemberId, to: EtcdIndex, message: Message<Stored>) {
+    pub(crate) fn on_etcd_message(
+        &mut self,
+        from: MemberId,
+        to: EtcdIndex,
+        message: Message<Stored>,
+    ) {
         let target = &self.control_plane[to.host()];
-        if target.is_etcd_running() && self.control_plane.etcd_peers.get(from).group == target.etcd_group {
+        if target.is_etcd_running()
+            && self.control_plane.etcd_peers.get(from).group == target.etcd_group
+        {
             self.with_etcd(to, |member, now, out| member.receive(now, from, message, out));
         }
     }
@@ -86,7 +94,8 @@ impl Cluster {
     ) {
         let control_plane = &mut self.control_plane[server];
         let store = control_plane.etcd.store();
-        let mut ctx = podlab_apiserver::Ctx { now: self.now, store, trace: &mut self.trace, effects };
+        let mut ctx =
+            podlab_apiserver::Ctx { now: self.now, store, trace: &mut self.trace, effects };
         call(&mut control_plane.server, &mut ctx);
 
         if let Some(limit) = control_plane.server.take_exceeded_limit() {
@@ -120,7 +129,8 @@ impl Cluster {
             Effect::Send { to, message } => self.send_etcd_message(control_plane, to, message),
             Effect::RoleChanged { role, term, leader } => {
                 if role == podlab_etcd::Role::Leader {
-                    self.control_plane.etcd_peers.current_group = self.control_plane[control_plane].etcd_group;
+                    self.control_plane.etcd_peers.current_group =
+                        self.control_plane[control_plane].etcd_group;
                 }
                 let name = format!("etcd {}", self.control_plane[control_plane].name);
                 let leader_text = leader.map_or_else(
@@ -132,7 +142,10 @@ impl Cluster {
                     &name,
                     "election",
                     "",
-                    &format!("{} in term {term}, {leader_text}", format!("{role:?}").to_lowercase()),
+                    &format!(
+                        "{} in term {term}, {leader_text}",
+                        format!("{role:?}").to_lowercase()
+                    ),
                 );
             }
             Effect::Removed => {
@@ -141,19 +154,31 @@ impl Cluster {
             }
             effect if !self.control_plane[control_plane].is_server_running() => drop(effect),
             Effect::TxnDone { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| server.on_txn_result(request, result, ctx))
+                self.call_server(control_plane, out, |server, ctx| {
+                    server.on_txn_result(request, result, ctx)
+                })
             }
             Effect::ReadReady { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| server.on_read_ready(request, result, ctx));
+                self.call_server(control_plane, out, |server, ctx| {
+                    server.on_read_ready(request, result, ctx)
+                });
             }
             Effect::AdminDone { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| server.on_etcd_response(request, result, ctx));
+                self.call_server(control_plane, out, |server, ctx| {
+                    server.on_etcd_response(request, result, ctx)
+                });
             }
             Effect::Applied { revision, events } => {
-                self.call_server(control_plane, out, |server, ctx| server.on_applied(revision, &events, ctx));
+                self.call_server(control_plane, out, |server, ctx| {
+                    server.on_applied(revision, &events, ctx)
+                });
             }
-            Effect::SnapshotInstalled { .. } => self.call_server(control_plane, out, ApiServer::on_snapshot),
-            Effect::WatchesCancelled => self.call_server(control_plane, out, ApiServer::on_watches_cancelled),
+            Effect::SnapshotInstalled { .. } => {
+                self.call_server(control_plane, out, ApiServer::on_snapshot)
+            }
+            Effect::WatchesCancelled => {
+                self.call_server(control_plane, out, ApiServer::on_watches_cancelled)
+            }
         }
     }
 
@@ -166,26 +191,40 @@ impl Cluster {
         let now = self.now;
         let member = &mut self.control_plane[control_plane].etcd;
         match effect {
-            podlab_apiserver::Effect::Propose { request, txn } => member.propose(now, request, txn, out),
+            podlab_apiserver::Effect::Propose { request, txn } => {
+                member.propose(now, request, txn, out)
+            }
             podlab_apiserver::Effect::ReadIndex { request } => member.read_index(now, request, out),
             podlab_apiserver::Effect::GrantLease { request, lease, ttl } => {
                 member.lease_grant(now, request, (lease, ttl), out)
             }
-            podlab_apiserver::Effect::Compact { request, revision } => member.compact(now, request, revision, out),
+            podlab_apiserver::Effect::Compact { request, revision } => {
+                member.compact(now, request, revision, out)
+            }
             podlab_apiserver::Effect::CallWebhook(call) => self.call_webhook(control_plane, *call),
             other => self.send_to_caller(control_plane, other),
         }
     }
 
-    fn send_etcd_message(&mut self, from: ControlPlaneIndex, to: MemberId, message: Message<Stored>) {
-        let Some(index) = self.control_plane.nodes.position(|control_plane| control_plane.etcd.id() == to) else {
+    fn send_etcd_message(
+        &mut self,
+        from: ControlPlaneIndex,
+        to: MemberId,
+        message: Message<Stored>,
+    ) {
+        let Some(index) =
+            self.control_plane.nodes.position(|control_plane| control_plane.etcd.id() == to)
+        else {
             return;
         };
         let (source, target) = (&self.control_plane[from].name, &self.control_plane[index].name);
         if self.networking.can_reach(source, target) {
             let delay = self.latency(source, target);
             let from = self.control_plane[from].etcd.id();
-            self.schedule_after(delay, Signal::EtcdMessage { from, to: index.etcd(), message: Box::new(message) });
+            self.schedule_after(
+                delay,
+                Signal::EtcdMessage { from, to: index.etcd(), message: Box::new(message) },
+            );
         }
     }
 
@@ -204,14 +243,17 @@ impl Cluster {
     }
 }
 
-/// Clears the pending wake-up and returns true if it is due. Superseded wake-ups stay queued and must be ignored: each would
-/// schedule another, and their number would only grow.
+/// Clears the pending wake-up and returns true if it is due. Superseded wake-ups stay queued and
+/// must be ignored: each would schedule another, and their number would only grow.
 pub(crate) fn take_due_wake(scheduled: &mut Option<SimTime>, now: SimTime) -> bool {
     scheduled.take_if(|at| *at <= now).is_some()
 }
 
 /// Records and returns `wanted`, unless a wake-up at least as early is already scheduled.
-pub(crate) fn update_wake_if_earlier(scheduled: &mut Option<SimTime>, wanted: Option<SimTime>) -> Option<SimTime> {
+pub(crate) fn update_wake_if_earlier(
+    scheduled: &mut Option<SimTime>,
+    wanted: Option<SimTime>,
+) -> Option<SimTime> {
     let at = wanted?;
     if scheduled.is_some_and(|scheduled| scheduled <= at) {
         return None;

@@ -1,4 +1,5 @@
-//! Who belongs to etcd: the address of each member, and the checks of `--strict-reconfig-check` that depend on connections.
+//! Who belongs to etcd: the address of each member, and the checks of `--strict-reconfig-check`
+//! that depend on connections.
 
 use podlab_etcd::{Change, Configuration, EtcdError, MemberId};
 use podlab_machine::data::etcd::{Call, EtcdResponse, Member};
@@ -51,7 +52,11 @@ impl Peers {
             host: Some(host),
             is_removed: false,
         };
-        Self { all: (0..count as usize).map(ControlPlaneIndex).map(peer).collect(), current_group: 0, last_group: 0 }
+        Self {
+            all: (0..count as usize).map(ControlPlaneIndex).map(peer).collect(),
+            current_group: 0,
+            last_group: 0,
+        }
     }
 
     pub(super) fn add(&mut self, address: &str, group: u64) -> MemberId {
@@ -79,13 +84,25 @@ impl ControlPlane {
         let member = |id: &MemberId| {
             let peer = self.etcd_peers.get(*id);
             let name = peer.host.map(|host| self[host].name.to_string()).unwrap_or_default();
-            Member { id: id.0, name, address: peer.address.clone(), is_learner: !configuration.is_voter(*id) }
+            Member {
+                id: id.0,
+                name,
+                address: peer.address.clone(),
+                is_learner: !configuration.is_voter(*id),
+            }
         };
         configuration.voters.union(&configuration.learners).map(member).collect()
     }
 
-    pub(super) fn on_member_changed(&mut self, host: ControlPlaneIndex, change: Change) -> EtcdResponse {
-        let (Change::AddVoter(id) | Change::AddLearner(id) | Change::Promote(id) | Change::Remove(id)) = change;
+    pub(super) fn on_member_changed(
+        &mut self,
+        host: ControlPlaneIndex,
+        change: Change,
+    ) -> EtcdResponse {
+        let (Change::AddVoter(id)
+        | Change::AddLearner(id)
+        | Change::Promote(id)
+        | Change::Remove(id)) = change;
         self.etcd_peers.get_mut(id).is_removed |= change == Change::Remove(id);
         let cluster = MemberId::from_name(&format!("{} cluster", self[host].etcd_group)).0;
         EtcdResponse::MemberChanged { id: id.0, cluster, members: self.member_list(host) }
@@ -95,11 +112,18 @@ impl ControlPlane {
 impl Cluster {
     #[must_use]
     pub fn etcd_summary(&self) -> EtcdSummary {
-        let (nodes, current) = (&self.control_plane.nodes, self.control_plane.etcd_peers.current_group);
-        let newest = nodes.iter().max_by_key(|node| (node.etcd_group == current, node.etcd.raft().applied()));
-        let configuration = newest.expect("a cluster has a control plane").etcd.raft().configuration().clone();
-        let voters = nodes.iter().filter(|node| node.is_etcd_running() && configuration.is_voter(node.etcd.id()));
-        let (cut_off, others): (Vec<_>, Vec<_>) = voters.partition(|node| self.is_partitioned(&node.name));
+        let (nodes, current) =
+            (&self.control_plane.nodes, self.control_plane.etcd_peers.current_group);
+        let newest = nodes
+            .iter()
+            .max_by_key(|node| (node.etcd_group == current, node.etcd.raft().applied()));
+        let configuration =
+            newest.expect("a cluster has a control plane").etcd.raft().configuration().clone();
+        let voters = nodes
+            .iter()
+            .filter(|node| node.is_etcd_running() && configuration.is_voter(node.etcd.id()));
+        let (cut_off, others): (Vec<_>, Vec<_>) =
+            voters.partition(|node| self.is_partitioned(&node.name));
         EtcdSummary {
             connected: cut_off.len().max(others.len()),
             configuration,
@@ -108,28 +132,40 @@ impl Cluster {
     }
 
     /// The machine of a member that runs and can be reached from `from`.
-    pub(super) fn reachable_member(&self, from: ControlPlaneIndex, id: MemberId) -> Option<ControlPlaneIndex> {
+    pub(super) fn reachable_member(
+        &self,
+        from: ControlPlaneIndex,
+        id: MemberId,
+    ) -> Option<ControlPlaneIndex> {
         let source = &self.control_plane[from].name;
         self.control_plane.nodes.position(|node| {
-            node.etcd.id() == id && node.is_etcd_running() && self.networking.can_reach(source, &node.name)
+            node.etcd.id() == id
+                && node.is_etcd_running()
+                && self.networking.can_reach(source, &node.name)
         })
     }
 
-    /// The change that a call asks for, if any. Source: `mayAddMember` and `mayRemoveMember` of `server/etcdserver/server.go`.
+    /// The change that a call asks for, if any. Source: `mayAddMember` and `mayRemoveMember` of
+    /// `server/etcdserver/server.go`.
     pub(super) fn membership_change(
         &mut self,
         host: ControlPlaneIndex,
         call: &Call,
     ) -> Result<Option<Change>, EtcdError> {
-        let (configuration, group) =
-            (self.control_plane[host].etcd.raft().configuration(), self.control_plane[host].etcd_group);
+        let (configuration, group) = (
+            self.control_plane[host].etcd.raft().configuration(),
+            self.control_plane[host].etcd_group,
+        );
         let is_connected = |id| self.reachable_member(host, id).is_some();
         Ok(Some(match call {
             Call::AddMember { address, is_learner, .. } => {
                 if !configuration.voters.iter().copied().all(is_connected) {
                     return Err(EtcdError::UnhealthyCluster);
                 }
-                if configuration.members().any(|id| self.control_plane.etcd_peers.get(id).address == *address) {
+                if configuration
+                    .members()
+                    .any(|id| self.control_plane.etcd_peers.get(id).address == *address)
+                {
                     return Err(EtcdError::PeerUrlExists);
                 }
                 let id = self.control_plane.etcd_peers.add(address, group);
@@ -138,7 +174,10 @@ impl Cluster {
             Call::RemoveMember(id) => {
                 let change = Change::Remove(MemberId(*id));
                 let rest = configuration.with_change(change);
-                if is_connected(MemberId(*id)) && !rest.voters.is_empty() && !rest.has_quorum(is_connected) {
+                if is_connected(MemberId(*id))
+                    && !rest.voters.is_empty()
+                    && !rest.has_quorum(is_connected)
+                {
                     return Err(EtcdError::UnhealthyCluster);
                 }
                 change

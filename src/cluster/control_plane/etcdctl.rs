@@ -1,9 +1,12 @@
-//! Serves `etcdctl` requests from the etcd members. Writes and linearizable reads wait for a quorum.
+//! Serves `etcdctl` requests from the etcd members. Writes and linearizable reads wait for a
+//! quorum.
 
 use std::collections::BTreeMap;
 
 use podlab_apiserver::Stored;
-use podlab_etcd::{AdminResponse, Alarm, Change, Effect, EtcdError, KeyRange, MemberId, RequestId, Revision};
+use podlab_etcd::{
+    AdminResponse, Alarm, Change, Effect, EtcdError, KeyRange, MemberId, RequestId, Revision,
+};
 use podlab_machine::cri::{HttpResponse, OutgoingResult};
 use podlab_machine::data::etcd::{Call, Entry, EtcdRequest, EtcdResponse, MemberStatus, Snapshot};
 
@@ -82,9 +85,17 @@ impl ControlPlane {
                 EtcdResponse::Failed("ResourceExhausted".into(), "Active Alarm(s): NOSPACE ".into())
             }
             Call::Range { key, is_prefix, limit, revision, .. } => {
-                let range = if *is_prefix { KeyRange::prefix(key.as_str()) } else { KeyRange::key(key.as_str()) };
+                let range = if *is_prefix {
+                    KeyRange::prefix(key.as_str())
+                } else {
+                    KeyRange::key(key.as_str())
+                };
                 let limit = Some(*limit).filter(|limit| *limit > 0);
-                match store.range(&range, limit, Some(Revision(*revision)).filter(|revision| revision.0 > 0)) {
+                match store.range(
+                    &range,
+                    limit,
+                    Some(Revision(*revision)).filter(|revision| revision.0 > 0),
+                ) {
                     Err(error) => error_response(error),
                     Ok(found) => EtcdResponse::Range {
                         revision: found.revision.0,
@@ -113,9 +124,17 @@ impl ControlPlane {
 }
 
 impl Cluster {
-    pub(crate) fn on_etcd_call(&mut self, origin: Origin, control_plane: ControlPlaneIndex, body: &[u8]) {
-        let parsed = serde_json::from_slice::<EtcdRequest>(body).ok().filter(|parsed| parsed.has_certificate);
-        let Some(EtcdRequest { call, .. }) = parsed.filter(|_| self.control_plane[control_plane].is_etcd_running())
+    pub(crate) fn on_etcd_call(
+        &mut self,
+        origin: Origin,
+        control_plane: ControlPlaneIndex,
+        body: &[u8],
+    ) {
+        let parsed = serde_json::from_slice::<EtcdRequest>(body)
+            .ok()
+            .filter(|parsed| parsed.has_certificate);
+        let Some(EtcdRequest { call, .. }) =
+            parsed.filter(|_| self.control_plane[control_plane].is_etcd_running())
         else {
             return self.reply_to_etcdctl(origin, control_plane, None);
         };
@@ -137,7 +156,9 @@ impl Cluster {
         match call {
             Call::MoveLeader(to) if self.control_plane[host].etcd.is_leader() => {
                 let (from, mut result) = (self.control_plane[host].etcd.id().0, Ok(()));
-                self.with_etcd(host.etcd(), |member, now, out| result = member.move_leader(now, MemberId(to), out));
+                self.with_etcd(host.etcd(), |member, now, out| {
+                    result = member.move_leader(now, MemberId(to), out)
+                });
                 return result.map(|()| Some(EtcdResponse::LeaderMoved { from, to }));
             }
             Call::Defragment => {
@@ -150,13 +171,21 @@ impl Cluster {
         Ok(Some(self.control_plane.local_etcd_response(host, &call)))
     }
 
-    fn ask_quorum(&mut self, origin: Origin, host: ControlPlaneIndex, call: Call) -> Result<(), EtcdError> {
+    fn ask_quorum(
+        &mut self,
+        origin: Origin,
+        host: ControlPlaneIndex,
+        call: Call,
+    ) -> Result<(), EtcdError> {
         let change = self.membership_change(host, &call)?;
         // Only the leader knows how far the others are.
-        let host =
-            change.and_then(|_| self.reachable_member(host, self.control_plane[host].etcd.leader()?)).unwrap_or(host);
-        let (request, alarms) =
-            (self.control_plane.next_etcd_request(), format_alarms(self.control_plane[host].etcd.store().alarms()));
+        let host = change
+            .and_then(|_| self.reachable_member(host, self.control_plane[host].etcd.leader()?))
+            .unwrap_or(host);
+        let (request, alarms) = (
+            self.control_plane.next_etcd_request(),
+            format_alarms(self.control_plane[host].etcd.store().alarms()),
+        );
         self.control_plane
             .etcdctl_requests
             .pending
@@ -177,20 +206,25 @@ impl Cluster {
         effect: Effect<Stored>,
     ) -> Option<Effect<Stored>> {
         let (number, result) = match &effect {
-            Effect::ReadReady { request: RequestId(number), result } => (*number, result.map(|_| None)),
-            Effect::AdminDone { request: RequestId(number), result } => (*number, result.clone().map(Some)),
+            Effect::ReadReady { request: RequestId(number), result } => {
+                (*number, result.map(|_| None))
+            }
+            Effect::AdminDone { request: RequestId(number), result } => {
+                (*number, result.clone().map(Some))
+            }
             _ => return Some(effect),
         };
         if number <= REQUEST_ID_BASE {
             return Some(effect);
         }
-        let Pending { origin, call, change, alarms } = self.control_plane.etcdctl_requests.pending.remove(&number)?;
+        let Pending { origin, call, change, alarms } =
+            self.control_plane.etcdctl_requests.pending.remove(&number)?;
         let response = match result {
             Err(error) => error_response(error),
             Ok(Some(AdminResponse::Alarms(_))) => EtcdResponse::Alarms(alarms),
-            Ok(Some(_)) => {
-                change.map_or(EtcdResponse::Done, |change| self.control_plane.on_member_changed(control_plane, change))
-            }
+            Ok(Some(_)) => change.map_or(EtcdResponse::Done, |change| {
+                self.control_plane.on_member_changed(control_plane, change)
+            }),
             Ok(None) => self.control_plane.local_etcd_response(control_plane, &call),
         };
         self.reply_to_etcdctl(origin, control_plane, Some(&response));
@@ -198,7 +232,12 @@ impl Cluster {
     }
 
     /// Resets the connection if `response` is `None`.
-    fn reply_to_etcdctl(&mut self, origin: Origin, control_plane: ControlPlaneIndex, response: Option<&EtcdResponse>) {
+    fn reply_to_etcdctl(
+        &mut self,
+        origin: Origin,
+        control_plane: ControlPlaneIndex,
+        response: Option<&EtcdResponse>,
+    ) {
         let result = match response.and_then(|response| serde_json::to_vec(response).ok()) {
             Some(bytes) => OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), bytes.into())),
             None => OutgoingResult::Reset,

@@ -22,9 +22,15 @@ use crate::index::ControlPlaneIndex;
 use crate::networking::traffic::Origin;
 use crate::state::Cluster;
 
-/// Names that the certificate of every API server has. Source: kubeadm, `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
-pub(crate) const CERTIFICATE_NAMES: [&str; 5] =
-    ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local", "10.96.0.1"];
+/// Names that the certificate of every API server has. Source: kubeadm,
+/// `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
+pub(crate) const CERTIFICATE_NAMES: [&str; 5] = [
+    "kubernetes",
+    "kubernetes.default",
+    "kubernetes.default.svc",
+    "kubernetes.default.svc.cluster.local",
+    "10.96.0.1",
+];
 const TEXT: &str = "text/plain; charset=utf-8";
 
 #[derive(Clone, Debug, Default)]
@@ -74,17 +80,22 @@ impl Cluster {
         }
         let connection = Connection { server, origin, round_trip };
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
-        let (query, user_agent) = (Query::parse(Some(query)), header(request, "user-agent").to_owned());
+        let (query, user_agent) =
+            (Query::parse(Some(query)), header(request, "user-agent").to_owned());
         let encoding = Encoding::json(&query, &user_agent);
         let result = match path::parse(path) {
             None => self.serve_document(request, path, encoding),
-            Some(target) => match self
-                .api_request(&Route { credentials: credentials(request), target, query, user_agent }, request)
-            {
+            Some(target) => match self.api_request(
+                &Route { credentials: credentials(request), target, query, user_agent },
+                request,
+            ) {
                 Ok((request, format)) => {
                     let actor = self.https_actor(server);
                     let call_id = self.send_as(actor, cause, request);
-                    self.control_plane.https_clients.waiting.insert((actor, call_id), (connection, format));
+                    self.control_plane
+                        .https_clients
+                        .waiting
+                        .insert((actor, call_id), (connection, format));
                     return;
                 }
                 Err(status) => Err(status),
@@ -95,15 +106,24 @@ impl Cluster {
 
     pub(crate) fn finish_https(&mut self, actor: ActorId, incoming: Option<Incoming>) {
         let Some(Incoming::Response { ticket, outcome }) = incoming else { return };
-        let Some((connection, format)) = self.control_plane.https_clients.waiting.remove(&(actor, ticket)) else {
+        let Some((connection, format)) =
+            self.control_plane.https_clients.waiting.remove(&(actor, ticket))
+        else {
             return;
         };
         match outcome {
             Ok(answer) => {
-                let body = format.accept.encoding.encode(&format.rendering.payload(&answer.payload, self.now));
+                let body = format
+                    .accept
+                    .encoding
+                    .encode(&format.rendering.payload(&answer.payload, self.now));
                 self.send_https(
                     connection,
-                    response(answer.http_status(format.verb), format.accept.content_type(), body.as_bytes()),
+                    response(
+                        answer.http_status(format.verb),
+                        format.accept.content_type(),
+                        body.as_bytes(),
+                    ),
                 );
             }
             Err(status) if status.is(Reason::NoConnection) => {
@@ -123,7 +143,8 @@ impl Cluster {
             return Ok(response(200, TEXT, b"ok"));
         }
         let (credentials, verb) = (credentials(request), request.method.to_ascii_lowercase());
-        self.authorize(&credentials, &Attributes::path(&credentials.user, &verb, path)).unwrap_or(Ok(()))?;
+        self.authorize(&credentials, &Attributes::path(&credentials.user, &verb, path))
+            .unwrap_or(Ok(()))?;
         match discovery::find(self, path, header(request, "accept"), encoding) {
             Some(document) => Ok(response(200, &document.content_type, &document.bytes)),
             None if path.starts_with("/openapi/") => Err(not_modelled("OpenAPI")),
@@ -131,15 +152,25 @@ impl Cluster {
         }
     }
 
-    fn api_request(&self, route: &Route, request: &HttpRequest) -> Result<(Request, Format), Box<Status>> {
-        let (verb, subresource) = (route.verb(&request.method)?, path::subresource(&route.target.subresource));
-        if verb == Verb::Watch || route.target.subresource == "proxy" || subresource.is_some_and(|it| it.is_stream()) {
+    fn api_request(
+        &self,
+        route: &Route,
+        request: &HttpRequest,
+    ) -> Result<(Request, Format), Box<Status>> {
+        let (verb, subresource) =
+            (route.verb(&request.method)?, path::subresource(&route.target.subresource));
+        if verb == Verb::Watch
+            || route.target.subresource == "proxy"
+            || subresource.is_some_and(|it| it.is_stream())
+        {
             return Err(not_modelled("a watch, stream or proxy"));
         }
         if !header(request, "impersonate-user").is_empty() {
             return Err(not_modelled("impersonation"));
         }
-        let Some((kind, subresource)) = discovery::resolve_kind(self, &route.target).zip(subresource) else {
+        let Some((kind, subresource)) =
+            discovery::resolve_kind(self, &route.target).zip(subresource)
+        else {
             return Err(Box::new(Status::new(
                 404,
                 Reason::NotFound,
@@ -147,19 +178,25 @@ impl Cluster {
             )));
         };
         let (accept, rendering) = route.negotiate(kind, subresource, header(request, "accept"))?;
-        let mut request =
-            route.build_request(kind, verb, subresource, header(request, "content-type"), &request.body)?;
+        let mut request = route.build_request(
+            kind,
+            verb,
+            subresource,
+            header(request, "content-type"),
+            &request.body,
+        )?;
         // Managed fields are costly to compute, and a table without objects does not show them.
-        request.options.managed_fields &=
-            (rendering.representation, rendering.include) != (Representation::Table, IncludeObjectPolicy::None);
+        request.options.managed_fields &= (rendering.representation, rendering.include)
+            != (Representation::Table, IncludeObjectPolicy::None);
         Ok((request, Format { accept, rendering, verb }))
     }
 
     fn https_actor(&mut self, server: ControlPlaneIndex) -> ActorId {
         let known = self.control_plane.https_clients.actors.get(&server).copied();
         let host = Arc::clone(&self.control_plane[server].name);
-        let actor =
-            known.unwrap_or_else(|| self.add_actor(Role::External, "a program in a Pod", "client", &host, "", &[]));
+        let actor = known.unwrap_or_else(|| {
+            self.add_actor(Role::External, "a program in a Pod", "client", &host, "", &[])
+        });
         self.control_plane.https_clients.actors.insert(server, actor);
         self.actors[actor].is_up = true;
         self.actors[actor].server = Some(server);
@@ -169,7 +206,12 @@ impl Cluster {
     fn send_https(&mut self, connection: Connection, response: HttpResponse) {
         let server = &*self.control_plane[connection.server].name;
         let address = crate::nodes::hardware::control_plane_address(connection.server).to_string();
-        let names = CERTIFICATE_NAMES.iter().copied().chain([server, &address]).map(str::to_owned).collect();
+        let names = CERTIFICATE_NAMES
+            .iter()
+            .copied()
+            .chain([server, &address])
+            .map(str::to_owned)
+            .collect();
         let (subject, issuer) = ("CN=kube-apiserver".to_owned(), "CN=kubernetes".to_owned());
         let certificate = Some(Arc::new(Certificate {
             subject,
@@ -187,7 +229,11 @@ impl Cluster {
 
 /// The last value, so that a header from the command line replaces the tool's own.
 fn header<'r>(request: &'r HttpRequest, name: &str) -> &'r str {
-    request.headers.iter().rfind(|(known, _)| known.eq_ignore_ascii_case(name)).map_or("", |(_, value)| value.trim())
+    request
+        .headers
+        .iter()
+        .rfind(|(known, _)| known.eq_ignore_ascii_case(name))
+        .map_or("", |(_, value)| value.trim())
 }
 
 fn credentials(request: &HttpRequest) -> Credentials {
@@ -197,7 +243,11 @@ fn credentials(request: &HttpRequest) -> Credentials {
 }
 
 fn response(code: u16, content_type: &str, body: &[u8]) -> HttpResponse {
-    HttpResponse::plain(code, vec![("Content-Type".to_owned(), content_type.to_owned())], body.into())
+    HttpResponse::plain(
+        code,
+        vec![("Content-Type".to_owned(), content_type.to_owned())],
+        body.into(),
+    )
 }
 
 fn failure(status: &Status, encoding: Encoding) -> HttpResponse {
@@ -209,5 +259,9 @@ fn failure(status: &Status, encoding: Encoding) -> HttpResponse {
 }
 
 fn not_modelled(what: &str) -> Box<Status> {
-    Box::new(Status::new(501, Reason::Unknown, format!("podlab: {what} is not modelled for programs in Pods")))
+    Box::new(Status::new(
+        501,
+        Reason::Unknown,
+        format!("podlab: {what} is not modelled for programs in Pods"),
+    ))
 }

@@ -1,7 +1,9 @@
-//! The control plane: its nodes, the load balancer in front of the API servers, and the open requests.
+//! The control plane: its nodes, the load balancer in front of the API servers, and the open
+//! requests.
 //!
-//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `open_requests`, `etcd_link`, `etcdctl`, `etcd_membership`, `etcd_data`,
-//! `static_pods`, `processes`, `problem`, `webhooks`, `discovery`, `https`.
+//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `open_requests`, `etcd_link`,
+//! `etcdctl`, `etcd_membership`, `etcd_data`, `static_pods`, `processes`, `problem`, `webhooks`,
+//! `discovery`, `https`.
 
 pub(crate) mod balancer;
 pub(crate) mod bootstrap;
@@ -62,7 +64,10 @@ impl ControlPlane {
             nodes: IndexVec::default(),
             balancer: Balancer::new(spec.control_planes as usize),
             bootstrap: Bootstrap::new(
-                (0..spec.control_planes as usize).map(ControlPlaneIndex).map(control_plane_address).collect(),
+                (0..spec.control_planes as usize)
+                    .map(ControlPlaneIndex)
+                    .map(control_plane_address)
+                    .collect(),
                 spec.network
                     .iter()
                     .filter_map(|network| network.plugin)

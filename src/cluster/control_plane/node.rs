@@ -1,4 +1,5 @@
-//! A control plane node: etcd, kube-apiserver, kube-scheduler and kube-controller-manager on one machine.
+//! A control plane node: etcd, kube-apiserver, kube-scheduler and kube-controller-manager on one
+//! machine.
 
 use std::sync::Arc;
 

@@ -50,6 +50,8 @@ impl OpenRequests {
 
     /// By actor, then by call.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (ActorId, CallId, &OpenRequest)> {
-        self.0.indices().flat_map(|actor| self.0[actor].iter().map(move |(call_id, open)| (actor, *call_id, open)))
+        self.0.indices().flat_map(|actor| {
+            self.0[actor].iter().map(move |(call_id, open)| (actor, *call_id, open))
+        })
     }
 }

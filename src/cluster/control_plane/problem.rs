@@ -66,7 +66,9 @@ impl ControlPlaneProblem {
             Self::NoSpace { .. } => ("NoSpace", "etcd", ""),
             Self::SlowDisk { node, .. } => ("SlowDisk", "etcd", node),
             Self::CannotStart { component, node, .. } => ("CannotStart", component.as_str(), node),
-            Self::ExpiredCertificate { component, node, .. } => ("ExpiredCertificate", component.as_str(), node),
+            Self::ExpiredCertificate { component, node, .. } => {
+                ("ExpiredCertificate", component.as_str(), node)
+            }
             Self::ExpiredKubeconfig => ("ExpiredCertificate", "kubectl", ""),
             Self::VersionSkew { component, node, .. } => ("VersionSkew", component.as_str(), node),
         }
@@ -98,7 +100,10 @@ impl Cluster {
         for id in members.members() {
             let peer = self.control_plane.etcd_peers.get(id);
             if peer.host.is_none() {
-                problems.push(ControlPlaneProblem::UnstartedMember { id: id.0, address: peer.address.clone() });
+                problems.push(ControlPlaneProblem::UnstartedMember {
+                    id: id.0,
+                    address: peer.address.clone(),
+                });
             }
         }
         if let Some(store) = self.store().filter(|store| store.is_read_only()) {
@@ -111,7 +116,8 @@ impl Cluster {
     }
 
     fn process_problems(&self, host: &ControlPlaneNode) -> Vec<ControlPlaneProblem> {
-        let (node, settings, mut problems) = (|| Arc::clone(&host.name), host.etcd.raft().settings(), Vec::new());
+        let (node, settings, mut problems) =
+            (|| Arc::clone(&host.name), host.etcd.raft().settings(), Vec::new());
         for (component, error) in &host.static_pods.failures {
             problems.push(ControlPlaneProblem::CannotStart {
                 component: *component,
@@ -119,7 +125,8 @@ impl Cluster {
                 error: error.clone(),
             });
         }
-        if host.is_etcd_running() && host.etcd_group != self.control_plane.etcd_peers.current_group {
+        if host.is_etcd_running() && host.etcd_group != self.control_plane.etcd_peers.current_group
+        {
             problems.push(ControlPlaneProblem::SeparateEtcd { node: node() });
         }
         if host.is_etcd_running() && settings.fsync > settings.heartbeat {
@@ -130,31 +137,43 @@ impl Cluster {
 
     /// Source: the version skew policy.
     fn version_problems(&self) -> Vec<ControlPlaneProblem> {
-        let servers: Vec<Version> = self.control_plane.nodes.iter().map(ControlPlaneNode::server_version).collect();
+        let servers: Vec<Version> =
+            self.control_plane.nodes.iter().map(ControlPlaneNode::server_version).collect();
         let mut problems = Vec::new();
-        let mut check =
-            |component, node: &Arc<str>, version: Version, servers: &[Version], (older, newer): (u32, u32)| {
-                let unsupported = servers
-                    .iter()
-                    .find(|server| version.minor + older < server.minor || version.minor > server.minor + newer);
-                problems.extend(unsupported.map(|&server| ControlPlaneProblem::VersionSkew {
-                    component,
-                    node: Arc::clone(node),
-                    version,
-                    server,
-                }));
-            };
+        let mut check = |component,
+                         node: &Arc<str>,
+                         version: Version,
+                         servers: &[Version],
+                         (older, newer): (u32, u32)| {
+            let unsupported = servers.iter().find(|server| {
+                version.minor + older < server.minor || version.minor > server.minor + newer
+            });
+            problems.extend(unsupported.map(|&server| ControlPlaneProblem::VersionSkew {
+                component,
+                node: Arc::clone(node),
+                version,
+                server,
+            }));
+        };
         for host in self.control_plane.nodes.iter() {
             for (&component, &version) in &host.static_pods.versions {
                 match component {
-                    ComponentName::KubeApiserver => check(component, &host.name, version, &servers, (1, 1)),
+                    ComponentName::KubeApiserver => {
+                        check(component, &host.name, version, &servers, (1, 1))
+                    }
                     // They talk to the API server of their own machine.
                     _ => check(component, &host.name, version, &[host.server_version()], (1, 0)),
                 }
             }
         }
         for node in self.nodes.iter() {
-            check(ComponentName::Kubelet, &node.name, node.config.version, &servers, (KUBELET_SKEW_MAX, 0));
+            check(
+                ComponentName::Kubelet,
+                &node.name,
+                node.config.version,
+                &servers,
+                (KUBELET_SKEW_MAX, 0),
+            );
         }
         problems
     }

@@ -1,4 +1,5 @@
-//! Starts and stops the four components of a control plane node, and keeps their containers in step with them.
+//! Starts and stops the four components of a control plane node, and keeps their containers in step
+//! with them.
 
 use std::sync::Arc;
 
@@ -36,7 +37,12 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn stop_process(&mut self, component: ComponentName, host: ControlPlaneIndex, cause: CauseId) {
+    pub(crate) fn stop_process(
+        &mut self,
+        component: ComponentName,
+        host: ControlPlaneIndex,
+        cause: CauseId,
+    ) {
         match component {
             ComponentName::Etcd => {
                 self.control_plane[host].etcd_is_up = false;
@@ -47,7 +53,13 @@ impl Cluster {
             _ => self.stop_actor(self.actor_of(component, host)),
         }
         self.control_plane[host].static_pods.failures.remove(&component);
-        self.record(cause, component.as_str(), "stop", &Arc::clone(&self.control_plane[host].name), "");
+        self.record(
+            cause,
+            component.as_str(),
+            "stop",
+            &Arc::clone(&self.control_plane[host].name),
+            "",
+        );
     }
 
     /// Starts a stopped component as its manifest says, if it has one.
@@ -78,17 +90,23 @@ impl Cluster {
     ) -> Result<(), String> {
         let Some(node) = self.machine_of(host) else { return Ok(()) };
         let exists = |image: &Reference| {
-            image.repository.ends_with(component.as_str()) && self.nodes[node].machine.catalogue().get(image).is_some()
+            image.repository.ends_with(component.as_str())
+                && self.nodes[node].machine.catalogue().get(image).is_some()
         };
         let image = Reference::parse(pod.image()).ok().filter(exists);
-        let image = image.ok_or_else(|| format!("podlab has no image {:?} of {}", pod.image(), component.as_str()))?;
+        let image = image.ok_or_else(|| {
+            format!("podlab has no image {:?} of {}", pod.image(), component.as_str())
+        })?;
         if component == ComponentName::Etcd {
             return self.open_etcd_data(host, node, pod);
         }
         if component == ComponentName::KubeApiserver {
             let args: Vec<String> = pod.words().cloned().collect();
-            let options = self.spec.parse_server_args(&args, &|path| self.nodes[node].read_file(path));
-            self.control_plane[host].server.configure(options.map_err(|error| format!("Error: {error}"))?);
+            let options =
+                self.spec.parse_server_args(&args, &|path| self.nodes[node].read_file(path));
+            self.control_plane[host]
+                .server
+                .configure(options.map_err(|error| format!("Error: {error}"))?);
         }
         let version = image.tag.unwrap_or_default().parse()?;
         self.control_plane[host].static_pods.versions.insert(component, version);
@@ -107,12 +125,14 @@ impl Cluster {
             self.control_plane[host].static_pods.failures.insert(component, error);
         }
         if component == ComponentName::Etcd {
-            // Stands for the API server's failing liveness probe, after which its clients connect elsewhere.
+            // Stands for the API server's failing liveness probe, after which its clients connect
+            // elsewhere.
             self.reset_connections(host);
         }
     }
 
-    /// Runs periodically. A failed start is retried without the kubelet's back-off, so that a repair shows at once.
+    /// Runs periodically. A failed start is retried without the kubelet's back-off, so that a
+    /// repair shows at once.
     pub(super) fn supervise_processes(&mut self, host: ControlPlaneIndex) {
         for component in COMPONENTS {
             if self.control_plane[host].static_pods.failures.contains_key(&component) {
@@ -121,7 +141,8 @@ impl Cluster {
         }
         let entry = &self.control_plane[host];
         let fsync = entry.etcd.raft().settings().fsync;
-        if entry.is_etcd_running() && self.control_plane.etcd_peers.get(entry.etcd.id()).is_removed {
+        if entry.is_etcd_running() && self.control_plane.etcd_peers.get(entry.etcd.id()).is_removed
+        {
             self.stop_process(ComponentName::Etcd, host, CauseId::NONE);
             self.fail_process(ComponentName::Etcd, host, REMOVED.into());
         } else if entry.is_etcd_running() && fsync > FSYNC_WARNING {
@@ -133,7 +154,12 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn log_process(&mut self, component: ComponentName, host: ControlPlaneIndex, line: &str) {
+    pub(crate) fn log_process(
+        &mut self,
+        component: ComponentName,
+        host: ControlPlaneIndex,
+        line: &str,
+    ) {
         if let Some((node, container)) = self.container_of(component, host) {
             self.nodes[node].machine.write_component_log(self.now, container, line);
         }
@@ -146,20 +172,34 @@ impl Cluster {
         host: ControlPlaneIndex,
     ) -> Option<(NodeIndex, ContainerId)> {
         let node = self.machine_of(host)?;
-        let mut running =
-            self.nodes[node].machine.containers().filter(|container| container.state == ContainerState::Running);
-        Some((node, running.find(|container| self.component_in(node, container.id) == Some(component))?.id))
+        let mut running = self.nodes[node]
+            .machine
+            .containers()
+            .filter(|container| container.state == ContainerState::Running);
+        Some((
+            node,
+            running.find(|container| self.component_in(node, container.id) == Some(component))?.id,
+        ))
     }
 
     fn component_in(&self, node: NodeIndex, container: ContainerId) -> Option<ComponentName> {
         let node = &self.nodes[node];
         let container = node.machine.container(container)?;
-        let component = COMPONENTS.into_iter().find(|component| component.as_str() == &*container.config.name)?;
-        node.kubelet.wants_static_pod(&node.machine.sandbox(container.sandbox)?.config.uid).then_some(component)
+        let component = COMPONENTS
+            .into_iter()
+            .find(|component| component.as_str() == &*container.config.name)?;
+        node.kubelet
+            .wants_static_pod(&node.machine.sandbox(container.sandbox)?.config.uid)
+            .then_some(component)
     }
 
     /// Killing the container of a component restarts the component.
-    pub(crate) fn on_container_exited(&mut self, node: NodeIndex, container: ContainerId, cause: CauseId) {
+    pub(crate) fn on_container_exited(
+        &mut self,
+        node: NodeIndex,
+        container: ContainerId,
+        cause: CauseId,
+    ) {
         if let Some(host) = self.control_plane_of(node)
             && let Some(component) = self.component_in(node, container)
             && !self.control_plane[host].static_pods.failures.contains_key(&component)

@@ -1,4 +1,5 @@
-//! The flags of kube-apiserver: at first from the specification, then from its manifest and the files of its machine.
+//! The flags of kube-apiserver: at first from the specification, then from its manifest and the
+//! files of its machine.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,10 +12,11 @@ use crate::spec::ClusterSpec;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ApiServerSpec {
-    /// Flags such as `--token-auth-file=/etc/kubernetes/tokens.csv`; their files are in `hostFiles`.
+    /// Flags such as `--token-auth-file=/etc/kubernetes/tokens.csv`; their files are in
+    /// `hostFiles`.
     pub extra_args: Vec<String>,
-    /// How long a list holds its seats for each Pod, in microseconds; 100 when absent. A large value lets a small cluster
-    /// behave like a big one.
+    /// How long a list holds its seats for each Pod, in microseconds; 100 when absent. A large
+    /// value lets a small cluster behave like a big one.
     pub list_micros_per_pod: Option<u32>,
 }
 
@@ -36,7 +38,10 @@ impl ClusterSpec {
             return extra.clone();
         }
         let modes: Vec<_> = self.authorization.iter().map(|mode| mode.as_str()).collect();
-        [format!("--authorization-mode={}", modes.join(","))].into_iter().chain(extra.iter().cloned()).collect()
+        [format!("--authorization-mode={}", modes.join(","))]
+            .into_iter()
+            .chain(extra.iter().cloned())
+            .collect()
     }
 
     pub(crate) fn server_options(&self) -> Result<ServerOptions, String> {

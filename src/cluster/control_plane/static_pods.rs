@@ -1,5 +1,5 @@
-//! The control plane's static Pod manifests, as kubeadm writes them to `/etc/kubernetes/manifests`. They let learners inspect
-//! and break the control plane.
+//! The control plane's static Pod manifests, as kubeadm writes them to `/etc/kubernetes/manifests`.
+//! They let learners inspect and break the control plane.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,7 +20,8 @@ use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::spec::ClusterSpec;
 use crate::state::Cluster;
 
-/// The tag of etcd that kubeadm v1.36 asks for. Source: `cmd/kubeadm/app/constants/constants.go`, `DefaultEtcdVersion`.
+/// The tag of etcd that kubeadm v1.36 asks for. Source: `cmd/kubeadm/app/constants/constants.go`,
+/// `DefaultEtcdVersion`.
 pub(crate) const ETCD_TAG: &str = "3.6.6-0";
 
 /// The components that run as static Pods.
@@ -54,7 +55,9 @@ pub(crate) struct StaticPods {
 impl StaticPods {
     pub(crate) fn new(version: Version, spec: &ClusterSpec) -> Self {
         Self {
-            applied: COMPONENTS.map(|component| (component, manifest(component, version, spec).text.into())).into(),
+            applied: COMPONENTS
+                .map(|component| (component, manifest(component, version, spec).text.into()))
+                .into(),
             parked: BTreeMap::new(),
             failures: BTreeMap::new(),
             versions: COMPONENTS[1..].iter().map(|component| (*component, version)).collect(),
@@ -63,7 +66,10 @@ impl StaticPods {
 
     pub(crate) fn pod(&self, component: ComponentName) -> Option<Result<StaticPod, String>> {
         let text = self.applied.get(&component)?;
-        Some(podlab_kubelet::manifests::read(&manifest_file(component), text.as_bytes()).map(StaticPod))
+        Some(
+            podlab_kubelet::manifests::read(&manifest_file(component), text.as_bytes())
+                .map(StaticPod),
+        )
     }
 }
 
@@ -93,8 +99,13 @@ impl StaticPod {
     pub(crate) fn data_dir(&self) -> String {
         let directory = self.flag("data-dir").unwrap_or(DATA_DIR);
         let mounted = self.0.spec.containers[0].volume_mounts.iter().flatten().find_map(|mount| {
-            let volume = self.0.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
-            Some(format!("{}/{}", volume.host_path.as_ref()?.path, directory.strip_prefix(&mount.mount_path)?))
+            let volume =
+                self.0.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
+            Some(format!(
+                "{}/{}",
+                volume.host_path.as_ref()?.path,
+                directory.strip_prefix(&mount.mount_path)?
+            ))
         });
         mounted.unwrap_or_else(|| directory.to_owned())
     }
@@ -130,7 +141,8 @@ fn cpu_request(component: ComponentName) -> &'static str {
 
 pub(crate) fn manifest(component: ComponentName, version: Version, spec: &ClusterSpec) -> Manifest {
     let name = component.as_str();
-    let tag = if component == ComponentName::Etcd { ETCD_TAG.to_owned() } else { version.to_string() };
+    let tag =
+        if component == ComponentName::Etcd { ETCD_TAG.to_owned() } else { version.to_string() };
     let mut command = vec![format!("/usr/local/bin/{name}")];
     command.extend((component == ComponentName::Etcd).then(|| format!("--data-dir={DATA_DIR}")));
     if component == ComponentName::KubeApiserver {
@@ -168,16 +180,26 @@ impl Cluster {
         }
     }
 
-    /// Puts back what [`Self::park_manifest`] took away, unless a manifest is there. If there is neither, `recreate` writes kubeadm's.
-    pub(crate) fn restore_manifest(&mut self, component: ComponentName, host: ControlPlaneIndex, recreate: bool) {
-        let (node, version, file) =
-            (self.machine_of(host), self.control_plane[host].server_version(), manifest_file(component));
+    /// Puts back what [`Self::park_manifest`] took away, unless a manifest is there. If there is
+    /// neither, `recreate` writes kubeadm's.
+    pub(crate) fn restore_manifest(
+        &mut self,
+        component: ComponentName,
+        host: ControlPlaneIndex,
+        recreate: bool,
+    ) {
+        let (node, version, file) = (
+            self.machine_of(host),
+            self.control_plane[host].server_version(),
+            manifest_file(component),
+        );
         let pods = &mut self.control_plane[host].static_pods;
         let present = node.and_then(|node| self.nodes[node].read_file(&file)).map(Arc::from);
         let text = present.or(pods.parked.remove(&component));
-        let Some(text) =
-            text.or_else(|| (recreate || node.is_none()).then(|| manifest(component, version, &self.spec).text.into()))
-        else {
+        let Some(text) = text.or_else(|| {
+            (recreate || node.is_none())
+                .then(|| manifest(component, version, &self.spec).text.into())
+        }) else {
             pods.applied.remove(&component);
             return;
         };
@@ -193,7 +215,8 @@ impl Cluster {
         }
     }
 
-    /// On a control plane node, stops, starts or restarts the components whose manifest has changed.
+    /// On a control plane node, stops, starts or restarts the components whose manifest has
+    /// changed.
     pub(crate) fn sync_components_with_manifests(&mut self, node: NodeIndex) {
         let Some(host) = self.control_plane_of(node) else { return };
         for component in COMPONENTS {

@@ -1,6 +1,9 @@
-//! The transport between components and API servers: requests, responses, watch events, timeouts and connection errors.
+//! The transport between components and API servers: requests, responses, watch events, timeouts
+//! and connection errors.
 
-use podlab_apiserver::{CallId, Caller, Effect as ServerEffect, Inbound, Outcome, Payload, Request, Status, Verb};
+use podlab_apiserver::{
+    CallId, Caller, Effect as ServerEffect, Inbound, Outcome, Payload, Request, Status, Verb,
+};
 use podlab_client::{Effect, Incoming, Timer};
 use podlab_engine::{CauseId, SimDuration};
 use podlab_model::metrics;
@@ -19,13 +22,14 @@ const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 /// When HTTP/2 notices that a watch's peer is gone: a ping after 30 s, its answer awaited for 15 s.
 /// Source: `apimachinery/pkg/util/net/http.go`, `readIdleTimeout`, `pingTimeout`.
 const WATCH_TIMEOUT: SimDuration = SimDuration::from_secs(45);
-/// etcd's read latency, excluding Raft round trips. Source: etcd's `op-guide/performance.md`, 0.3 ms for a serializable read of
-/// one client.
+/// etcd's read latency, excluding Raft round trips. Source: etcd's `op-guide/performance.md`, 0.3
+/// ms for a serializable read of one client.
 const READ_LATENCY: SimDuration = SimDuration::from_micros(300);
 /// Initial and maximum restart back-off. Source: the kubelet's container back-off.
 const RESTART_INITIAL: SimDuration = SimDuration::from_secs(10);
 const RESTART_MAX: SimDuration = SimDuration::from_secs(300);
-/// Uptime after which the back-off resets. Source: the kubelet resets its back-off after 10 minutes.
+/// Uptime after which the back-off resets. Source: the kubelet resets its back-off after 10
+/// minutes.
 const RESTART_RESET: SimDuration = SimDuration::from_secs(600);
 
 impl ControlPlane {
@@ -39,14 +43,16 @@ impl ControlPlane {
     ) {
         let is_proxied = request.subresource.is_stream() || metrics::is_metrics(request.kind);
         let stored = is_proxied.then(|| Box::new(request.clone()));
-        let open = OpenRequest { server, is_watch: request.verb == Verb::Watch, cause, request: stored };
+        let open =
+            OpenRequest { server, is_watch: request.verb == Verb::Watch, cause, request: stored };
         self.open_requests.insert(id, call_id, open);
     }
 
     fn unreachable_text(&self, agent: &str, server: Option<ControlPlaneIndex>) -> String {
         // kubectl knows only the load balancer's address, and rewords this error itself.
         let known = server.filter(|_| agent != "kubectl");
-        let host = known.map_or_else(|| "balancer".to_owned(), |server| self[server].name.to_string());
+        let host =
+            known.map_or_else(|| "balancer".to_owned(), |server| self[server].name.to_string());
         format!("dial tcp {host}:6443: connect: connection refused")
     }
 
@@ -65,7 +71,10 @@ impl Cluster {
                 Effect::Cancel(call_id) => self.send_cancel(id, call_id),
                 Effect::Timer(delay, Timer { purpose, number }) => {
                     let incarnation = self.actors[id].incarnation;
-                    self.schedule_after(delay, Signal::Timer { actor: id, incarnation, cause, purpose, number });
+                    self.schedule_after(
+                        delay,
+                        Signal::Timer { actor: id, incarnation, cause, purpose, number },
+                    );
                 }
                 Effect::Exit(message) => return self.on_exit(id, cause, &message),
             }
@@ -73,9 +82,18 @@ impl Cluster {
     }
 
     /// Delivers a message after `delay`, unless the actor has stopped by then.
-    pub(crate) fn deliver(&mut self, actor: ActorId, cause: CauseId, incoming: Incoming, delay: SimDuration) {
+    pub(crate) fn deliver(
+        &mut self,
+        actor: ActorId,
+        cause: CauseId,
+        incoming: Incoming,
+        delay: SimDuration,
+    ) {
         let incarnation = self.actors[actor].incarnation;
-        self.schedule_after(delay, Signal::Deliver { actor, incarnation, cause, incoming: Box::new(incoming) });
+        self.schedule_after(
+            delay,
+            Signal::Deliver { actor, incarnation, cause, incoming: Box::new(incoming) },
+        );
     }
 
     /// Sends a request on behalf of an actor.
@@ -87,11 +105,18 @@ impl Cluster {
         call_id
     }
 
-    fn send_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, request: Box<Request>) {
+    fn send_request(
+        &mut self,
+        id: ActorId,
+        cause: CauseId,
+        call_id: CallId,
+        request: Box<Request>,
+    ) {
         let host = self.actors[id].identity.host.clone();
         let Some(server) = self.server_for(id) else {
-            let status =
-                Status::no_connection(self.control_plane.unreachable_text(&self.actors[id].identity.agent, None));
+            let status = Status::no_connection(
+                self.control_plane.unreachable_text(&self.actors[id].identity.agent, None),
+            );
             return self.fail_request(id, cause, call_id, status, self.latency(&host, "") * 2);
         };
         let server_host = self.control_plane[server].name.clone();
@@ -99,21 +124,42 @@ impl Cluster {
             let text = format!(
                 "Get \"https://{server_host}:6443\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
             );
-            return self.fail_request(id, cause, call_id, Status::no_connection(text), REQUEST_TIMEOUT);
+            return self.fail_request(
+                id,
+                cause,
+                call_id,
+                Status::no_connection(text),
+                REQUEST_TIMEOUT,
+            );
         }
         if !self.control_plane[server].is_server_running() {
             self.actors[id].server = None;
             let status = Status::no_connection(
                 self.control_plane.unreachable_text(&self.actors[id].identity.agent, Some(server)),
             );
-            return self.fail_request(id, cause, call_id, status, self.latency(&host, &server_host) * 2);
+            return self.fail_request(
+                id,
+                cause,
+                call_id,
+                status,
+                self.latency(&host, &server_host) * 2,
+            );
         }
         if let Some(status) = self.reject_certificates(id, server) {
-            return self.fail_request(id, cause, call_id, status, self.latency(&host, &server_host) * 2);
+            return self.fail_request(
+                id,
+                cause,
+                call_id,
+                status,
+                self.latency(&host, &server_host) * 2,
+            );
         }
         self.control_plane.track_request(id, cause, call_id, server, &request);
-        let read_latency =
-            if matches!(request.verb, Verb::Get | Verb::List) { READ_LATENCY } else { SimDuration::ZERO };
+        let read_latency = if matches!(request.verb, Verb::Get | Verb::List) {
+            READ_LATENCY
+        } else {
+            SimDuration::ZERO
+        };
         let inbound = Inbound {
             caller: id.caller(),
             ticket: call_id,
@@ -154,8 +200,8 @@ impl Cluster {
         self.schedule_after(delay, Signal::Request { server, incarnation, inbound });
     }
 
-    /// The API server that an actor uses: the local one for the scheduler and controller manager, else the load balancer's
-    /// pick.
+    /// The API server that an actor uses: the local one for the scheduler and controller manager,
+    /// else the load balancer's pick.
     fn server_for(&mut self, id: ActorId) -> Option<ControlPlaneIndex> {
         let role = self.actors[id].role;
         if let Role::Scheduler(control_plane) | Role::ControllerManager(control_plane) = role {
@@ -163,7 +209,9 @@ impl Cluster {
         }
         let connected = self.actors[id].server;
         // An established connection is kept regardless of health checks.
-        if let Some(server) = connected.filter(|&server| self.control_plane[server].is_server_running()) {
+        if let Some(server) =
+            connected.filter(|&server| self.control_plane[server].is_server_running())
+        {
             return Some(server);
         }
         let picked = self.control_plane.balancer.pick();
@@ -174,19 +222,37 @@ impl Cluster {
         picked
     }
 
-    fn fail_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, status: Status, delay: SimDuration) {
-        self.deliver(id, cause, Incoming::Response { ticket: call_id, outcome: Err(Box::new(status)) }, delay);
+    fn fail_request(
+        &mut self,
+        id: ActorId,
+        cause: CauseId,
+        call_id: CallId,
+        status: Status,
+        delay: SimDuration,
+    ) {
+        self.deliver(
+            id,
+            cause,
+            Incoming::Response { ticket: call_id, outcome: Err(Box::new(status)) },
+            delay,
+        );
     }
 
     pub(crate) fn send_cancel(&mut self, id: ActorId, call_id: CallId) {
         if let Some(open) = self.control_plane.open_requests.remove(id, call_id) {
             let server = open.server;
-            let delay = self.latency(&self.actors[id].identity.host, &self.control_plane[server].name);
+            let delay =
+                self.latency(&self.actors[id].identity.host, &self.control_plane[server].name);
             self.schedule_after(delay, Signal::Cancel { server, actor: id, call_id });
         }
     }
 
-    pub(crate) fn on_request(&mut self, server: ControlPlaneIndex, incarnation: u32, inbound: Box<Inbound>) {
+    pub(crate) fn on_request(
+        &mut self,
+        server: ControlPlaneIndex,
+        incarnation: u32,
+        inbound: Box<Inbound>,
+    ) {
         let control_plane = &self.control_plane[server];
         if control_plane.is_server_running() && control_plane.server_incarnation == incarnation {
             self.with_server(server, |server, ctx| server.handle(inbound, ctx));
@@ -201,8 +267,10 @@ impl Cluster {
             | ServerEffect::WatchClosed { caller, call_id, .. } => (ActorId(caller.0), *call_id),
             _ => return,
         };
-        let (host, server_host) = (&self.actors[caller].identity.host, &self.control_plane[server].name);
-        // Messages across a partition are lost; the caller's timeout was scheduled when the partition began.
+        let (host, server_host) =
+            (&self.actors[caller].identity.host, &self.control_plane[server].name);
+        // Messages across a partition are lost; the caller's timeout was scheduled when the
+        // partition began.
         if !self.networking.can_reach(server_host, host) {
             return;
         }
@@ -210,7 +278,9 @@ impl Cluster {
         let Some(open) = self.control_plane.open_requests.get(caller, call_id) else { return };
         let cause = open.cause;
         match effect {
-            ServerEffect::Respond { outcome, .. } => self.send_outcome(caller, call_id, outcome, cause, delay),
+            ServerEffect::Respond { outcome, .. } => {
+                self.send_outcome(caller, call_id, outcome, cause, delay)
+            }
             ServerEffect::Watch { events, .. } => {
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
                 self.deliver_watch(caller, call_id, events, delay);
@@ -218,13 +288,25 @@ impl Cluster {
             ServerEffect::WatchClosed { status, .. } => {
                 self.control_plane.open_requests.remove(caller, call_id);
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
-                self.deliver(caller, CauseId::NONE, Incoming::WatchClosed { ticket: call_id, status }, delay);
+                self.deliver(
+                    caller,
+                    CauseId::NONE,
+                    Incoming::WatchClosed { ticket: call_id, status },
+                    delay,
+                );
             }
             _ => {}
         }
     }
 
-    fn send_outcome(&mut self, caller: ActorId, call_id: CallId, outcome: Outcome, cause: CauseId, delay: SimDuration) {
+    fn send_outcome(
+        &mut self,
+        caller: ActorId,
+        call_id: CallId,
+        outcome: Outcome,
+        cause: CauseId,
+        delay: SimDuration,
+    ) {
         if let Ok(response) = &outcome
             && let Payload::Proxy(node) = &response.payload
         {
@@ -238,8 +320,12 @@ impl Cluster {
             return self.proxy_to_service(caller, call_id, service, cause, delay);
         }
         // A watch stays open after its first answer.
-        let stays_open =
-            outcome.is_ok() && self.control_plane.open_requests.get(caller, call_id).is_some_and(|open| open.is_watch);
+        let stays_open = outcome.is_ok()
+            && self
+                .control_plane
+                .open_requests
+                .get(caller, call_id)
+                .is_some_and(|open| open.is_watch);
         if !stays_open {
             self.control_plane.open_requests.remove(caller, call_id);
         }
@@ -248,7 +334,9 @@ impl Cluster {
 
     /// Every connection to a server that has stopped is reset.
     pub(crate) fn reset_connections(&mut self, server: ControlPlaneIndex) {
-        self.break_connections(SimDuration::from_micros(self.spec.delays.network), |_, open| open.server == server);
+        self.break_connections(SimDuration::from_micros(self.spec.delays.network), |_, open| {
+            open.server == server
+        });
         for actor in self.actors.iter_mut() {
             if actor.server == Some(server) {
                 actor.server = None;
@@ -259,22 +347,33 @@ impl Cluster {
     /// Connections across a partition hang until the client times out.
     pub(crate) fn time_out_partitioned_connections(&mut self) {
         let reachable_from = |host: &str| -> IndexVec<ControlPlaneIndex, bool> {
-            self.control_plane.nodes.iter().map(|server| self.networking.can_reach(host, &server.name)).collect()
+            self.control_plane
+                .nodes
+                .iter()
+                .map(|server| self.networking.can_reach(host, &server.name))
+                .collect()
         };
         let reaches: IndexVec<ActorId, _> =
             self.actors.iter().map(|actor| reachable_from(&actor.identity.host)).collect();
-        self.break_connections(REQUEST_TIMEOUT, |id: ActorId, open: &OpenRequest| !reaches[id][open.server]);
+        self.break_connections(REQUEST_TIMEOUT, |id: ActorId, open: &OpenRequest| {
+            !reaches[id][open.server]
+        });
         for index in self.actors.indices() {
             let host = self.actors[index].identity.host.clone();
-            let is_partitioned =
-                |server: &ControlPlaneIndex| !self.networking.can_reach(&host, &self.control_plane[*server].name);
+            let is_partitioned = |server: &ControlPlaneIndex| {
+                !self.networking.can_reach(&host, &self.control_plane[*server].name)
+            };
             if self.actors[index].server.as_ref().is_some_and(is_partitioned) {
                 self.actors[index].server = None;
             }
         }
     }
 
-    fn break_connections(&mut self, delay: SimDuration, is_broken: impl Fn(ActorId, &OpenRequest) -> bool) {
+    fn break_connections(
+        &mut self,
+        delay: SimDuration,
+        is_broken: impl Fn(ActorId, &OpenRequest) -> bool,
+    ) {
         let broken: Vec<_> = self
             .control_plane
             .open_requests
@@ -285,9 +384,15 @@ impl Cluster {
         for (id, call_id) in broken {
             let Some(open) = self.control_plane.open_requests.remove(id, call_id) else { continue };
             // A watch that hangs is noticed later than a request.
-            let delay = if open.is_watch && delay == REQUEST_TIMEOUT { WATCH_TIMEOUT } else { delay };
+            let delay =
+                if open.is_watch && delay == REQUEST_TIMEOUT { WATCH_TIMEOUT } else { delay };
             if open.is_watch {
-                self.deliver(id, CauseId::NONE, Incoming::WatchClosed { ticket: call_id, status: None }, delay);
+                self.deliver(
+                    id,
+                    CauseId::NONE,
+                    Incoming::WatchClosed { ticket: call_id, status: None },
+                    delay,
+                );
             } else {
                 let server_host = &self.control_plane[open.server].name;
                 let status = Status::no_connection(format!(
@@ -332,7 +437,8 @@ impl Cluster {
             self.supervise_processes(server);
             let control_plane = &self.control_plane[server];
             let name = control_plane.name.clone();
-            // `/livez` without its etcd quorum check: a store without quorum is no reason to refuse reads from the cache.
+            // `/livez` without its etcd quorum check: a store without quorum is no reason to refuse
+            // reads from the cache.
             let is_ready = self.networking.can_reach("", &name)
                 && control_plane.is_server_running()
                 && control_plane.server.is_ready()

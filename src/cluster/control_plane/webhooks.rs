@@ -20,7 +20,9 @@ impl Cluster {
     /// Sends the call directly to the endpoint that the API server has picked.
     pub(crate) fn call_webhook(&mut self, server: ControlPlaneIndex, call: WebhookCall) {
         let WebhookCall { request, number, to, host, ca_bundle, path, body, cause } = call;
-        let error = self.serving_certificate(to).and_then(|it| verify_error(&it, &host, &ca_bundle, self.now));
+        let error = self
+            .serving_certificate(to)
+            .and_then(|it| verify_error(&it, &host, &ca_bundle, self.now));
         if let Some(error) = error {
             return self.with_server(server, |server, ctx| {
                 server.on_webhook_result(request, number, WebhookCallResult::Untrusted(error), ctx)
@@ -43,15 +45,20 @@ impl Cluster {
         self.open_connection(origin, &sender, to, Some(request), cause);
     }
 
-    /// Programs do not speak TLS, so the certificate is the one on the command line. A webhook without one is trusted.
+    /// Programs do not speak TLS, so the certificate is the one on the command line. A webhook
+    /// without one is trusted.
     fn serving_certificate(&mut self, to: SocketAddr) -> Option<Certificate> {
-        let (node, sandbox) = self.nodes.indices().find_map(|node| Some((node, self.nodes.find_sandbox(node, to)?)))?;
+        let (node, sandbox) = self
+            .nodes
+            .indices()
+            .find_map(|node| Some((node, self.nodes.find_sandbox(node, to)?)))?;
         let running = self.nodes[node].machine.containers().filter(|it| it.sandbox == sandbox);
-        let (container, file) = running.filter(|it| self.nodes.is_running(node, it.id)).find_map(|container| {
-            let mut words = container.argv.iter().flat_map(|word| word.splitn(2, '='));
-            words.find(|word| *word == CERTIFICATE_FLAG)?;
-            Some((container.id, words.next()?.to_owned()))
-        })?;
+        let (container, file) =
+            running.filter(|it| self.nodes.is_running(node, it.id)).find_map(|container| {
+                let mut words = container.argv.iter().flat_map(|word| word.splitn(2, '='));
+                words.find(|word| *word == CERTIFICATE_FLAG)?;
+                Some((container.id, words.next()?.to_owned()))
+            })?;
         let pem = self.nodes[node].machine.read_file(self.now, container, &file).ok()?;
         let mut chain = Certificate::parse_chain(&pem).into_iter();
         let leaf = chain.next()?;
@@ -70,27 +77,40 @@ impl Cluster {
         result: &OutgoingResult,
     ) {
         let outcome = match result {
-            OutgoingResult::Http(response) => {
-                WebhookCallResult::Responded { status: response.status, body: response.body.clone() }
-            }
+            OutgoingResult::Http(response) => WebhookCallResult::Responded {
+                status: response.status,
+                body: response.body.clone(),
+            },
             OutgoingResult::Refused => WebhookCallResult::Refused,
             OutgoingResult::NoRoute => WebhookCallResult::NoRoute,
             _ => WebhookCallResult::Reset,
         };
         if self.control_plane[server].is_server_running() {
-            self.with_server(server, |server, ctx| server.on_webhook_result(request, number, outcome, ctx));
+            self.with_server(server, |server, ctx| {
+                server.on_webhook_result(request, number, outcome, ctx)
+            });
         }
     }
 }
 
 /// Source: Go's `crypto/x509/verify.go`.
-fn verify_error(certificate: &Certificate, host: &str, ca_bundle: &[u8], now: SimTime) -> Option<String> {
+fn verify_error(
+    certificate: &Certificate,
+    host: &str,
+    ca_bundle: &[u8],
+    now: SimTime,
+) -> Option<String> {
     let out_of_date = |relation: &str, limit: i64| {
-        let (now, limit) = (time::time(now).0, Timestamp::from_second(limit).unwrap_or(Timestamp::MAX));
-        format!("certificate has expired or is not yet valid: current time {now} is {relation} {limit}")
+        let (now, limit) =
+            (time::time(now).0, Timestamp::from_second(limit).unwrap_or(Timestamp::MAX));
+        format!(
+            "certificate has expired or is not yet valid: current time {now} is {relation} {limit}"
+        )
     };
     Some(match certificate.verify_error(host, &Certificate::parse_chain(ca_bundle), now)? {
-        VerifyError::SelfSigned | VerifyError::UnknownIssuer => "certificate signed by unknown authority".to_owned(),
+        VerifyError::SelfSigned | VerifyError::UnknownIssuer => {
+            "certificate signed by unknown authority".to_owned()
+        }
         VerifyError::Expired => out_of_date("after", certificate.valid.1),
         VerifyError::NotYetValid => out_of_date("before", certificate.valid.0),
         VerifyError::HostnameMismatch => {

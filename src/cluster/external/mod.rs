@@ -1,12 +1,15 @@
-//! External API clients such as the real kubectl, k9s or a client library. Their requests arrive as inputs and go through the
-//! load balancer; responses are queued here until the owner of the connection fetches them.
+//! External API clients such as the real kubectl, k9s or a client library. Their requests arrive as
+//! inputs and go through the load balancer; responses are queued here until the owner of the
+//! connection fetches them.
 
 pub mod streams;
 
 use std::collections::BTreeMap;
 
 use podlab_apiserver::authorization::Attributes;
-use podlab_apiserver::{CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent};
+use podlab_apiserver::{
+    CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent,
+};
 use podlab_client::Incoming;
 use podlab_engine::{CauseId, SimTime};
 use podlab_kubelet::StreamInput;
@@ -63,7 +66,12 @@ impl ExternalClients {
     }
 
     /// Records which kubelet serves a call. Does nothing for calls that are not external.
-    pub(crate) fn register_stream(&mut self, actor: ActorId, call_id: CallId, stream_target: StreamTarget) {
+    pub(crate) fn register_stream(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        stream_target: StreamTarget,
+    ) {
         if let Some(call) = self.calls.get(&(actor, call_id)) {
             self.streams.insert(*call, stream_target);
         }
@@ -97,16 +105,26 @@ impl Cluster {
     /// Queues a message for an external client.
     pub(crate) fn deliver_external(&mut self, actor: ActorId, incoming: Option<Incoming>) {
         let (call_id, response) = match incoming {
-            Some(Incoming::Response { ticket: call_id, outcome }) => (call_id, ExternalResponse::Outcome(outcome)),
-            Some(Incoming::Watch { ticket: call_id, events }) => (call_id, ExternalResponse::Watch(events)),
-            Some(Incoming::WatchClosed { ticket: call_id, status }) => (call_id, ExternalResponse::WatchClosed(status)),
-            Some(Incoming::Stream { ticket: call_id, chunk }) => (call_id, ExternalResponse::Stream(chunk)),
+            Some(Incoming::Response { ticket: call_id, outcome }) => {
+                (call_id, ExternalResponse::Outcome(outcome))
+            }
+            Some(Incoming::Watch { ticket: call_id, events }) => {
+                (call_id, ExternalResponse::Watch(events))
+            }
+            Some(Incoming::WatchClosed { ticket: call_id, status }) => {
+                (call_id, ExternalResponse::WatchClosed(status))
+            }
+            Some(Incoming::Stream { ticket: call_id, chunk }) => {
+                (call_id, ExternalResponse::Stream(chunk))
+            }
             Some(Incoming::Timer(_)) | None => return,
         };
         let Some(&call) = self.external.calls.get(&(actor, call_id)) else { return };
         let is_last = match &response {
             // A watch or stream stays open after its first response.
-            ExternalResponse::Outcome(_) => self.control_plane.open_requests.get(actor, call_id).is_none(),
+            ExternalResponse::Outcome(_) => {
+                self.control_plane.open_requests.get(actor, call_id).is_none()
+            }
             ExternalResponse::Watch(_) => false,
             ExternalResponse::WatchClosed(_) => true,
             ExternalResponse::Stream(chunk) => chunk.exit_code.is_some(),
@@ -122,9 +140,22 @@ impl Cluster {
 
     /// Runs the authorizers; `None` if no API server is running.
     #[must_use]
-    pub fn authorize(&self, credentials: &Credentials, attributes: &Attributes<'_>) -> Option<Result<(), Box<Status>>> {
-        let control_plane = self.control_plane.nodes.iter().find(|control_plane| control_plane.is_server_running())?;
-        Some(control_plane.server.authorize(credentials, attributes, control_plane.etcd.store(), self.now))
+    pub fn authorize(
+        &self,
+        credentials: &Credentials,
+        attributes: &Attributes<'_>,
+    ) -> Option<Result<(), Box<Status>>> {
+        let control_plane = self
+            .control_plane
+            .nodes
+            .iter()
+            .find(|control_plane| control_plane.is_server_running())?;
+        Some(control_plane.server.authorize(
+            credentials,
+            attributes,
+            control_plane.etcd.store(),
+            self.now,
+        ))
     }
 
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {
@@ -139,7 +170,8 @@ impl Cluster {
 
     fn external_actor(&mut self, agent: &str) -> ActorId {
         let known = &self.external.agents;
-        let agent = if known.contains_key(agent) || known.len() < AGENTS_MAX { agent } else { "client" };
+        let agent =
+            if known.contains_key(agent) || known.len() < AGENTS_MAX { agent } else { "client" };
         if let Some(id) = self.external.agents.get(agent) {
             return *id;
         }

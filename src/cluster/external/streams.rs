@@ -49,7 +49,9 @@ impl Cluster {
         cause: CauseId,
     ) {
         if self.is_kubelet_reachable(node_index) {
-            self.with_kubelet(node_index, cause, |kubelet, host, ctx| kubelet.write_input(stream, input, host, ctx));
+            self.with_kubelet(node_index, cause, |kubelet, host, ctx| {
+                kubelet.write_input(stream, input, host, ctx)
+            });
         }
     }
 
@@ -59,9 +61,18 @@ impl Cluster {
     }
 
     /// Opens a connection through a forwarded port, or sends a request over it.
-    pub(crate) fn on_port_forward(&mut self, call: u64, connection: u32, port: u16, request: Option<ForwardedRequest>) {
+    pub(crate) fn on_port_forward(
+        &mut self,
+        call: u64,
+        connection: u32,
+        port: u16,
+        request: Option<ForwardedRequest>,
+    ) {
         let Some(target) = self.external.stream_target(call) else { return };
-        let (Some(sandbox), true) = (target.sandbox, self.is_kubelet_reachable(target.node_index)) else { return };
+        let (Some(sandbox), true) = (target.sandbox, self.is_kubelet_reachable(target.node_index))
+        else {
+            return;
+        };
         let now = self.now;
         let entry = &mut self.nodes[target.node_index];
         let socket = match request {
@@ -86,7 +97,13 @@ impl Cluster {
         self.schedule_machine_wake(target.node_index);
     }
 
-    pub(crate) fn on_port_forward_done(&mut self, call: u64, connection: u32, port: u16, outcome: SocketOutcome) {
+    pub(crate) fn on_port_forward_done(
+        &mut self,
+        call: u64,
+        connection: u32,
+        port: u16,
+        outcome: SocketOutcome,
+    ) {
         let Some(target) = self.external.stream_target(call) else { return };
         let result = match outcome {
             SocketOutcome::Connected => ForwardOutcome::Connected,
@@ -105,7 +122,8 @@ impl Cluster {
     }
 }
 
-/// Source: containerd's `internal/cri/server/sandbox_portforward_linux.go`, as its streaming server reports it.
+/// Source: containerd's `internal/cri/server/sandbox_portforward_linux.go`, as its streaming server
+/// reports it.
 fn refused_text(port: u16, sandbox: &str) -> String {
     let namespace = format!("/var/run/netns/cni-{}", sandbox.get(..36).unwrap_or(sandbox));
     format!(

@@ -13,7 +13,8 @@ use crate::state::Cluster;
 const FILLER_KEY: &str = "/status-reporter/state";
 /// Just below etcd's limit for a request.
 const FILLER_BYTES_MAX: u64 = 1_500_000;
-/// With a small quota, the one revision that survives a compaction must still be a small part of it.
+/// With a small quota, the one revision that survives a compaction must still be a small part of
+/// it.
 const FILLER_REVISIONS_MIN: u64 = 64;
 /// The largest quota that etcd recommends.
 const QUOTA_MAX: u64 = 8 << 30;
@@ -24,27 +25,39 @@ impl Cluster {
     }
 
     pub(super) fn etcd_to_fill(&self) -> Result<ControlPlaneIndex, FaultError> {
-        let leader = self
-            .control_plane
-            .nodes
-            .position(|node| node.etcd.is_leader() && node.etcd.store().backend().quota() <= QUOTA_MAX);
+        let leader = self.control_plane.nodes.position(|node| {
+            node.etcd.is_leader() && node.etcd.store().backend().quota() <= QUOTA_MAX
+        });
         leader.ok_or(FaultError::CannotFillEtcd)
     }
 
     pub(super) fn fill_etcd(&mut self, leader: ControlPlaneIndex, cause: CauseId) {
         let backend = *self.control_plane[leader].etcd.store().backend();
         let size = (backend.quota() / FILLER_REVISIONS_MIN).clamp(1, FILLER_BYTES_MAX);
-        let put = Op::Put { key: FILLER_KEY.into(), value: Stored::opaque(size, cause), lease: None };
+        let put =
+            Op::Put { key: FILLER_KEY.into(), value: Stored::opaque(size, cause), lease: None };
         for _ in 0..=backend.quota().saturating_sub(backend.in_use()) / size {
-            let (request, txn) = (self.control_plane.next_etcd_request(), Txn::unconditional(vec![put.clone()]));
-            self.with_etcd(leader.etcd(), |member, now, out| member.propose(now, request, txn, out));
+            let (request, txn) =
+                (self.control_plane.next_etcd_request(), Txn::unconditional(vec![put.clone()]));
+            self.with_etcd(leader.etcd(), |member, now, out| {
+                member.propose(now, request, txn, out)
+            });
         }
     }
 
-    pub(super) fn lose_etcd_data(&mut self, host: ControlPlaneIndex, node: NodeIndex, cause: CauseId) {
-        let pod = self.control_plane[host].static_pods.pod(ComponentName::Etcd).and_then(Result::ok);
+    pub(super) fn lose_etcd_data(
+        &mut self,
+        host: ControlPlaneIndex,
+        node: NodeIndex,
+        cause: CauseId,
+    ) {
+        let pod =
+            self.control_plane[host].static_pods.pod(ComponentName::Etcd).and_then(Result::ok);
         let directory = pod.map_or_else(|| DATA_DIR.to_owned(), |pod| pod.data_dir());
-        self.nodes[node].machine.host_files_mut().remove(&path::parts("/", &format!("{directory}/member")));
+        self.nodes[node]
+            .machine
+            .host_files_mut()
+            .remove(&path::parts("/", &format!("{directory}/member")));
         self.stop_process(ComponentName::Etcd, host, cause);
         self.start_process(ComponentName::Etcd, host);
     }

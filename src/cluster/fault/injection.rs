@@ -17,16 +17,24 @@ const NO_FREE_BYTES: u64 = 0;
 impl Nodes {
     /// The named registry, or all registries for `None`.
     fn find_registries(&self, name: Option<&str>) -> Result<Vec<Arc<str>>, FaultError> {
-        let known = self.first().map(|node| node.machine.catalogue().registries()).unwrap_or_default();
+        let known =
+            self.first().map(|node| node.machine.catalogue().registries()).unwrap_or_default();
         let Some(name) = name else { return Ok(known.into_iter().collect()) };
-        let found = known.iter().find(|registry| &***registry == name).map(|registry| vec![Arc::clone(registry)]);
+        let found = known
+            .iter()
+            .find(|registry| &***registry == name)
+            .map(|registry| vec![Arc::clone(registry)]);
         found.ok_or_else(|| FaultError::UnknownRegistry {
             name: name.to_owned(),
             known: known.iter().map(|registry| &**registry).collect::<Vec<_>>().join(", "),
         })
     }
 
-    fn set_registries(&mut self, name: Option<&str>, state: RegistryState) -> Result<(), FaultError> {
+    fn set_registries(
+        &mut self,
+        name: Option<&str>,
+        state: RegistryState,
+    ) -> Result<(), FaultError> {
         let names = self.find_registries(name)?;
         for node_index in self.indices() {
             let registries = self[node_index].machine.registries_mut();
@@ -46,14 +54,20 @@ impl Nodes {
                 if &*sandbox.config.namespace != namespace || &*sandbox.config.name != pod {
                     continue;
                 }
-                let statuses = sandbox.containers.keys().filter_map(|id| node.machine.container_status(*id));
+                let statuses =
+                    sandbox.containers.keys().filter_map(|id| node.machine.container_status(*id));
                 let mut running = statuses.filter(|status| status.state == ContainerState::Running);
-                if let Some(status) = running.find(|status| container.is_none_or(|name| name == &*status.name)) {
+                if let Some(status) =
+                    running.find(|status| container.is_none_or(|name| name == &*status.name))
+                {
                     return Ok((index, status.id));
                 }
             }
         }
-        let name = container.map_or_else(|| format!("{namespace}/{pod}"), |name| format!("{namespace}/{pod}/{name}"));
+        let name = container.map_or_else(
+            || format!("{namespace}/{pod}"),
+            |name| format!("{namespace}/{pod}/{name}"),
+        );
         Err(FaultError::UnknownContainer(name))
     }
 }
@@ -74,8 +88,12 @@ impl Cluster {
                 let pods = self.pods_on(node).len();
                 Ok(format!("{node} with {pods} Pods"))
             }
-            Fault::EquipmentDown { unit } | Fault::EquipmentUp { unit } => Ok(self.find_equipment(unit)?.1),
-            Fault::LossySwitch { rack, .. } => Ok(self.find_equipment(&format!("switch-{rack}"))?.1),
+            Fault::EquipmentDown { unit } | Fault::EquipmentUp { unit } => {
+                Ok(self.find_equipment(unit)?.1)
+            }
+            Fault::LossySwitch { rack, .. } => {
+                Ok(self.find_equipment(&format!("switch-{rack}"))?.1)
+            }
             Fault::BreakServer { node, .. } => self.find_sound_server(node).map(|_| fault.target()),
             Fault::Cordon { node }
             | Fault::Uncordon { node }
@@ -85,12 +103,20 @@ impl Cluster {
                 self.find_node(node)?;
                 Ok(format!("{node} with {} Pods", self.pods_on(node).len()))
             }
-            Fault::LoseEtcdData { node } => {
-                self.check_repairable().and(self.find_control_plane_node(node)).map(|_| fault.target())
+            Fault::LoseEtcdData { node } => self
+                .check_repairable()
+                .and(self.find_control_plane_node(node))
+                .map(|_| fault.target()),
+            Fault::FillEtcd => self
+                .check_repairable()
+                .and(self.etcd_to_fill())
+                .map(|_| "the whole cluster".to_owned()),
+            Fault::AgeCertificates { .. } => {
+                self.check_repairable().map(|()| "the whole cluster".to_owned())
             }
-            Fault::FillEtcd => self.check_repairable().and(self.etcd_to_fill()).map(|_| "the whole cluster".to_owned()),
-            Fault::AgeCertificates { .. } => self.check_repairable().map(|()| "the whole cluster".to_owned()),
-            Fault::SlowDisk { node, .. } => self.find_control_plane_node(node).map(|_| fault.target()),
+            Fault::SlowDisk { node, .. } => {
+                self.find_control_plane_node(node).map(|_| fault.target())
+            }
             Fault::LoseNetworkPlugin { node }
             | Fault::BreakNetworkPlugin { node }
             | Fault::MendNetworkPlugin { node } => self.find_node(node).map(|_| fault.target()),
@@ -100,14 +126,16 @@ impl Cluster {
                 nodes.iter().try_for_each(|node| self.check_machine_exists(node))?;
                 Ok(fault.target())
             }
-            Fault::KillContainer { namespace, pod, container } => {
-                self.nodes.find_container(namespace, pod, container.as_deref()).map(|_| fault.target())
-            }
+            Fault::KillContainer { namespace, pod, container } => self
+                .nodes
+                .find_container(namespace, pod, container.as_deref())
+                .map(|_| fault.target()),
             Fault::Partition { nodes } => {
                 nodes.iter().try_for_each(|node| self.check_machine_exists(node))?;
                 Ok(format!("{} cut off from the rest", nodes.join(", ")))
             }
-            Fault::StopComponent { component, node } | Fault::StartComponent { component, node } => {
+            Fault::StopComponent { component, node }
+            | Fault::StartComponent { component, node } => {
                 let hosts = self.component_hosts(*component, node.as_deref())?;
                 Ok(format!("{} on {}", component.as_str(), hosts.join(", ")))
             }
@@ -134,10 +162,16 @@ impl Cluster {
             Fault::NodeDown { node } => self.power_off(node, cause),
             Fault::NodeShutdown { node } => self.shut_down(node, cause),
             Fault::NodeUp { node } => self.power_on(node),
-            Fault::EquipmentDown { unit } => self.fail_equipment(self.find_equipment(unit)?.0, cause),
-            Fault::EquipmentUp { unit } => self.repair_equipment(self.find_equipment(unit)?.0, cause),
+            Fault::EquipmentDown { unit } => {
+                self.fail_equipment(self.find_equipment(unit)?.0, cause)
+            }
+            Fault::EquipmentUp { unit } => {
+                self.repair_equipment(self.find_equipment(unit)?.0, cause)
+            }
             Fault::LossySwitch { rack, percent } => self.set_switch_loss(*rack, *percent, cause),
-            Fault::BreakServer { node, part } => self.fail_server(self.find_sound_server(node)?, *part, cause),
+            Fault::BreakServer { node, part } => {
+                self.fail_server(self.find_sound_server(node)?, *part, cause)
+            }
             Fault::KillContainer { namespace, pod, container } => {
                 self.kill_container(namespace, pod, container.as_deref(), cause)?;
             }
@@ -147,7 +181,8 @@ impl Cluster {
             Fault::Cordon { node } => self.run_for_fault(&format!("cordon {node}")),
             Fault::Uncordon { node } => self.run_for_fault(&format!("uncordon {node}")),
             Fault::Partition { nodes } => {
-                self.networking.partitioned = nodes.iter().map(|node| Arc::from(node.as_str())).collect();
+                self.networking.partitioned =
+                    nodes.iter().map(|node| Arc::from(node.as_str())).collect();
                 self.time_out_partitioned_connections();
             }
             Fault::Heal => {
@@ -162,7 +197,9 @@ impl Cluster {
                 let loss = (*percent).min(100);
                 self.networking.fabric.update_links(nodes, |link| link.loss = loss);
             }
-            Fault::SmallPackets { nodes, mtu } => self.networking.fabric.update_links(nodes, |link| link.mtu = *mtu),
+            Fault::SmallPackets { nodes, mtu } => {
+                self.networking.fabric.update_links(nodes, |link| link.mtu = *mtu)
+            }
             Fault::LoseNetworkPlugin { node }
             | Fault::BreakNetworkPlugin { node }
             | Fault::MendNetworkPlugin { node } => {
@@ -191,12 +228,17 @@ impl Cluster {
                 let node_index = self.find_node(node)?;
                 self.nodes[node_index].machine.free_disk();
             }
-            Fault::RegistryDown { registry } => self.nodes.set_registries(registry.as_deref(), RegistryState::Down)?,
+            Fault::RegistryDown { registry } => {
+                self.nodes.set_registries(registry.as_deref(), RegistryState::Down)?
+            }
             Fault::RegistryTimesOut { registry } => {
                 self.nodes.set_registries(registry.as_deref(), RegistryState::TimesOut)?;
             }
             Fault::RegistrySlow { registry, percent } => {
-                self.nodes.set_registries(registry.as_deref(), RegistryState::Slow(u64::from(*percent)))?;
+                self.nodes.set_registries(
+                    registry.as_deref(),
+                    RegistryState::Slow(u64::from(*percent)),
+                )?;
             }
             Fault::RegistryRateLimited { registry } => {
                 self.nodes.set_registries(registry.as_deref(), RegistryState::RateLimited)?;
@@ -207,9 +249,11 @@ impl Cluster {
             Fault::RegistryUp { registry } => {
                 self.nodes.set_registries(registry.as_deref(), RegistryState::Reachable)?
             }
-            Fault::LoseEtcdData { node } => {
-                self.lose_etcd_data(self.find_control_plane_node(node)?, self.find_node(node)?, cause)
-            }
+            Fault::LoseEtcdData { node } => self.lose_etcd_data(
+                self.find_control_plane_node(node)?,
+                self.find_node(node)?,
+                cause,
+            ),
             Fault::FillEtcd => self.fill_etcd(self.etcd_to_fill()?, cause),
             Fault::AgeCertificates { days } => self.age_certificates(*days),
             Fault::SlowDisk { node, millis } => {
@@ -226,7 +270,8 @@ impl Cluster {
             let entry = &self.nodes[*node_index];
             entry.is_on && self.actors[entry.actor].is_up
         });
-        let must_wait = kubelet.is_some_and(|node_index| self.with_kubelet(node_index, cause, Kubelet::shut_down));
+        let must_wait = kubelet
+            .is_some_and(|node_index| self.with_kubelet(node_index, cause, Kubelet::shut_down));
         if !must_wait {
             self.power_off(node, cause);
         }
@@ -314,7 +359,9 @@ impl Cluster {
     pub(crate) fn start_component(&mut self, component: ComponentName, host: &str) {
         self.set_service_running(component, host, true);
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
-            (ComponentName::Kubelet, _, Some(node)) if !self.actors[self.nodes[node].actor].is_up => {
+            (ComponentName::Kubelet, _, Some(node))
+                if !self.actors[self.nodes[node].actor].is_up =>
+            {
                 self.boot_kubelet(node)
             }
             (ComponentName::KubeProxy, ..) => self.networking.services.start_proxy(host),
@@ -329,9 +376,18 @@ impl Cluster {
         }
     }
 
-    fn component_hosts(&self, component: ComponentName, node: Option<&str>) -> Result<Vec<String>, FaultError> {
-        let control_plane_names =
-            || self.control_plane.nodes.iter().map(|control_plane| control_plane.name.to_string()).collect::<Vec<_>>();
+    fn component_hosts(
+        &self,
+        component: ComponentName,
+        node: Option<&str>,
+    ) -> Result<Vec<String>, FaultError> {
+        let control_plane_names = || {
+            self.control_plane
+                .nodes
+                .iter()
+                .map(|control_plane| control_plane.name.to_string())
+                .collect::<Vec<_>>()
+        };
         let runs_on: Vec<String> = match component {
             ComponentName::Kubelet | ComponentName::KubeProxy => {
                 self.nodes.iter().map(|cluster_node| cluster_node.name.to_string()).collect()
@@ -351,7 +407,10 @@ impl Cluster {
         if known { Ok(()) } else { Err(self.unknown_node(name)) }
     }
 
-    pub(crate) fn find_control_plane_node(&self, name: &str) -> Result<ControlPlaneIndex, FaultError> {
+    pub(crate) fn find_control_plane_node(
+        &self,
+        name: &str,
+    ) -> Result<ControlPlaneIndex, FaultError> {
         self.control_plane
             .nodes
             .position(|control_plane| &*control_plane.name == name)
@@ -363,8 +422,10 @@ impl Cluster {
     }
 
     fn unknown_node(&self, name: &str) -> FaultError {
-        let control_plane_names = self.control_plane.nodes.iter().map(|control_plane| &*control_plane.name);
-        let known: Vec<&str> = control_plane_names.chain(self.nodes.iter().map(|node| &*node.name)).take(20).collect();
+        let control_plane_names =
+            self.control_plane.nodes.iter().map(|control_plane| &*control_plane.name);
+        let known: Vec<&str> =
+            control_plane_names.chain(self.nodes.iter().map(|node| &*node.name)).take(20).collect();
         FaultError::UnknownNode { name: name.to_owned(), known: known.join(", ") }
     }
 }

@@ -18,8 +18,8 @@ pub enum Fault {
         /// Name of a worker or control plane node.
         node: String,
     },
-    /// A graceful shutdown (`systemctl poweroff`): if `shutdownGracePeriod` is set, the kubelet first terminates its Pods,
-    /// those of high priority last.
+    /// A graceful shutdown (`systemctl poweroff`): if `shutdownGracePeriod` is set, the kubelet
+    /// first terminates its Pods, those of high priority last.
     NodeShutdown {
         /// Name of a worker or control plane node.
         node: String,
@@ -97,7 +97,8 @@ pub enum Fault {
         /// Added latency in milliseconds, each way.
         millis: u64,
     },
-    /// Pod traffic to and from these machines loses packets at random; they are retransmitted with exponential back-off.
+    /// Pod traffic to and from these machines loses packets at random; they are retransmitted with
+    /// exponential back-off.
     LossyNetwork {
         /// Machine names.
         nodes: Vec<String>,
@@ -128,7 +129,8 @@ pub enum Fault {
     },
     /// A component of a machine is stopped and stays stopped.
     StopComponent {
-        /// `etcd`, `kube-apiserver`, `kube-scheduler`, `kube-controller-manager`, `kubelet`, `kube-proxy`.
+        /// `etcd`, `kube-apiserver`, `kube-scheduler`, `kube-controller-manager`, `kubelet`,
+        /// `kube-proxy`.
         component: ComponentName,
         /// Which machine; every machine that runs it when absent.
         #[serde(default)]
@@ -202,7 +204,8 @@ pub enum Fault {
     },
     /// A client rewrites one large key until the old revisions fill etcd's quota.
     FillEtcd,
-    /// Every certificate becomes older, as if that much time had passed. Kubelets that rotate theirs keep up.
+    /// Every certificate becomes older, as if that much time had passed. Kubelets that rotate
+    /// theirs keep up.
     AgeCertificates {
         /// kubeadm's certificates are valid for 365 days.
         days: u16,
@@ -217,7 +220,9 @@ pub enum Fault {
 }
 
 /// A component that can be stopped.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum ComponentName {
     /// Stores the cluster's state.
@@ -327,7 +332,8 @@ impl Fault {
         }
     }
 
-    /// For example `node-2`, `default/web-1` or `kube-scheduler on master-1`; empty for the whole cluster.
+    /// For example `node-2`, `default/web-1` or `kube-scheduler on master-1`; empty for the whole
+    /// cluster.
     #[must_use]
     pub fn target(&self) -> String {
         match self {
@@ -350,9 +356,10 @@ impl Fault {
             Self::LossyNetwork { nodes, percent } => format!("{} ({percent} %)", nodes.join(", ")),
             Self::SmallPackets { nodes, mtu } => format!("{} ({mtu} bytes)", nodes.join(", ")),
             Self::SlowDisk { node, millis } => format!("{node} ({millis} ms per write)"),
-            Self::KillContainer { namespace, pod, container } => container
-                .as_ref()
-                .map_or_else(|| format!("{namespace}/{pod}"), |name| format!("{namespace}/{pod}/{name}")),
+            Self::KillContainer { namespace, pod, container } => container.as_ref().map_or_else(
+                || format!("{namespace}/{pod}"),
+                |name| format!("{namespace}/{pod}/{name}"),
+            ),
             Self::DeletePod { namespace, pod } => format!("{namespace}/{pod}"),
             Self::Partition { nodes } => nodes.join(", "),
             Self::StopComponent { component, node } | Self::StartComponent { component, node } => {

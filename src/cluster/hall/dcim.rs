@@ -1,4 +1,5 @@
-//! `dcim`, podlab's own tool for data centre infrastructure management. It works without the API and the hall's network.
+//! `dcim`, podlab's own tool for data centre infrastructure management. It works without the API
+//! and the hall's network.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -41,24 +42,36 @@ impl Cluster {
                 self.change_hall(cause, |_, hall| hall.repairs.is_automatic = *state == "on");
                 Ok(format!("auto-repair is {state}\n"))
             }
-            ["order", "board" | "boards", count] => self.change_hall(cause, |_, it| it.order(Part::Board, count, now)),
-            ["order", "disk" | "disks", count] => self.change_hall(cause, |_, it| it.order(Part::Disk, count, now)),
+            ["order", "board" | "boards", count] => {
+                self.change_hall(cause, |_, it| it.order(Part::Board, count, now))
+            }
+            ["order", "disk" | "disks", count] => {
+                self.change_hall(cause, |_, it| it.order(Part::Disk, count, now))
+            }
             ["power", state @ ("on" | "off"), units @ ..] if !units.is_empty() => {
                 self.change_hall(cause, |_, hall| hall.switch(units, *state == "on"))
             }
-            ["patch", kernel, targets @ ..] if !targets.is_empty() => {
-                self.change_hall(cause, |cluster, hall| cluster.install_kernel(hall, kernel, targets))
-            }
+            ["patch", kernel, targets @ ..] if !targets.is_empty() => self
+                .change_hall(cause, |cluster, hall| cluster.install_kernel(hall, kernel, targets)),
             _ => Err(format!("cannot read \"{}\"\n{USAGE}", args.join(" "))),
         }
     }
 
-    fn install_kernel(&mut self, hall: &mut Hall, kernel: &str, targets: &[&str]) -> Result<String, String> {
-        if !kernel.starts_with(|first: char| first.is_ascii_digit()) || !kernel.contains('.') || kernel.len() > 64 {
+    fn install_kernel(
+        &mut self,
+        hall: &mut Hall,
+        kernel: &str,
+        targets: &[&str],
+    ) -> Result<String, String> {
+        if !kernel.starts_with(|first: char| first.is_ascii_digit())
+            || !kernel.contains('.')
+            || kernel.len() > 64
+        {
             return Err(format!("\"{kernel}\" is no kernel version; write it like 6.8.0-51"));
         }
         let targets = hall.find_targets(targets)?.into_iter();
-        let (on, off): (Vec<usize>, Vec<usize>) = targets.partition(|index| hall.servers[*index].state.is_on());
+        let (on, off): (Vec<usize>, Vec<usize>) =
+            targets.partition(|index| hall.servers[*index].state.is_on());
         for index in &on {
             let server = &mut hall.servers[*index];
             server.kernel = kernel.into();
@@ -66,7 +79,11 @@ impl Cluster {
             let config = Arc::make_mut(&mut self.nodes[server.node].config);
             Arc::make_mut(&mut config.info).kernel = kernel.into();
         }
-        let skipped = if off.is_empty() { String::new() } else { format!("skipped, not running: {}\n", off.len()) };
+        let skipped = if off.is_empty() {
+            String::new()
+        } else {
+            format!("skipped, not running: {}\n", off.len())
+        };
         Ok(format!("servers rebooting into {kernel}: {}\n{skipped}", on.len()))
     }
 }
@@ -87,7 +104,8 @@ impl Hall {
     fn queue_repair(&mut self, name: &str) -> Result<String, String> {
         let server = self.find_server(name);
         let ticket = self.repairs.tickets.iter_mut().find(|ticket| Some(ticket.server) == server);
-        let ticket = ticket.ok_or_else(|| format!("{name} is not a broken server; `dcim repairs` lists them"))?;
+        let ticket = ticket
+            .ok_or_else(|| format!("{name} is not a broken server; `dcim repairs` lists them"))?;
         if ticket.state == TicketState::Unreported {
             ticket.state = TicketState::Queued;
         }
@@ -96,7 +114,9 @@ impl Hall {
 
     fn order(&mut self, part: Part, count: &str, now: SimTime) -> Result<String, String> {
         let number = count.parse().ok().filter(|count| (1..=ORDER_MAX).contains(count));
-        let number = number.ok_or_else(|| format!("cannot order \"{count}\"; write a number from 1 to {ORDER_MAX}"))?;
+        let number = number.ok_or_else(|| {
+            format!("cannot order \"{count}\"; write a number from 1 to {ORDER_MAX}")
+        })?;
         let delivery = SimDuration::from_secs(self.spec.repair.delivery_seconds.into());
         self.repairs.orders.push_back((now + delivery, part, number));
         Ok(format!("{}s ordered: {number}, due in {delivery}\n", part.as_str()))

@@ -8,7 +8,9 @@ use crate::state::Cluster;
 
 impl Cluster {
     pub(super) fn require_hall(&self) -> Result<&Hall, FaultError> {
-        self.hall().ok_or_else(|| FaultError::Hall("this cluster has no hall; `podlab play hall` opens one".into()))
+        self.hall().ok_or_else(|| {
+            FaultError::Hall("this cluster has no hall; `podlab play hall` opens one".into())
+        })
     }
 
     /// The unit, and what its failure affects.
@@ -21,20 +23,28 @@ impl Cluster {
     pub(crate) fn find_sound_server(&self, name: &str) -> Result<usize, FaultError> {
         let hall = self.require_hall()?;
         let found = hall.find_server(name).filter(|index| !hall.servers[*index].is_broken);
-        found.ok_or_else(|| FaultError::Hall(format!("{name} is no server of the hall, or is already broken")))
+        found.ok_or_else(|| {
+            FaultError::Hall(format!("{name} is no server of the hall, or is already broken"))
+        })
     }
 
     /// The power button does not help a machine that is broken, hot or without power.
     pub(crate) fn check_can_start(&self, name: &str) -> Result<(), FaultError> {
         let Some(hall) = self.hall() else { return Ok(()) };
         let of_control_plane = || {
-            let rack = hall.spec.control_plane_racks.get(self.find_control_plane_node(name).ok()?.0)?;
+            let rack =
+                hall.spec.control_plane_racks.get(self.find_control_plane_node(name).ok()?.0)?;
             Some(hall.state_in(hall.rack(*rack)?))
         };
-        match hall.find_server(name).map(|index| hall.state_of(&hall.servers[index])).or_else(of_control_plane) {
-            Some(state) if !state.is_on() => {
-                Err(FaultError::Hall(format!("{name} cannot start ({}); see `dcim status`", state.as_str())))
-            }
+        match hall
+            .find_server(name)
+            .map(|index| hall.state_of(&hall.servers[index]))
+            .or_else(of_control_plane)
+        {
+            Some(state) if !state.is_on() => Err(FaultError::Hall(format!(
+                "{name} cannot start ({}); see `dcim status`",
+                state.as_str()
+            ))),
             _ => Ok(()),
         }
     }

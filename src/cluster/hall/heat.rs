@@ -1,7 +1,8 @@
-//! The temperature of each rack, in thousandths of a degree Celsius: it approaches a level set by power draw and cooling.
+//! The temperature of each rack, in thousandths of a degree Celsius: it approaches a level set by
+//! power draw and cooling.
 //!
-//! **Simplified.** No heat flows between racks. The constants are chosen so that a half-loaded rack without cooling shuts down
-//! within five minutes, and an idle one only throttles.
+//! **Simplified.** No heat flows between racks. The constants are chosen so that a half-loaded rack
+//! without cooling shuts down within five minutes, and an idle one only throttles.
 
 use super::{Hall, Server, TICK, Unit};
 
@@ -37,10 +38,13 @@ impl Hall {
             let is_cooled = self.works(Unit::Cooling(self.racks[index].cooling_zone));
             let (rise, seconds) = if is_cooled { COOLED } else { UNCOOLED };
             let rack = &mut self.racks[index];
-            let (servers, count) = (&self.servers[rack.servers.clone()], self.spec.servers_per_rack);
+            let (servers, count) =
+                (&self.servers[rack.servers.clone()], self.spec.servers_per_rack);
             rack.load = servers.iter().map(|server| server.load).sum::<u32>() / count;
-            let level = SUPPLY_AIR + rise * servers.iter().map(power_percent).sum::<i64>() / i64::from(100 * count);
-            rack.millidegrees += (level - rack.millidegrees) * TICK.as_secs().cast_signed() / seconds;
+            let level = SUPPLY_AIR
+                + rise * servers.iter().map(power_percent).sum::<i64>() / i64::from(100 * count);
+            rack.millidegrees +=
+                (level - rack.millidegrees) * TICK.as_secs().cast_signed() / seconds;
             rack.thermal = match (rack.millidegrees, rack.thermal) {
                 (SHUT_DOWN_FROM.., _) | (RESTART_BELOW.., Thermal::ShutDown) => Thermal::ShutDown,
                 (THROTTLE_FROM.., _) => Thermal::Throttled,

@@ -13,8 +13,10 @@ use crate::signal::Signal;
 use crate::state::Cluster;
 
 fn load_percent(machine: &Machine) -> u32 {
-    let running = machine.containers().filter(|container| container.state == ContainerState::Running);
-    let requested = running.map(|container| container.config.cpu_request_milli).fold(0, u64::saturating_add);
+    let running =
+        machine.containers().filter(|container| container.state == ContainerState::Running);
+    let requested =
+        running.map(|container| container.config.cpu_request_milli).fold(0, u64::saturating_add);
     (requested.saturating_mul(100) / machine.config().cpu_milli.max(1)).min(100) as u32
 }
 
@@ -45,13 +47,19 @@ impl Cluster {
     }
 
     /// Changes the hall, and then every machine whose state follows from the change.
-    pub(super) fn change_hall<R>(&mut self, cause: CauseId, change: impl FnOnce(&mut Self, &mut Hall) -> R) -> R {
+    pub(super) fn change_hall<R>(
+        &mut self,
+        cause: CauseId,
+        change: impl FnOnce(&mut Self, &mut Hall) -> R,
+    ) -> R {
         let mut hall = self.hall.take().expect("callers check that there is a hall");
         let control_planes = hall.control_plane_states();
         let result = change(self, &mut hall);
         hall.trip_without_feed();
         let mut isolated = BTreeMap::new();
-        for (index, (old, new)) in control_planes.into_iter().zip(hall.control_plane_states()).enumerate() {
+        for (index, (old, new)) in
+            control_planes.into_iter().zip(hall.control_plane_states()).enumerate()
+        {
             let name = Arc::clone(&self.control_plane_nodes()[index].name);
             self.change_state(&name, old, new, cause);
             isolated.extend(hall.isolation(new).map(|isolation| (name, isolation)));
@@ -60,7 +68,8 @@ impl Cluster {
             let server = &hall.servers[index];
             let mut new = hall.state_of(server);
             let could_run = server.state.is_on() || server.state == ServerState::Off;
-            isolated.extend(hall.isolation(new).map(|isolation| (Arc::clone(&server.name), isolation)));
+            isolated
+                .extend(hall.isolation(new).map(|isolation| (Arc::clone(&server.name), isolation)));
             if could_run && new.is_on() && !self.nodes[server.node].is_on {
                 new = ServerState::Off;
             }
@@ -99,8 +108,12 @@ impl Cluster {
                 server.boots_at.take_if(|at| *at <= cluster.now);
             }
             hall.advance_temperatures();
-            let running = (0..hall.servers.len()).filter(|index| hall.servers[*index].state.is_on()).collect();
-            for (server, part) in hall.wear.advance(running, TICK.as_secs() * u64::from(hall.spec.ageing)) {
+            let running = (0..hall.servers.len())
+                .filter(|index| hall.servers[*index].state.is_on())
+                .collect();
+            for (server, part) in
+                hall.wear.advance(running, TICK.as_secs() * u64::from(hall.spec.ageing))
+            {
                 cluster.break_server(hall, server, part);
             }
             for ticket in hall.repairs.advance(&hall.spec.repair, cluster.now) {
@@ -111,7 +124,12 @@ impl Cluster {
 
     pub(super) fn break_server(&mut self, hall: &mut Hall, server: usize, part: Part) {
         hall.servers[server].is_broken = true;
-        hall.repairs.tickets.push(Ticket { server, part, failed_at: self.now, state: TicketState::Unreported });
+        hall.repairs.tickets.push(Ticket {
+            server,
+            part,
+            failed_at: self.now,
+            state: TicketState::Unreported,
+        });
         if part == Part::Disk {
             self.nodes[hall.servers[server].node].machine.remove_all_images();
         }

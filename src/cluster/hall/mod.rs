@@ -1,10 +1,11 @@
-//! The room in which the servers stand: power, cooling, switches, hardware failures and their repair.
+//! The room in which the servers stand: power, cooling, switches, hardware failures and their
+//! repair.
 //!
-//! [`Hall`] holds the state of the equipment and derives each server's state from it; `machines` applies that to the cluster.
-//! Kubernetes sees only node labels and missing heartbeats.
+//! [`Hall`] holds the state of the equipment and derives each server's state from it; `machines`
+//! applies that to the cluster. Kubernetes sees only node labels and missing heartbeats.
 //!
-//! Reading order: `spec`, `unit`, `rack`, this file, `heat`, `wear`, `repair`, `machines`, `registry`, `faults`, `dcim`,
-//! `reports`.
+//! Reading order: `spec`, `unit`, `rack`, this file, `heat`, `wear`, `repair`, `machines`,
+//! `registry`, `faults`, `dcim`, `reports`.
 
 mod dcim;
 mod faults;
@@ -54,7 +55,8 @@ impl Hall {
     fn new(spec: &HallSpec, nodes: &Nodes, seed: Seed) -> Self {
         let mut servers = Vec::new();
         for (rack, pool) in spec.pools().enumerate() {
-            let indices = pool.names().map(|name| nodes.find(&name).expect("every pool has been built"));
+            let indices =
+                pool.names().map(|name| nodes.find(&name).expect("every pool has been built"));
             servers.extend(indices.map(|node| Server::new(rack, node, &nodes[node])));
         }
         Self {
@@ -83,7 +85,11 @@ impl Hall {
     #[must_use]
     pub fn find_server(&self, name: &str) -> Option<usize> {
         let (rack, slot) = name.strip_prefix('r')?.split_once('-')?;
-        let index = self.rack(rack.parse().ok()?)?.servers.clone().nth(slot.parse::<usize>().ok()?.checked_sub(1)?)?;
+        let index = self
+            .rack(rack.parse().ok()?)?
+            .servers
+            .clone()
+            .nth(slot.parse::<usize>().ok()?.checked_sub(1)?)?;
         (*self.servers[index].name == *name).then_some(index)
     }
 
@@ -102,7 +108,10 @@ impl Hall {
 
     /// The positions of the servers that depend on a unit.
     fn servers_behind(&self, unit: Unit) -> impl Iterator<Item = usize> {
-        self.racks.iter().filter(move |rack| rack.units().contains(&unit)).flat_map(|rack| rack.servers.clone())
+        self.racks
+            .iter()
+            .filter(move |rack| rack.units().contains(&unit))
+            .flat_map(|rack| rack.servers.clone())
     }
 
     #[must_use]
@@ -123,8 +132,11 @@ impl Hall {
     /// After a blackout, distribution units and cooling stay off until somebody starts them.
     fn trip_without_feed(&mut self) {
         if !self.has_feed() {
-            self.switched_off
-                .extend(self.racks.iter().flat_map(|rack| [Unit::Pdu(rack.pdu), Unit::Cooling(rack.cooling_zone)]));
+            self.switched_off.extend(
+                self.racks
+                    .iter()
+                    .flat_map(|rack| [Unit::Pdu(rack.pdu), Unit::Cooling(rack.cooling_zone)]),
+            );
         }
     }
 
@@ -144,7 +156,9 @@ impl Hall {
             _ if server.is_broken => ServerState::Broken,
             state if !state.is_on() => state,
             _ if server.boots_at.is_some() => ServerState::Rebooting,
-            _ if self.spec.faulty_kernels.iter().any(|kernel| **kernel == *server.kernel) => ServerState::NoNetwork,
+            _ if self.spec.faulty_kernels.iter().any(|kernel| **kernel == *server.kernel) => {
+                ServerState::NoNetwork
+            }
             state => state,
         }
     }

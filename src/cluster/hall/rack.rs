@@ -55,7 +55,15 @@ impl Rack {
     #[must_use]
     pub fn units(&self) -> [Unit; 7] {
         let (cooling, pdu) = (Unit::Cooling(self.cooling_zone), Unit::Pdu(self.pdu));
-        [Unit::FeedA, Unit::FeedB, Unit::Uplink, cooling, pdu, Unit::Rack(self.number), Unit::Switch(self.number)]
+        [
+            Unit::FeedA,
+            Unit::FeedB,
+            Unit::Uplink,
+            cooling,
+            pdu,
+            Unit::Rack(self.number),
+            Unit::Switch(self.number),
+        ]
     }
 
     /// Kubernetes has no standard labels below the zone.

@@ -10,7 +10,9 @@ use podlab_engine::{SimDuration, SimTime};
 use super::RepairSpec;
 
 /// The part of a server that breaks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "lowercase")]
 pub enum Part {
     /// The mainboard, which stands for everything but the disk.
@@ -60,7 +62,13 @@ pub struct RepairQueue {
 impl RepairQueue {
     pub(super) fn new(spec: &RepairSpec) -> Self {
         let spares = [(Part::Board, spec.boards), (Part::Disk, spec.disks)].into();
-        Self { tickets: Vec::new(), is_automatic: spec.automatic, repaired: 0, spares, orders: VecDeque::new() }
+        Self {
+            tickets: Vec::new(),
+            is_automatic: spec.automatic,
+            repaired: 0,
+            spares,
+            orders: VecDeque::new(),
+        }
     }
 
     #[must_use]
@@ -82,16 +90,22 @@ impl RepairQueue {
     }
 
     fn assign_technicians(&mut self, spec: &RepairSpec, now: SimTime) {
-        let mut busy = self.tickets.iter().filter(|it| matches!(it.state, TicketState::InRepair { .. })).count();
+        let mut busy = self
+            .tickets
+            .iter()
+            .filter(|it| matches!(it.state, TicketState::InRepair { .. }))
+            .count();
         for ticket in &mut self.tickets {
             if self.is_automatic && ticket.state == TicketState::Unreported {
                 ticket.state = TicketState::Queued;
             }
             let spares = self.spares[&ticket.part];
-            if ticket.state == TicketState::Queued && spares > 0 && busy < spec.technicians as usize {
+            if ticket.state == TicketState::Queued && spares > 0 && busy < spec.technicians as usize
+            {
                 self.spares.insert(ticket.part, spares - 1);
-                ticket.state =
-                    TicketState::InRepair { until: now + SimDuration::from_secs(spec.repair_seconds.into()) };
+                ticket.state = TicketState::InRepair {
+                    until: now + SimDuration::from_secs(spec.repair_seconds.into()),
+                };
                 busy += 1;
             }
         }

@@ -11,10 +11,14 @@ fn table(header: &str, rows: impl Iterator<Item = String>) -> String {
     let lines: Vec<String> = [header.to_owned()].into_iter().chain(rows).collect();
     let mut widths = vec![0; header.split('\t').count()];
     for line in &lines {
-        widths.iter_mut().zip(line.split('\t')).for_each(|(width, cell)| *width = cell.len().max(*width));
+        widths
+            .iter_mut()
+            .zip(line.split('\t'))
+            .for_each(|(width, cell)| *width = cell.len().max(*width));
     }
     let aligned = |line: &String| {
-        let cells: Vec<String> = line.split('\t').zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        let cells: Vec<String> =
+            line.split('\t').zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
         cells.join("  ").trim_end().to_owned() + "\n"
     };
     lines.iter().map(aligned).collect()
@@ -41,15 +45,25 @@ impl Hall {
 
     pub(super) fn status_report(&self) -> String {
         let units = |units: &BTreeSet<Unit>| listed(units.iter().map(Unit::to_string));
-        let servers = listed(self.state_counts().iter().map(|(state, count)| format!("{count} {}", state.as_str())));
-        let masters = (1..).zip(&self.spec.control_plane_racks).map(|(n, rack)| format!("master-{n} in rack-{rack}"));
-        let mut rows =
-            vec![format!("Failed:\t{}", units(&self.failed)), format!("Switched off:\t{}", units(&self.switched_off))];
+        let servers = listed(
+            self.state_counts().iter().map(|(state, count)| format!("{count} {}", state.as_str())),
+        );
+        let masters = (1..)
+            .zip(&self.spec.control_plane_racks)
+            .map(|(n, rack)| format!("master-{n} in rack-{rack}"));
+        let mut rows = vec![
+            format!("Failed:\t{}", units(&self.failed)),
+            format!("Switched off:\t{}", units(&self.switched_off)),
+        ];
         if !self.spec.control_plane_racks.is_empty() {
             rows.push(format!("Control plane:\t{}", listed(masters)));
         }
         if let (Some(registry), Some(is_up)) = (&self.spec.registry, self.registry_is_up) {
-            rows.push(format!("Registry:\t{} is {}", registry.host, if is_up { "up" } else { "down" }));
+            rows.push(format!(
+                "Registry:\t{} is {}",
+                registry.host,
+                if is_up { "up" } else { "down" }
+            ));
         }
         table(&format!("Servers:\t{servers}"), rows.into_iter())
     }
@@ -59,14 +73,17 @@ impl Hall {
             let Rack { number, pdu, cooling_zone, load, loss, .. } = rack;
             let up = self.servers_in(rack).iter().filter(|server| server.state.is_up()).count();
             let (all, celsius) = (rack.servers.len(), rack.celsius());
-            format!("rack-{number}\t{up}/{all}\tpdu-{pdu}\tcooling-{cooling_zone}\t{celsius}C\t{load}%\t{loss}%")
+            format!(
+                "rack-{number}\t{up}/{all}\tpdu-{pdu}\tcooling-{cooling_zone}\t{celsius}C\t{load}%\t{loss}%"
+            )
         };
         table("NAME\tUP\tPOWER\tCOOLING\tAIR\tLOAD\tPACKET LOSS", self.racks.iter().map(row))
     }
 
     pub(super) fn server_report(&self, servers: impl IntoIterator<Item = usize>) -> String {
         let servers = servers.into_iter().map(|index| &self.servers[index]);
-        let rows = servers.map(|it| format!("{}\t{}\t{}%\t{}", it.name, it.state.as_str(), it.load, it.kernel));
+        let rows = servers
+            .map(|it| format!("{}\t{}\t{}%\t{}", it.name, it.state.as_str(), it.load, it.kernel));
         table("NAME\tSTATE\tLOAD\tKERNEL", rows)
     }
 
@@ -75,12 +92,18 @@ impl Hall {
         let row = |ticket: &Ticket| {
             let state = match ticket.state {
                 TicketState::Unreported if !queue.is_automatic => "not reported".to_owned(),
-                TicketState::InRepair { until } => format!("in repair, {} left", whole_seconds(until.since(now))),
+                TicketState::InRepair { until } => {
+                    format!("in repair, {} left", whole_seconds(until.since(now)))
+                }
                 _ if queue.spares(ticket.part) == 0 => "waiting for a part".to_owned(),
                 _ => "waiting for a technician".to_owned(),
             };
             let age = whole_seconds(now.since(ticket.failed_at));
-            format!("{}\t{}\t{age}\t{state}", self.servers[ticket.server].name, ticket.part.as_str())
+            format!(
+                "{}\t{}\t{age}\t{state}",
+                self.servers[ticket.server].name,
+                ticket.part.as_str()
+            )
         };
         let order = |(at, part, count): &(SimTime, Part, u32)| {
             format!("{}s {count} in {}", part.as_str(), whole_seconds(at.since(now)))

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use super::rack::Rack;
 use crate::spec::NodePool;
 
-/// A room of racks. Its servers join the cluster in addition to `nodes`; the third one of rack 117 is `r117-3`.
+/// A room of racks. Its servers join the cluster in addition to `nodes`; the third one of rack 117
+/// is `r117-3`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct HallSpec {
@@ -96,14 +97,22 @@ impl Default for HallSpec {
 impl Default for RepairSpec {
     /// Parts for about a week of the full hall.
     fn default() -> Self {
-        Self { automatic: true, technicians: 2, boards: 55, disks: 5, repair_seconds: 3_600, delivery_seconds: 86_400 }
+        Self {
+            automatic: true,
+            technicians: 2,
+            boards: 55,
+            disks: 5,
+            repair_seconds: 3_600,
+            delivery_seconds: 86_400,
+        }
     }
 }
 
 impl HallSpec {
     #[must_use]
     pub fn server_count(&self) -> u64 {
-        (u64::from(self.rows) * u64::from(self.racks_per_row)).saturating_mul(self.servers_per_rack.into())
+        (u64::from(self.rows) * u64::from(self.racks_per_row))
+            .saturating_mul(self.servers_per_rack.into())
     }
 
     pub(crate) fn check(&self, control_planes: u32) -> Result<(), String> {
@@ -116,11 +125,19 @@ impl HallSpec {
             ("rowsPerCoolingZone", self.rows_per_cooling_zone, 1..=50),
             ("ageing", self.ageing, 0..=1_000_000),
         ];
-        if let Some((field, value, range)) = ranges.iter().find(|(_, value, range)| !range.contains(value)) {
-            return Err(format!("{field} cannot be {value}; write a number from {} to {}", range.start(), range.end()));
+        if let Some((field, value, range)) =
+            ranges.iter().find(|(_, value, range)| !range.contains(value))
+        {
+            return Err(format!(
+                "{field} cannot be {value}; write a number from {} to {}",
+                range.start(),
+                range.end()
+            ));
         }
         if self.control_plane_racks.len() > control_planes as usize {
-            return Err(format!("controlPlaneRacks has too many entries for controlPlanes: {control_planes}"));
+            return Err(format!(
+                "controlPlaneRacks has too many entries for controlPlanes: {control_planes}"
+            ));
         }
         let (first, last) = (self.first_rack, self.first_rack + self.rows * self.racks_per_row - 1);
         let mut named = self.single_feed_racks.iter().chain(&self.control_plane_racks);
@@ -141,13 +158,17 @@ impl HallSpec {
             let slot = if self.servers_per_rack == 1 { "-1" } else { "" };
             let name = format!("r{}{slot}", rack.number);
             let labels = self.labels.clone().into_iter().chain(rack.labels()).collect();
-            let mut pool = NodePool { name, count: self.servers_per_rack, labels, ..NodePool::default() };
+            let mut pool =
+                NodePool { name, count: self.servers_per_rack, labels, ..NodePool::default() };
             pool.allocatable.extend(self.allocatable.clone());
             pool
         })
     }
 
-    pub(crate) fn control_plane_labels(&self, index: usize) -> impl Iterator<Item = (String, String)> {
+    pub(crate) fn control_plane_labels(
+        &self,
+        index: usize,
+    ) -> impl Iterator<Item = (String, String)> {
         let rack = self.control_plane_racks.get(index);
         rack.into_iter().flat_map(|number| Rack::new(self, number - self.first_rack).labels())
     }

@@ -1,14 +1,14 @@
 //! Spontaneous hardware failures.
 //!
-//! **Simplified.** The running time between two failures is uniform between half and one and a half times its mean, not
-//! exponential, so that a lesson takes about as long with every seed.
+//! **Simplified.** The running time between two failures is uniform between half and one and a half
+//! times its mean, not exponential, so that a lesson takes about as long with every seed.
 
 use podlab_engine::Stream;
 
 use super::Part;
 
-/// Failures a year among 1,000 servers. Source: Jeff Dean's figures for Google, 1,000 machine failures among 1,800 servers, and
-/// 1 to 5 % of disks. A server has one disk.
+/// Failures a year among 1,000 servers. Source: Jeff Dean's figures for Google, 1,000 machine
+/// failures among 1,800 servers, and 1 to 5 % of disks. A server has one disk.
 const BOARD_FAILURES: u64 = 556;
 const DISK_FAILURES: u64 = 30;
 const YEAR_SECONDS: u64 = 365 * 86_400;
@@ -52,7 +52,8 @@ mod tests {
     #[test]
     fn a_full_hall_loses_eight_servers_a_day() {
         let mut wear = Wear::new(podlab_engine::Seed(1).stream("test"));
-        let failures: usize = (0..100).map(|_| wear.advance((0..5_000).collect(), 86_400).len()).sum();
+        let failures: usize =
+            (0..100).map(|_| wear.advance((0..5_000).collect(), 86_400).len()).sum();
         assert!((770..830).contains(&failures), "{failures}");
     }
 }

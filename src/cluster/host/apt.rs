@@ -26,7 +26,12 @@ fn package_version(release: Version) -> String {
 
 fn locate(name: &str) -> Result<&'static str, String> {
     let found = NAMES.into_iter().find(|known| *known == name);
-    found.ok_or_else(|| format!("Unable to locate package {name}\npodlab has only the packages {}", NAMES.join(", ")))
+    found.ok_or_else(|| {
+        format!(
+            "Unable to locate package {name}\npodlab has only the packages {}",
+            NAMES.join(", ")
+        )
+    })
 }
 
 /// `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.*`.
@@ -61,18 +66,28 @@ impl Packages {
     }
 
     pub(super) fn run(&mut self, tool: &str, args: &[&str]) -> HostReply {
-        let (options, words): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with('-'));
+        let (options, words): (Vec<&str>, Vec<&str>) =
+            args.iter().partition(|arg| arg.starts_with('-'));
         let result = match (tool, &words[..]) {
             ("apt" | "apt-get", ["update"]) => Ok(READING.to_owned()),
             ("apt" | "apt-get", ["install", requests @ ..]) => self.install(requests, &options),
             ("apt-cache", ["madison", name]) => locate(name).map(madison),
-            ("apt-mark", ["showhold"]) => Ok(self.held.iter().flat_map(|name| [*name, "\n"]).collect()),
+            ("apt-mark", ["showhold"]) => {
+                Ok(self.held.iter().flat_map(|name| [*name, "\n"]).collect())
+            }
             ("apt-mark", [verb @ ("hold" | "unhold"), names @ ..]) => {
                 names.iter().map(|name| Ok(self.mark(locate(name)?, *verb == "hold"))).collect()
             }
-            _ => return only_modelled("apt-get update|install, apt-cache madison, apt-mark hold|unhold|showhold"),
+            _ => {
+                return only_modelled(
+                    "apt-get update|install, apt-cache madison, apt-mark hold|unhold|showhold",
+                );
+            }
         };
-        result.map_or_else(|error| HostReply::failed(APT_FAILED, &format!("E: {error}")), HostReply::done)
+        result.map_or_else(
+            |error| HostReply::failed(APT_FAILED, &format!("E: {error}")),
+            HostReply::done,
+        )
     }
 
     fn mark(&mut self, name: &'static str, hold: bool) -> String {
@@ -86,14 +101,20 @@ impl Packages {
     }
 
     fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, String> {
-        let wanted = requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
+        let wanted =
+            requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
         let mut text = READING.to_owned();
         for &(name, new) in &wanted {
             let (old, number) = (self.installed[name], package_version(new));
             if new < old && !options.contains(&"--allow-downgrades") {
-                return Err("Packages were downgraded and -y was used without --allow-downgrades.".into());
+                return Err(
+                    "Packages were downgraded and -y was used without --allow-downgrades.".into()
+                );
             }
-            if new != old && self.held.contains(name) && !options.contains(&"--allow-change-held-packages") {
+            if new != old
+                && self.held.contains(name)
+                && !options.contains(&"--allow-change-held-packages")
+            {
                 return Err("Held packages were changed and -y was used without --allow-change-held-packages.".into());
             }
             text += &match new == old {

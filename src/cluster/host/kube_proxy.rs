@@ -1,4 +1,5 @@
-//! kube-proxy as seen on a machine: its log, and its rules through `iptables-save`, `iptables` and `ipvsadm`.
+//! kube-proxy as seen on a machine: its log, and its rules through `iptables-save`, `iptables` and
+//! `ipvsadm`.
 
 use podlab_engine::SimTime;
 use podlab_machine::data::host::HostReply;
@@ -28,7 +29,8 @@ impl<'a> Options<'a> {
     fn parse(args: &[&'a str], known: &str) -> Option<Self> {
         let (mut options, mut args) = (Self::default(), args.iter().copied());
         while let Some(arg) = args.next() {
-            let arg = LONG_OPTIONS.iter().find(|(long, _)| *long == arg).map_or(arg, |(_, short)| short);
+            let arg =
+                LONG_OPTIONS.iter().find(|(long, _)| *long == arg).map_or(arg, |(_, short)| short);
             match arg.strip_prefix('-').map(|letters| (letters, letters.split_once('t'))) {
                 Some((_, Some((letters, table)))) => {
                     options.letters += &format!("{letters}t");
@@ -47,19 +49,26 @@ impl Cluster {
     /// `None` if kube-proxy runs in another mode.
     fn ports_in_mode(&self, node: NodeIndex, mode: Mode) -> Option<Vec<ProgrammedPort>> {
         let network = &self.networking.services;
-        (network.proxy().mode == mode).then(|| network.programmed_ports(&self.nodes[node].name, self.now))
+        (network.proxy().mode == mode)
+            .then(|| network.programmed_ports(&self.nodes[node].name, self.now))
     }
 
     fn iptables_tables(&self, node: NodeIndex, only: Option<&str>) -> Vec<Table> {
         let range = self.networking.services.pod_range(&self.nodes[node].name);
-        let rules = self.ports_in_mode(node, Mode::Iptables).map(|ports| RuleSet::new(&ports, range.as_deref()));
+        let rules = self
+            .ports_in_mode(node, Mode::Iptables)
+            .map(|ports| RuleSet::new(&ports, range.as_deref()));
         let RuleSet { filter, nat } = rules.unwrap_or_default();
-        [filter, nat].into_iter().filter(|table| only.is_none_or(|name| name == table.name)).collect()
+        [filter, nat]
+            .into_iter()
+            .filter(|table| only.is_none_or(|name| name == table.name))
+            .collect()
     }
 
     pub(super) fn iptables_save(&self, node: NodeIndex, args: &[&str]) -> HostReply {
         let options = Options::parse(args, "t").filter(|options| options.chain.is_none());
-        let tables = options.map(|options| self.iptables_tables(node, options.table)).unwrap_or_default();
+        let tables =
+            options.map(|options| self.iptables_tables(node, options.table)).unwrap_or_default();
         if tables.is_empty() {
             return only_modelled("iptables-save [-t nat|filter]");
         }
@@ -75,10 +84,14 @@ impl Cluster {
 
     pub(super) fn iptables(&self, node: NodeIndex, args: &[&str]) -> HostReply {
         let usage = || only_modelled("iptables [-t nat|filter] [-n] -L|-S [CHAIN]");
-        let Some(options) = Options::parse(args, "LSntw").filter(|options| options.letters.contains(['L', 'S'])) else {
+        let Some(options) =
+            Options::parse(args, "LSntw").filter(|options| options.letters.contains(['L', 'S']))
+        else {
             return usage();
         };
-        let Some(table) = self.iptables_tables(node, options.table.or(Some("filter"))).pop() else { return usage() };
+        let Some(table) = self.iptables_tables(node, options.table.or(Some("filter"))).pop() else {
+            return usage();
+        };
         match options.chain {
             Some(chain) if !table.has_chain(chain) => {
                 HostReply::failed(1, "iptables: No chain/target/match by that name.")
@@ -96,23 +109,37 @@ impl Cluster {
         HostReply::done(ipvs::list(&ports, self.nodes[node].config.address))
     }
 
-    /// The lines of `--v=4` about the last change to each Service. They are derived when asked for, because keeping them
-    /// would cost every node a line for every change.
+    /// The lines of `--v=4` about the last change to each Service. They are derived when asked for,
+    /// because keeping them would cost every node a line for every change.
     pub(super) fn kube_proxy_log(&self, node: NodeIndex) -> Vec<String> {
-        let Some(service) = self.nodes[node].machine.host_system().kube_proxy else { return Vec::new() };
+        let Some(service) = self.nodes[node].machine.host_system().kube_proxy else {
+            return Vec::new();
+        };
         let (network, name) = (&self.networking.services, &self.nodes[node].name);
-        let line = |at: SimTime, text: String| self.journal_line(node, at.max(service.started_at), "kube-proxy", &text);
-        let mut lines = vec![line(service.started_at, format!("\"Using {} Proxier\"", network.proxy().mode.as_str()))];
+        let line = |at: SimTime, text: String| {
+            self.journal_line(node, at.max(service.started_at), "kube-proxy", &text)
+        };
+        let mut lines = vec![line(
+            service.started_at,
+            format!("\"Using {} Proxier\"", network.proxy().mode.as_str()),
+        )];
         let mut ports = network.programmed_ports(name, self.now);
         ports.sort_by_key(|port| port.changed_at);
         for ProgrammedPort { name, protocol, address, changed_at, endpoints, .. } in ports {
             let endpoints = serde_json::json!(endpoints);
-            let added = format!("\"Adding new service port\" portName=\"{name}\" servicePort=\"{address}/{protocol}\"");
-            let set = format!("\"Setting endpoints for service port name\" portName=\"{name}\" endpoints={endpoints}");
+            let added = format!(
+                "\"Adding new service port\" portName=\"{name}\" servicePort=\"{address}/{protocol}\""
+            );
+            let set = format!(
+                "\"Setting endpoints for service port name\" portName=\"{name}\" endpoints={endpoints}"
+            );
             lines.extend([added, set].map(|text| line(changed_at, text)));
         }
         let stopped_at = network.proxy_stopped_at(name).filter(|_| !service.is_running);
-        lines.extend(stopped_at.map(|at| self.journal_line(node, at, "systemd", "Stopped kube-proxy.service.")));
+        lines.extend(
+            stopped_at
+                .map(|at| self.journal_line(node, at, "systemd", "Stopped kube-proxy.service.")),
+        );
         lines
     }
 }

@@ -1,4 +1,5 @@
-//! Administering a machine: logging in with `ssh`, and the tools that act on its packages, kubelet and control plane.
+//! Administering a machine: logging in with `ssh`, and the tools that act on its packages, kubelet
+//! and control plane.
 //!
 //! Reading order: `ssh`, `scp`, `systemd`, `kube_proxy`, `apt`, `kubeadm`.
 
@@ -84,7 +85,13 @@ impl Cluster {
         self.reload_serving_certificate(node);
     }
 
-    pub(crate) fn on_host_call(&mut self, origin: Origin, node: NodeIndex, call: &HostCall, cause: CauseId) {
+    pub(crate) fn on_host_call(
+        &mut self,
+        origin: Origin,
+        node: NodeIndex,
+        call: &HostCall,
+        cause: CauseId,
+    ) {
         let args: Vec<&str> = call.args.iter().map(String::as_str).collect();
         let reply = match call.tool.as_str() {
             "kubeadm" => self.kubeadm(node, &args, call),
@@ -93,14 +100,19 @@ impl Cluster {
             "iptables" => self.iptables(node, &args),
             "iptables-save" => self.iptables_save(node, &args),
             "ipvsadm" => self.ipvsadm(node, &args),
-            "kubelet" if args == ["--version"] => {
-                HostReply::done(format!("Kubernetes {}\n", self.host(node).packages.version("kubelet")))
-            }
+            "kubelet" if args == ["--version"] => HostReply::done(format!(
+                "Kubernetes {}\n",
+                self.host(node).packages.version("kubelet")
+            )),
             "kubelet" => only_modelled("kubelet --version; systemctl starts the kubelet"),
             _ => self.host(node).packages.run(&call.tool, &args),
         };
         self.notice_changed_files(node);
         let body = serde_json::to_vec(&reply).expect("plain data is valid JSON");
-        self.send_result(origin, OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), body.into())), STAGE_TIME);
+        self.send_result(
+            origin,
+            OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), body.into())),
+            STAGE_TIME,
+        );
     }
 }

@@ -17,10 +17,18 @@ fn not_found(file: &str) -> String {
 }
 
 impl Cluster {
-    pub(super) fn scp(&mut self, from: &Location, to: &Location, local_text: Option<&str>) -> Result<(), String> {
+    pub(super) fn scp(
+        &mut self,
+        from: &Location,
+        to: &Location,
+        local_text: Option<&str>,
+    ) -> Result<(), String> {
         let file = match &from.host {
             None => File::new(local_text.ok_or_else(|| not_found(&from.path))?, 0o644),
-            Some(host) => match self.nodes[self.connect_ssh(host)?].machine.host_files().get(&remote_parts(&from.path))
+            Some(host) => match self.nodes[self.connect_ssh(host)?]
+                .machine
+                .host_files()
+                .get(&remote_parts(&from.path))
             {
                 Some(Node::File(file)) => file.clone(),
                 Some(_) => return Err(format!("scp: {}: not a regular file", from.path)),
@@ -40,10 +48,18 @@ impl Cluster {
         Ok(())
     }
 
-    fn upload(&mut self, host: &str, target: &str, name: &str, mut file: File) -> Result<(), String> {
+    fn upload(
+        &mut self,
+        host: &str,
+        target: &str,
+        name: &str,
+        mut file: File,
+    ) -> Result<(), String> {
         let (node, mut parts) = (self.connect_ssh(host)?, remote_parts(target));
         let files = self.nodes[node].machine.host_files_mut();
-        let is_directory = |parts: &[String]| parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)));
+        let is_directory = |parts: &[String]| {
+            parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)))
+        };
         if is_directory(&parts) || target.ends_with('/') {
             parts.push(name.to_owned());
         }

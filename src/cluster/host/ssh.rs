@@ -39,7 +39,11 @@ impl Hosts {
 }
 
 fn failure(code: i32, text: &str) -> StreamChunk {
-    StreamChunk { stderr: format!("{text}\n").into_bytes().into(), exit_code: Some(code), ..StreamChunk::default() }
+    StreamChunk {
+        stderr: format!("{text}\n").into_bytes().into(),
+        exit_code: Some(code),
+        ..StreamChunk::default()
+    }
 }
 
 impl Cluster {
@@ -50,16 +54,24 @@ impl Cluster {
                     .into_iter()
                     .chain(command.into_iter().flat_map(|command| ["-c".to_owned(), command]))
                     .collect();
-                let live = stdin.is_none().then_some(StreamOptions { stdin: has_terminal, tty: has_terminal });
-                let command =
-                    ExecConfig { argv, live, stdin: stdin.unwrap_or_default().as_bytes().to_vec(), timeout: None };
+                let live = stdin
+                    .is_none()
+                    .then_some(StreamOptions { stdin: has_terminal, tty: has_terminal });
+                let command = ExecConfig {
+                    argv,
+                    live,
+                    stdin: stdin.unwrap_or_default().as_bytes().to_vec(),
+                    timeout: None,
+                };
                 let Err(text) = self.log_in(client, &host, command, cause) else { return };
                 failure(SSH_FAILED, &text)
             }
             SshRequest::Dcim(args) => match self.dcim(&args, cause) {
-                Ok(text) => {
-                    StreamChunk { stdout: text.into_bytes().into(), exit_code: Some(0), ..StreamChunk::default() }
-                }
+                Ok(text) => StreamChunk {
+                    stdout: text.into_bytes().into(),
+                    exit_code: Some(0),
+                    ..StreamChunk::default()
+                },
                 Err(text) => failure(1, &format!("dcim: {text}")),
             },
             SshRequest::Copy { from, to, text } => match self.scp(&from, &to, text.as_deref()) {
@@ -71,17 +83,33 @@ impl Cluster {
     }
 
     pub(super) fn connect_ssh(&self, host: &str) -> Result<NodeIndex, String> {
-        match self.nodes.find(host).or_else(|| self.nodes.position(|node| host.parse() == Ok(node.config.address))) {
-            Some(node) if self.nodes[node].is_on && !self.is_partitioned(&self.nodes[node].name) => Ok(node),
-            Some(_) => Err(format!("ssh: connect to host {host} port 22: No route to host")),
-            None if self.find_control_plane_node(host).is_ok() => {
-                Err(format!("podlab: {host} has no shell in this scenario (controlPlaneNodes: false)"))
+        match self
+            .nodes
+            .find(host)
+            .or_else(|| self.nodes.position(|node| host.parse() == Ok(node.config.address)))
+        {
+            Some(node)
+                if self.nodes[node].is_on && !self.is_partitioned(&self.nodes[node].name) =>
+            {
+                Ok(node)
             }
-            None => Err(format!("ssh: Could not resolve hostname {host}: Name or service not known")),
+            Some(_) => Err(format!("ssh: connect to host {host} port 22: No route to host")),
+            None if self.find_control_plane_node(host).is_ok() => Err(format!(
+                "podlab: {host} has no shell in this scenario (controlPlaneNodes: false)"
+            )),
+            None => {
+                Err(format!("ssh: Could not resolve hostname {host}: Name or service not known"))
+            }
         }
     }
 
-    fn log_in(&mut self, client: ActorId, host: &str, command: ExecConfig, cause: CauseId) -> Result<(), String> {
+    fn log_in(
+        &mut self,
+        client: ActorId,
+        host: &str,
+        command: ExecConfig,
+        cause: CauseId,
+    ) -> Result<(), String> {
         let node = self.connect_ssh(host)?;
         let env = self
             .control_plane_of(node)
@@ -93,7 +121,8 @@ impl Cluster {
         let login = Login { address: config.address, dns: config.host_dns.clone(), env, command };
         let started = self.nodes[node].machine.log_in(self.now, login, cause);
         self.schedule_machine_wake(node);
-        let (sandbox, exec) = started.map_err(|error| format!("podlab: {host} cannot start a session: {error}"))?;
+        let (sandbox, exec) =
+            started.map_err(|error| format!("podlab: {host} cannot start a session: {error}"))?;
         self.hosts.sessions.insert(client, Session { node, sandbox, exec });
         Ok(())
     }
@@ -108,7 +137,9 @@ impl Cluster {
     }
 
     pub(crate) fn on_ssh_event(&mut self, node: NodeIndex, exec: ExecId, event: &MachineEventKind) {
-        let Some((&client, _)) = self.hosts.sessions.iter().find(|(_, it)| (it.node, it.exec) == (node, exec)) else {
+        let Some((&client, _)) =
+            self.hosts.sessions.iter().find(|(_, it)| (it.node, it.exec) == (node, exec))
+        else {
             return;
         };
         let chunk = match event {
@@ -118,16 +149,21 @@ impl Cluster {
             MachineEventKind::ExecOutput { bytes, .. } => {
                 StreamChunk { stderr: Arc::clone(bytes), ..StreamChunk::default() }
             }
-            MachineEventKind::ExecFinished { output, exit_code, .. } => {
-                StreamChunk { stdout: output.as_slice().into(), exit_code: Some(*exit_code), ..StreamChunk::default() }
-            }
+            MachineEventKind::ExecFinished { output, exit_code, .. } => StreamChunk {
+                stdout: output.as_slice().into(),
+                exit_code: Some(*exit_code),
+                ..StreamChunk::default()
+            },
             _ => self.closed_by(node),
         };
         self.send_ssh_output(client, chunk);
     }
 
     fn closed_by(&self, node: NodeIndex) -> StreamChunk {
-        failure(SSH_FAILED, &format!("Connection to {} closed by remote host.", self.nodes[node].name))
+        failure(
+            SSH_FAILED,
+            &format!("Connection to {} closed by remote host.", self.nodes[node].name),
+        )
     }
 
     pub(crate) fn type_into_ssh_session(&mut self, client: ActorId, bytes: &[u8], cause: CauseId) {
@@ -146,7 +182,9 @@ impl Cluster {
     }
 
     pub(crate) fn close_ssh_sessions(&mut self, node: NodeIndex) {
-        for (client, _) in self.hosts.sessions.clone().into_iter().filter(|(_, session)| session.node == node) {
+        for (client, _) in
+            self.hosts.sessions.clone().into_iter().filter(|(_, session)| session.node == node)
+        {
             self.end_ssh_session(client);
             self.send_ssh_output(client, self.closed_by(node));
         }

@@ -1,4 +1,5 @@
-//! The kubelet and kube-proxy as services: what the kubelet reads when it starts, `systemctl` and `journalctl`.
+//! The kubelet and kube-proxy as services: what the kubelet reads when it starts, `systemctl` and
+//! `journalctl`.
 
 use std::sync::Arc;
 
@@ -40,9 +41,17 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn set_service_running(&mut self, component: ComponentName, host: &str, is_running: bool) {
+    pub(crate) fn set_service_running(
+        &mut self,
+        component: ComponentName,
+        host: &str,
+        is_running: bool,
+    ) {
         let now = self.now;
-        let Some(service) = self.nodes.find(host).and_then(|node| self.service(node, component)) else { return };
+        let Some(service) = self.nodes.find(host).and_then(|node| self.service(node, component))
+        else {
+            return;
+        };
         if is_running && !service.is_running {
             service.started_at = now;
         }
@@ -64,11 +73,14 @@ impl Cluster {
     pub(crate) fn prepare_kubelet(&mut self, node: NodeIndex) {
         self.nodes[node].machine.host_system_mut().kubelet =
             Some(SystemService { started_at: self.now, is_running: true });
-        let documents =
-            self.nodes[node].read_file(CONFIGURATION).and_then(|text| yaml::read(CONFIGURATION, &text).ok());
+        let documents = self.nodes[node]
+            .read_file(CONFIGURATION)
+            .and_then(|text| yaml::read(CONFIGURATION, &text).ok());
         let host = self.host(node);
-        host.rotates_certificate =
-            documents.into_iter().flatten().any(|document| document.value["rotateCertificates"] == true);
+        host.rotates_certificate = documents
+            .into_iter()
+            .flatten()
+            .any(|document| document.value["rotateCertificates"] == true);
         let version = host.packages.version("kubelet");
         Arc::make_mut(&mut self.nodes[node].config).version = version;
         self.log_kubelet(node, &format!("\"Kubelet version\" kubeletVersion=\"{version}\""));
@@ -78,14 +90,31 @@ impl Cluster {
         self.hosts.changed.get(&node).is_none_or(|host| host.rotates_certificate)
     }
 
-    pub(super) fn journal_line(&self, node: NodeIndex, at: SimTime, unit: &str, text: &str) -> String {
-        format!("{} {} {unit}: {text}\n", time::timestamp(at).strftime("%b %d %H:%M:%S"), self.nodes[node].name)
+    pub(super) fn journal_line(
+        &self,
+        node: NodeIndex,
+        at: SimTime,
+        unit: &str,
+        text: &str,
+    ) -> String {
+        format!(
+            "{} {} {unit}: {text}\n",
+            time::timestamp(at).strftime("%b %d %H:%M:%S"),
+            self.nodes[node].name
+        )
     }
 
-    /// The first line of the journal. Of the flags that a kubelet logs, the page "Debug Services" looks for this one.
+    /// The first line of the journal. Of the flags that a kubelet logs, the page "Debug Services"
+    /// looks for this one.
     pub(super) fn kubelet_flags_line(&self, node: NodeIndex) -> String {
-        let service = self.nodes[node].machine.host_system().kubelet.expect("installed with the machine");
-        self.journal_line(node, service.started_at, "kubelet", &format!("FLAG: --hairpin-mode=\"{HAIRPIN_MODE}\""))
+        let service =
+            self.nodes[node].machine.host_system().kubelet.expect("installed with the machine");
+        self.journal_line(
+            node,
+            service.started_at,
+            "kubelet",
+            &format!("FLAG: --hairpin-mode=\"{HAIRPIN_MODE}\""),
+        )
     }
 
     pub(crate) fn log_kubelet(&mut self, node: NodeIndex, text: &str) {
@@ -106,17 +135,31 @@ impl Cluster {
         } else {
             return only_modelled("journalctl -u kubelet|kube-proxy [-n LINES]");
         };
-        let count =
-            args.windows(2).find(|pair| pair[0] == "-n").and_then(|pair| pair[1].parse().ok()).unwrap_or(journal.len());
-        let text: String = journal.iter().skip(journal.len().saturating_sub(count)).map(String::as_str).collect();
+        let count = args
+            .windows(2)
+            .find(|pair| pair[0] == "-n")
+            .and_then(|pair| pair[1].parse().ok())
+            .unwrap_or(journal.len());
+        let text: String =
+            journal.iter().skip(journal.len().saturating_sub(count)).map(String::as_str).collect();
         HostReply::done(if text.is_empty() { "-- No entries --\n" } else { &text })
     }
 
-    pub(super) fn systemctl(&mut self, node: NodeIndex, args: &[&str], cause: CauseId) -> HostReply {
-        let words: Vec<&str> =
-            args.iter().filter(|arg| !arg.starts_with('-')).map(|arg| arg.trim_end_matches(".service")).collect();
+    pub(super) fn systemctl(
+        &mut self,
+        node: NodeIndex,
+        args: &[&str],
+        cause: CauseId,
+    ) -> HostReply {
+        let words: Vec<&str> = args
+            .iter()
+            .filter(|arg| !arg.starts_with('-'))
+            .map(|arg| arg.trim_end_matches(".service"))
+            .collect();
         let usage = || {
-            only_modelled("systemctl start|stop|restart|status|is-active kubelet|kube-proxy, systemctl daemon-reload")
+            only_modelled(
+                "systemctl start|stop|restart|status|is-active kubelet|kube-proxy, systemctl daemon-reload",
+            )
         };
         let (verb, unit) = match words[..] {
             ["daemon-reload"] => return HostReply::default(),
@@ -124,17 +167,23 @@ impl Cluster {
             _ => return usage(),
         };
         let known = UNITS.into_iter().find(|(component, _)| component.as_str() == unit);
-        let found = known.and_then(|(component, title)| Some((component, title, *self.service(node, component)?)));
+        let found = known.and_then(|(component, title)| {
+            Some((component, title, *self.service(node, component)?))
+        });
         let is_running = found.is_some_and(|(.., service)| service.is_running);
         let (state, exit_code) = if is_running { ("active", 0) } else { ("inactive", NOT_ACTIVE) };
         match (verb, found) {
-            ("is-active", Some(_)) => HostReply { exit_code, ..HostReply::done(format!("{state}\n")) },
+            ("is-active", Some(_)) => {
+                HostReply { exit_code, ..HostReply::done(format!("{state}\n")) }
+            }
             ("status", Some((_, title, service))) => {
                 let since = time::timestamp(service.started_at)
                     .strftime("(running) since %a %Y-%m-%d %H:%M:%S UTC")
                     .to_string();
-                let (mark, detail) = if is_running { ('●', since.as_str()) } else { ('○', "(dead)") };
-                let text = format!("{mark} {unit}.service - {title}\n     Active: {state} {detail}\n");
+                let (mark, detail) =
+                    if is_running { ('●', since.as_str()) } else { ('○', "(dead)") };
+                let text =
+                    format!("{mark} {unit}.service - {title}\n     Active: {state} {detail}\n");
                 HostReply { exit_code, ..HostReply::done(text) }
             }
             ("start" | "stop" | "restart", Some((component, ..))) => {
@@ -147,9 +196,10 @@ impl Cluster {
                 }
                 HostReply::default()
             }
-            ("start" | "stop" | "restart", None) => {
-                HostReply::failed(5, &format!("Failed to {verb} {unit}.service: Unit {unit}.service not found."))
-            }
+            ("start" | "stop" | "restart", None) => HostReply::failed(
+                5,
+                &format!("Failed to {verb} {unit}.service: Unit {unit}.service not found."),
+            ),
             _ => usage(),
         }
     }

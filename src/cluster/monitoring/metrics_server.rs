@@ -1,4 +1,5 @@
-//! Runs metrics-server: scrapes the kubelets and serves the requests that the API aggregation layer proxies to it.
+//! Runs metrics-server: scrapes the kubelets and serves the requests that the API aggregation layer
+//! proxies to it.
 
 use std::sync::Arc;
 
@@ -33,12 +34,21 @@ pub(crate) struct MetricsProcess {
 
 impl Cluster {
     /// Starts the add-on logic for a container that runs a known component.
-    pub(crate) fn on_container_started(&mut self, node_index: NodeIndex, container: ContainerId, cause: CauseId) {
+    pub(crate) fn on_container_started(
+        &mut self,
+        node_index: NodeIndex,
+        container: ContainerId,
+        cause: CauseId,
+    ) {
         let entry = &self.nodes[node_index];
         match entry.machine.component_of(container) {
             Some(COMPONENT) => {}
-            Some(crate::monitoring::heapster::COMPONENT) => return self.start_heapster(node_index, container),
-            Some(crate::monitoring::prometheus::COMPONENT) => return self.start_prometheus(node_index, container),
+            Some(crate::monitoring::heapster::COMPONENT) => {
+                return self.start_heapster(node_index, container);
+            }
+            Some(crate::monitoring::prometheus::COMPONENT) => {
+                return self.start_prometheus(node_index, container);
+            }
             Some(component)
                 if crate::networking::addons::COMPONENTS.contains(&component)
                     || crate::networking::dns::COMPONENTS.contains(&component) =>
@@ -49,7 +59,9 @@ impl Cluster {
             Some(component) if crate::storage::COMPONENTS.contains(&component) => {
                 return self.start_storage_addon(node_index, container, cause);
             }
-            Some(crate::networking::kube_proxy::COMPONENT) => return self.on_kube_proxy_started(node_index, container),
+            Some(crate::networking::kube_proxy::COMPONENT) => {
+                return self.on_kube_proxy_started(node_index, container);
+            }
             Some(agent) if crate::networking::plugins::COMPONENTS.contains(&agent) => {
                 return self.on_plugin_started(node_index, container, cause);
             }
@@ -58,8 +70,16 @@ impl Cluster {
         let Some(running) = entry.machine.container(container) else { return };
         let server = MetricsServer::new(running.argv.iter().map(String::as_str));
         let role = Role::MetricsServer(self.monitoring.metrics_servers.next_index());
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, COMPONENT) else { return };
-        self.monitoring.metrics_servers.push(MetricsProcess { node_index, container, actor, server, is_ready: false });
+        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, COMPONENT) else {
+            return;
+        };
+        self.monitoring.metrics_servers.push(MetricsProcess {
+            node_index,
+            container,
+            actor,
+            server,
+            is_ready: false,
+        });
         self.call_actor(actor, cause, None);
     }
 
@@ -75,13 +95,17 @@ impl Cluster {
     }
 
     fn scrape_kubelets(&mut self, index: MetricsServerIndex, nodes: &[Arc<Node>]) {
-        let MetricsProcess { node_index, container, actor, .. } = self.monitoring.metrics_servers[index];
+        let MetricsProcess { node_index, container, actor, .. } =
+            self.monitoring.metrics_servers[index];
         let (now, mut batch) = (self.now, Batch::default());
         for node in nodes {
             match self.scrape_kubelet(index, actor, node) {
                 Ok(metrics) => add_to_batch(&mut batch, &node.metadata.name().into(), &metrics),
                 Err(error) => {
-                    let line = format!("\"Failed to scrape node\" err={error:?} node=\"{}\"", node.metadata.name());
+                    let line = format!(
+                        "\"Failed to scrape node\" err={error:?} node=\"{}\"",
+                        node.metadata.name()
+                    );
                     self.nodes[node_index].machine.write_component_log(now, container, &line);
                 }
             }
@@ -103,18 +127,27 @@ impl Cluster {
         node: &Node,
     ) -> Result<ResourceMetrics, String> {
         let name = node.metadata.name();
-        let addresses = node.status.as_ref().and_then(|status| status.addresses.as_deref()).unwrap_or_default();
-        let address = addresses.iter().find(|one| one.type_ == "InternalIP").map_or(name, |one| one.address.as_str());
-        let failed = |reason: &str| Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {reason}"));
+        let addresses =
+            node.status.as_ref().and_then(|status| status.addresses.as_deref()).unwrap_or_default();
+        let address = addresses
+            .iter()
+            .find(|one| one.type_ == "InternalIP")
+            .map_or(name, |one| one.address.as_str());
+        let failed = |reason: &str| {
+            Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {reason}"))
+        };
         let host = Arc::clone(&self.actors[actor].identity.host);
         let Some(target) = self.nodes.find(name) else { return failed("no route to host") };
         if !self.nodes[target].is_on || !self.networking.can_reach(&host, name) {
             return failed("context deadline exceeded");
         }
         if !self.actors[self.nodes[target].actor].is_up {
-            return failed(&format!("dial tcp {address}:{KUBELET_PORT}: connect: connection refused"));
+            return failed(&format!(
+                "dial tcp {address}:{KUBELET_PORT}: connect: connection refused"
+            ));
         }
-        // A kubelet signs its certificate itself unless its configuration says `serverTLSBootstrap`.
+        // A kubelet signs its certificate itself unless its configuration says
+        // `serverTLSBootstrap`.
         let is_signed = self.nodes[target].config.settings.server_tls_bootstrap;
         if !is_signed && !self.monitoring.metrics_servers[index].server.skips_tls_verify() {
             return failed(&format!(
@@ -157,13 +190,15 @@ impl Cluster {
         cause: CauseId,
         delay: SimDuration,
     ) {
-        let Some(request) = self.control_plane.open_requests.remove(caller, call_id).and_then(|open| open.request)
+        let Some(request) =
+            self.control_plane.open_requests.remove(caller, call_id).and_then(|open| open.request)
         else {
             return;
         };
         let outcome = match self.metrics_server_behind(&service) {
             Some(index) => {
-                let target = self.nodes[self.monitoring.metrics_servers[index].node_index].name.clone();
+                let target =
+                    self.nodes[self.monitoring.metrics_servers[index].node_index].name.clone();
                 let round_trip = self.latency("", &target) * 2;
                 let outcome = self.monitoring.metrics_servers[index]
                     .server
@@ -186,7 +221,9 @@ impl Cluster {
         let version = self.networking.services.table().newest(service)?;
         let is_backend = |process: &MetricsProcess| {
             let machine = &self.nodes[process.node_index].machine;
-            let sandbox = machine.container(process.container).and_then(|container| machine.sandbox(container.sandbox));
+            let sandbox = machine
+                .container(process.container)
+                .and_then(|container| machine.sandbox(container.sandbox));
             let ip = sandbox.and_then(|sandbox| sandbox.config.ip);
             let endpoint = version.endpoints.iter().find(|one| one.is_ready && ip == Some(one.ip));
             let port = endpoint.and_then(|one| one.ports.values().next().copied());
@@ -222,7 +259,10 @@ fn add_to_batch(batch: &mut Batch, node: &Arc<str>, metrics: &ResourceMetrics) {
     };
     batch.nodes.insert(Arc::clone(node), point(&metrics.node));
     for container in &metrics.containers {
-        let pod = batch.pods.entry((Arc::clone(&container.namespace), Arc::clone(&container.pod))).or_default();
+        let pod = batch
+            .pods
+            .entry((Arc::clone(&container.namespace), Arc::clone(&container.pod)))
+            .or_default();
         pod.insert(Arc::clone(&container.name), point(&container.counters));
     }
 }

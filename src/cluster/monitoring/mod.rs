@@ -1,4 +1,5 @@
-//! The monitoring add-ons. Exited processes are kept, because signals and actors refer to them by index.
+//! The monitoring add-ons. Exited processes are kept, because signals and actors refer to them by
+//! index.
 //!
 //! Reading order: `metrics_server`, `heapster`, `prometheus`.
 
@@ -25,6 +26,9 @@ pub(crate) struct Monitoring {
 
 impl Monitoring {
     fn end_pages(&mut self, now: SimTime) {
-        self.pages.iter_mut().filter(|page| page.is_firing()).for_each(|page| page.ended_at = Some(now));
+        self.pages
+            .iter_mut()
+            .filter(|page| page.is_firing())
+            .for_each(|page| page.ended_at = Some(now));
     }
 }

@@ -1,4 +1,5 @@
-//! Runs the network add-ons (MetalLB's controller, ingress controllers, DNS servers) for as long as their containers run.
+//! Runs the network add-ons (MetalLB's controller, ingress controllers, DNS servers) for as long as
+//! their containers run.
 
 use std::sync::Arc;
 
@@ -15,7 +16,8 @@ use crate::networking::reverse_proxy::InFlightRequests;
 use crate::state::Cluster;
 
 /// Component names in the image catalogue. Those of DNS servers are in `dns::COMPONENTS`.
-pub(crate) const COMPONENTS: [&str; 4] = ["metallb-controller", "ingress-nginx", "haproxy-ingress", "traefik"];
+pub(crate) const COMPONENTS: [&str; 4] =
+    ["metallb-controller", "ingress-nginx", "haproxy-ingress", "traefik"];
 
 /// An add-on process, running or exited.
 #[derive(Clone, Debug)]
@@ -86,11 +88,17 @@ impl NetworkAddons {
     }
 
     /// The balancers on a machine, with their containers.
-    pub(crate) fn balancers_on(&self, node_index: NodeIndex) -> impl Iterator<Item = (AddonIndex, ContainerId)> {
+    pub(crate) fn balancers_on(
+        &self,
+        node_index: NodeIndex,
+    ) -> impl Iterator<Item = (AddonIndex, ContainerId)> {
         let is_balancer = move |(_, addon): &(AddonIndex, &NetworkAddon)| {
             addon.node_index == node_index && addon.program.balancer().is_some()
         };
-        self.processes.iter_enumerated().filter(is_balancer).map(|(index, addon)| (index, addon.container))
+        self.processes
+            .iter_enumerated()
+            .filter(is_balancer)
+            .map(|(index, addon)| (index, addon.container))
     }
 
     pub(crate) fn request_count(&self, index: AddonIndex) -> usize {
@@ -119,8 +127,12 @@ impl NetworkAddons {
     }
 
     /// Every name server that was ever started, with its index and location.
-    pub(crate) fn name_servers(&self) -> impl Iterator<Item = (AddonIndex, (NodeIndex, ContainerId), &NameServer)> {
-        self.processes.indices().filter_map(|index| Some((index, self.location(index), self.name_server(index)?)))
+    pub(crate) fn name_servers(
+        &self,
+    ) -> impl Iterator<Item = (AddonIndex, (NodeIndex, ContainerId), &NameServer)> {
+        self.processes
+            .indices()
+            .filter_map(|index| Some((index, self.location(index), self.name_server(index)?)))
     }
 
     pub(crate) fn component_mut(&mut self, index: AddonIndex) -> &mut dyn Component {
@@ -137,20 +149,29 @@ impl Cluster {
         cause: CauseId,
     ) {
         let role = Role::NetworkAddon(self.networking.addons.processes.next_index());
-        let Some((actor, pod)) = self.add_pod_actor(node_index, container, role, component) else { return };
-        let argv = self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
+        let Some((actor, pod)) = self.add_pod_actor(node_index, container, role, component) else {
+            return;
+        };
+        let argv =
+            self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
         let argv = argv.unwrap_or_default();
         let arguments = || argv.iter().map(String::as_str);
         let namespace = podlab_model::Meta::namespace(&pod.metadata);
         let program = match component {
             "metallb-controller" => Program::MetalLb(Box::default()),
-            "ingress-nginx" => Program::IngressNginx(Box::new(IngressNginx::new(arguments(), namespace))),
+            "ingress-nginx" => {
+                Program::IngressNginx(Box::new(IngressNginx::new(arguments(), namespace)))
+            }
             "haproxy-ingress" => Program::HaProxy(Box::new(HaProxy::new(arguments(), namespace))),
             "traefik" => Program::Traefik(Box::new(Traefik::new(arguments()))),
             _ => Program::NameServer(Box::new(NameServer::new(component, &argv))),
         };
-        let index =
-            self.networking.addons.processes.push(NetworkAddon { node_index, container, program, request_count: 0 });
+        let index = self.networking.addons.processes.push(NetworkAddon {
+            node_index,
+            container,
+            program,
+            request_count: 0,
+        });
         self.read_corefile(index, true);
         self.call_actor(actor, cause, None);
     }
@@ -162,16 +183,23 @@ impl Cluster {
 
     pub(crate) fn flush_addon_log(&mut self, index: AddonIndex) {
         let now = self.now;
-        let NetworkAddon { node_index, container, program, .. } = &mut self.networking.addons.processes[index];
+        let NetworkAddon { node_index, container, program, .. } =
+            &mut self.networking.addons.processes[index];
         let (node_index, container, lines) = (*node_index, *container, program.take_log_lines());
         for line in lines {
             self.nodes[node_index].machine.write_component_log(now, container, &line);
         }
     }
 
-    /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and flushes the log.
+    /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and
+    /// flushes the log.
     pub(crate) fn sync_addon(&mut self, index: AddonIndex) {
-        if self.networking.addons.name_server_mut(index).is_some_and(|server| server.core.take_reload_due()) {
+        if self
+            .networking
+            .addons
+            .name_server_mut(index)
+            .is_some_and(|server| server.core.take_reload_due())
+        {
             self.read_corefile(index, false);
         }
         if let Some(server) = self.networking.addons.name_server(index) {
@@ -185,8 +213,13 @@ impl Cluster {
     pub(crate) fn addon_sender(&self, index: AddonIndex) -> Sender {
         let (node_index, container) = self.networking.addons.location(index);
         let entry = &self.nodes[node_index];
-        let sandbox = entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
-        Sender { node: Some(Arc::clone(&entry.name)), ip: sandbox.and_then(|one| one.config.ip), port: None }
+        let sandbox =
+            entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
+        Sender {
+            node: Some(Arc::clone(&entry.name)),
+            ip: sandbox.and_then(|one| one.config.ip),
+            port: None,
+        }
     }
 
     /// Adds an actor for a container's program, authenticated as the Pod's ServiceAccount.
@@ -199,13 +232,20 @@ impl Cluster {
     ) -> Option<(ActorId, Arc<podlab_model::Pod>)> {
         use podlab_model::Meta;
         let entry = &self.nodes[node_index];
-        let owns_container =
-            |pod: &&podlab_kubelet::pod_worker::PodWorker| pod.slots.iter().any(|slot| slot.current == Some(container));
-        let pod = entry.kubelet.workers().find(owns_container).map(|pod_worker| Arc::clone(&pod_worker.pod))?;
-        let (name, namespace, host) = (pod.metadata.name(), pod.metadata.namespace(), entry.name.to_string());
+        let owns_container = |pod: &&podlab_kubelet::pod_worker::PodWorker| {
+            pod.slots.iter().any(|slot| slot.current == Some(container))
+        };
+        let pod = entry
+            .kubelet
+            .workers()
+            .find(owns_container)
+            .map(|pod_worker| Arc::clone(&pod_worker.pod))?;
+        let (name, namespace, host) =
+            (pod.metadata.name(), pod.metadata.namespace(), entry.name.to_string());
         let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
         let user = format!("system:serviceaccount:{namespace}:{account}");
-        let groups = ["system:serviceaccounts".to_owned(), format!("system:serviceaccounts:{namespace}")];
+        let groups =
+            ["system:serviceaccounts".to_owned(), format!("system:serviceaccounts:{namespace}")];
         let groups: Vec<&str> = groups.iter().map(String::as_str).collect();
         let actor = self.add_actor(role, name, agent, &host, &user, &groups);
         let now = self.now;

@@ -1,5 +1,5 @@
-//! The path of a connection: the kube-proxy rule that matches, NetworkPolicy checks, the machines crossed and where it ends.
-//! Real traffic and traces share this code.
+//! The path of a connection: the kube-proxy rule that matches, NetworkPolicy checks, the machines
+//! crossed and where it ends. Real traffic and traces share this code.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -82,7 +82,12 @@ impl Cluster {
     }
 
     /// Has no side effects, except that choosing a Service endpoint draws from `random`.
-    pub(crate) fn tcp_path(&self, sender: &Sender, to: SocketAddr, random: &mut Stream) -> ConnectionPath {
+    pub(crate) fn tcp_path(
+        &self,
+        sender: &Sender,
+        to: SocketAddr,
+        random: &mut Stream,
+    ) -> ConnectionPath {
         self.connection_path("TCP", sender, to, random)
     }
 
@@ -97,15 +102,21 @@ impl Cluster {
         let source = sender.node.as_ref().unwrap_or(&external);
         let network = &self.networking.services;
         // Node ports and external traffic are routed by the rules of the addressed node.
-        let addressed_node = network.node_by_ip(to.ip()).filter(|_| network.table().by_ip(to.ip()).is_none());
+        let addressed_node =
+            network.node_by_ip(to.ip()).filter(|_| network.table().by_ip(to.ip()).is_none());
         let entry = match &sender.node {
-            Some(node) => {
-                addressed_node.filter(|_| network.table().by_node_port(to.port()).is_some()).or(Some(node)).cloned()
-            }
+            Some(node) => addressed_node
+                .filter(|_| network.table().by_node_port(to.port()).is_some())
+                .or(Some(node))
+                .cloned(),
             None => self.entry_node(to.ip()),
         };
         let Some(entry) = entry else {
-            return ConnectionPath { route: None, routing_node: external, end: PathEnd::Private(to.ip()) };
+            return ConnectionPath {
+                route: None,
+                routing_node: external,
+                end: PathEnd::Private(to.ip()),
+            };
         };
         if let Some(end) = self.link_failure(source, &entry) {
             return ConnectionPath { route: None, routing_node: entry, end };
@@ -117,7 +128,8 @@ impl Cluster {
             is_outside: sender.node.is_none(),
             protocol,
         };
-        let client = if client.is_outside { ConnectionSource { node: &entry, ..client } } else { client };
+        let client =
+            if client.is_outside { ConnectionSource { node: &entry, ..client } } else { client };
         let route = network.route(client, to, self.now, random);
         let end = match &route {
             Route::Blocked { is_refused: true, .. } => PathEnd::Refused,
@@ -134,32 +146,52 @@ impl Cluster {
         ConnectionPath { route: Some(route), routing_node: entry, end }
     }
 
-    /// With `hostNetwork`, `localhost` is the node: one of its `hostPort`s, or another Pod in its network.
-    pub(crate) fn behind_loopback(&self, node: NodeIndex, protocol: &str, to: SocketAddr) -> SocketAddr {
+    /// With `hostNetwork`, `localhost` is the node: one of its `hostPort`s, or another Pod in its
+    /// network.
+    pub(crate) fn behind_loopback(
+        &self,
+        node: NodeIndex,
+        protocol: &str,
+        to: SocketAddr,
+    ) -> SocketAddr {
         if !to.ip().is_loopback() {
             return to;
         }
-        self.behind_host_port(node, protocol, to).unwrap_or(SocketAddr::new(self.nodes[node].config.address, to.port()))
+        self.behind_host_port(node, protocol, to)
+            .unwrap_or(SocketAddr::new(self.nodes[node].config.address, to.port()))
     }
 
-    /// The Pod to which a node passes connections for a `hostPort`. Models the CNI plugin `portmap`.
-    fn behind_host_port(&self, node: NodeIndex, protocol: &str, to: SocketAddr) -> Option<SocketAddr> {
-        self.nodes[node].machine.sandboxes().filter(|sandbox| sandbox.is_ready).find_map(|sandbox| {
-            let mut mappings =
-                sandbox.config.port_mappings.iter().filter(|it| it.host_ip.is_none_or(|ip| ip == to.ip()));
-            let mapping = mappings.find(|it| it.protocol == protocol && it.host_port == to.port())?;
-            Some(SocketAddr::new(sandbox.config.ip?, mapping.container_port))
-        })
+    /// The Pod to which a node passes connections for a `hostPort`. Models the CNI plugin
+    /// `portmap`.
+    fn behind_host_port(
+        &self,
+        node: NodeIndex,
+        protocol: &str,
+        to: SocketAddr,
+    ) -> Option<SocketAddr> {
+        self.nodes[node].machine.sandboxes().filter(|sandbox| sandbox.is_ready).find_map(
+            |sandbox| {
+                let mut mappings = sandbox
+                    .config
+                    .port_mappings
+                    .iter()
+                    .filter(|it| it.host_ip.is_none_or(|ip| ip == to.ip()));
+                let mapping =
+                    mappings.find(|it| it.protocol == protocol && it.host_port == to.port())?;
+                Some(SocketAddr::new(sandbox.config.ip?, mapping.container_port))
+            },
+        )
     }
 
-    /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its bridge IP if the Pod is on
-    /// that node.
+    /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its
+    /// bridge IP if the Pod is on that node.
     pub(crate) fn snat_address(&self, route: Option<&Route>, target: &str) -> Option<IpAddr> {
         let Some(Route::Chosen(choice)) = route else { return None };
         let masqueraded_by = choice.masqueraded_by.as_deref()?;
         match choice.to.ip() {
             IpAddr::V4(ip)
-                if masqueraded_by == target && self.networking.services.node_by_ip(choice.to.ip()).is_none() =>
+                if masqueraded_by == target
+                    && self.networking.services.node_by_ip(choice.to.ip()).is_none() =>
             {
                 let [first, second, third, _] = ip.octets();
                 Some(Ipv4Addr::new(first, second, third, 1).into())
@@ -168,7 +200,8 @@ impl Cluster {
         }
     }
 
-    /// The node at which external traffic enters: the one that owns the IP or announces it for a LoadBalancer Service.
+    /// The node at which external traffic enters: the one that owns the IP or announces it for a
+    /// LoadBalancer Service.
     pub(crate) fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
         if let Some(node) = self.networking.services.node_by_ip(ip) {
             return Some(Arc::clone(node));
@@ -198,11 +231,13 @@ impl Cluster {
             (None, None) => return PathEnd::NoRoute(chosen.ip()),
         };
         let denial = self.check_policies(protocol, sender, &target, chosen, masqueraded_by).err();
-        if let Some(denial) = denial.as_ref().filter(|denial| denial.direction == Direction::Egress) {
+        if let Some(denial) = denial.as_ref().filter(|denial| denial.direction == Direction::Egress)
+        {
             return PathEnd::Denied(denial.clone());
         }
-        if let Some(end) =
-            self.link_failure(entry, &target).or_else(|| self.segment_failure(entry, &target, chosen.ip()))
+        if let Some(end) = self
+            .link_failure(entry, &target)
+            .or_else(|| self.segment_failure(entry, &target, chosen.ip()))
         {
             return end;
         }
@@ -216,7 +251,8 @@ impl Cluster {
                 }
             }
             (None, Some(control_plane), _)
-                if chosen.port() == etcd::PORT && self.control_plane[control_plane].is_etcd_running() =>
+                if chosen.port() == etcd::PORT
+                    && self.control_plane[control_plane].is_etcd_running() =>
             {
                 PathEnd::Etcd(control_plane)
             }
@@ -233,12 +269,18 @@ impl Cluster {
         to: SocketAddr,
         masqueraded_by: Option<&str>,
     ) -> Result<(), Box<Denial>> {
-        let (Some(policies), Some(from)) = (self.networking.fabric.policies(), sender.ip) else { return Ok(()) };
-        // SNAT happens when the packet leaves the routing node; on that node, policies see the original source.
-        let snat_ip = masqueraded_by.filter(|node| *node != target).and_then(|node| self.address_of(node));
-        let is_host = sender.node.as_deref().is_some_and(|node| self.address_of(node) == Some(from));
+        let (Some(policies), Some(from)) = (self.networking.fabric.policies(), sender.ip) else {
+            return Ok(());
+        };
+        // SNAT happens when the packet leaves the routing node; on that node, policies see the
+        // original source.
+        let snat_ip =
+            masqueraded_by.filter(|node| *node != target).and_then(|node| self.address_of(node));
+        let is_host =
+            sender.node.as_deref().is_some_and(|node| self.address_of(node) == Some(from));
         let is_from_own_node = is_host && sender.node.as_deref() == Some(target);
-        let flow = Flow { from, snat_source: snat_ip.unwrap_or(from), to, protocol, is_from_own_node };
+        let flow =
+            Flow { from, snat_source: snat_ip.unwrap_or(from), to, protocol, is_from_own_node };
         policies.verdict(&flow)
     }
 
@@ -254,18 +296,27 @@ impl Cluster {
 
     /// Without encapsulation, Pods are reachable only within one network segment.
     fn segment_failure(&self, source: &Arc<str>, target: &Arc<str>, ip: IpAddr) -> Option<PathEnd> {
-        let is_pod = self.networking.services.node_by_ip(ip).is_none() && self.control_plane.find_by_ip(ip).is_none();
-        let needs_one_segment =
-            self.networking.fabric.plugin_on(self, source).is_some_and(|plugin| plugin.model().needs_one_segment);
+        let is_pod = self.networking.services.node_by_ip(ip).is_none()
+            && self.control_plane.find_by_ip(ip).is_none();
+        let needs_one_segment = self
+            .networking
+            .fabric
+            .plugin_on(self, source)
+            .is_some_and(|plugin| plugin.model().needs_one_segment);
         let is_separated = is_pod
             && needs_one_segment
-            && self.networking.fabric.segment_of(source) != self.networking.fabric.segment_of(target);
+            && self.networking.fabric.segment_of(source)
+                != self.networking.fabric.segment_of(target);
         is_separated.then(|| PathEnd::OtherSegment(Arc::clone(source), Arc::clone(target)))
     }
 
     /// The node that owns the IP or whose Pod CIDR contains it.
     pub(crate) fn node_by_ip(&self, ip: IpAddr) -> Option<NodeIndex> {
-        let node = self.networking.services.node_by_ip(ip).or_else(|| self.networking.services.node_by_pod_ip(ip))?;
+        let node = self
+            .networking
+            .services
+            .node_by_ip(ip)
+            .or_else(|| self.networking.services.node_by_pod_ip(ip))?;
         self.nodes.find(node)
     }
 }

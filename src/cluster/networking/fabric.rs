@@ -1,4 +1,5 @@
-//! The network fabric: each machine's network plugin, the NetworkPolicy agent, and link delay, loss and MTU.
+//! The network fabric: each machine's network plugin, the NetworkPolicy agent, and link delay, loss
+//! and MTU.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -70,7 +71,10 @@ pub(crate) struct Fabric {
 
 impl Fabric {
     pub(crate) fn new(spec: &ClusterSpec) -> Self {
-        let names = spec.nodes.iter().flat_map(|pool| pool.names().map(|name| (name, pool.segment.clone())));
+        let names = spec
+            .nodes
+            .iter()
+            .flat_map(|pool| pool.names().map(|name| (name, pool.segment.clone())));
         Self {
             built_in: spec.network.is_none().then_some(Plugin::Flannel),
             mtu: spec.network.as_ref().and_then(|network| network.mtu),
@@ -103,7 +107,9 @@ impl Fabric {
 
     pub(crate) fn link(&self, machine: &str) -> Link {
         let link = self.links.get(machine).copied().unwrap_or_default();
-        self.switch_loss.get(machine).map_or(link, |loss| Link { loss: link.loss.max(*loss), ..link })
+        self.switch_loss
+            .get(machine)
+            .map_or(link, |loss| Link { loss: link.loss.max(*loss), ..link })
     }
 
     pub(crate) fn set_switch_loss(&mut self, machine: &Arc<str>, percent: u32) {
@@ -130,7 +136,9 @@ impl Fabric {
 
     /// Whether the packets that carry `payload` bytes fit the path MTU.
     pub(crate) fn fits_mtu(&self, source: &str, target: &str, payload: u64) -> bool {
-        let Some(plugin) = self.plugin(source).filter(|_| source != target && !source.is_empty() && !target.is_empty())
+        let Some(plugin) = self
+            .plugin(source)
+            .filter(|_| source != target && !source.is_empty() && !target.is_empty())
         else {
             return true;
         };
@@ -140,15 +148,22 @@ impl Fabric {
 
 impl Networking {
     /// The extra delay caused by packet loss; `None` if every retransmission is lost too.
-    pub(crate) fn retransmission_delay(&mut self, source: &str, target: &str) -> Option<SimDuration> {
-        let (source_loss, target_loss) = (self.fabric.link(source).loss, self.fabric.link(target).loss);
+    pub(crate) fn retransmission_delay(
+        &mut self,
+        source: &str,
+        target: &str,
+    ) -> Option<SimDuration> {
+        let (source_loss, target_loss) =
+            (self.fabric.link(source).loss, self.fabric.link(target).loss);
         if source == target || source_loss + target_loss == 0 {
             return Some(SimDuration::ZERO);
         }
         let mut delay = SimDuration::ZERO;
         for attempt in 0..=RETRIES {
-            let draw = |random: &mut podlab_engine::Stream, loss: u32| random.below(100) < u64::from(loss);
-            let is_lost = draw(&mut self.random, source_loss) || draw(&mut self.random, target_loss);
+            let draw =
+                |random: &mut podlab_engine::Stream, loss: u32| random.below(100) < u64::from(loss);
+            let is_lost =
+                draw(&mut self.random, source_loss) || draw(&mut self.random, target_loss);
             if !is_lost {
                 return Some(delay);
             }
@@ -174,33 +189,55 @@ impl Cluster {
         self.install_network_devices(node_index);
         let network = NodeNetwork { plugin: plugin.model().name, ..NodeNetwork::default() };
         self.set_node_network(node_index, network, cause);
-        self.record(cause, plugin.model().title, "install", &node, "the network plugin of the machine is set up");
+        self.record(
+            cause,
+            plugin.model().title,
+            "install",
+            &node,
+            "the network plugin of the machine is set up",
+        );
         if plugin.model().enforces_policies && self.networking.fabric.agent.is_none() {
             self.start_policy_agent(node_index, container, cause);
         }
     }
 
     /// Updates a kubelet's network state. The state survives kubelet restarts.
-    pub(crate) fn set_node_network(&mut self, node_index: NodeIndex, network: NodeNetwork, cause: CauseId) {
+    pub(crate) fn set_node_network(
+        &mut self,
+        node_index: NodeIndex,
+        network: NodeNetwork,
+        cause: CauseId,
+    ) {
         let mut config = podlab_kubelet::KubeletConfig::clone(&self.nodes[node_index].config);
         config.network = network.clone();
         self.nodes[node_index].config = Arc::new(config);
         let is_up = self.actors[self.nodes[node_index].actor].is_up;
         if is_up {
-            self.with_kubelet(node_index, cause, |kubelet, host, ctx| kubelet.set_network(network, host, ctx));
+            self.with_kubelet(node_index, cause, |kubelet, host, ctx| {
+                kubelet.set_network(network, host, ctx)
+            });
         }
     }
 
-    fn start_policy_agent(&mut self, node_index: NodeIndex, container: ContainerId, cause: CauseId) {
+    fn start_policy_agent(
+        &mut self,
+        node_index: NodeIndex,
+        container: ContainerId,
+        cause: CauseId,
+    ) {
         let agent = "network-policy-agent";
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, Role::PolicyAgent, agent) else { return };
+        let Some((actor, _)) = self.add_pod_actor(node_index, container, Role::PolicyAgent, agent)
+        else {
+            return;
+        };
         self.networking.fabric.agent = Some((actor, Policies::default()));
         self.call_actor(actor, cause, None);
     }
 
     #[must_use]
     pub fn network_of(&self, machine: &str) -> MachineNetwork {
-        let (plugin, link) = (self.networking.fabric.plugin_on(self, machine), self.networking.fabric.link(machine));
+        let (plugin, link) =
+            (self.networking.fabric.plugin_on(self, machine), self.networking.fabric.link(machine));
         MachineNetwork {
             plugin: plugin.map(|plugin| plugin.model().title),
             enforces_policies: plugin.is_some_and(|plugin| plugin.model().enforces_policies),
@@ -216,21 +253,31 @@ impl Cluster {
         self.networking.fabric.links.keys().map(ToString::to_string).collect()
     }
 
-    /// The node that announces a LoadBalancer IP: the first worker that is powered on, reachable and, with
-    /// `externalTrafficPolicy: Local`, has a ready endpoint.
+    /// The node that announces a LoadBalancer IP: the first worker that is powered on, reachable
+    /// and, with `externalTrafficPolicy: Local`, has a ready endpoint.
     pub(crate) fn announcing_node(&self, ip: IpAddr) -> Option<Arc<str>> {
         let name = self.networking.services.table().by_ip(ip)?;
         let version = self.networking.services.table().newest(name)?;
         let service = version.service.as_deref()?;
-        let ingresses = service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
+        let ingresses = service
+            .status
+            .iter()
+            .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
         let text = ip.to_string();
         if !ingresses.flatten().any(|ingress| ingress.ip.as_ref() == Some(&text)) {
             return None;
         }
         let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
-        let serves = |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
-        let eligible = self.nodes.iter().filter(|node| node.is_on && self.networking.can_reach("", &node.name));
+        let serves =
+            |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
+        let eligible = self
+            .nodes
+            .iter()
+            .filter(|node| node.is_on && self.networking.can_reach("", &node.name));
         let eligible = eligible.filter(|node| self.find_control_plane_node(&node.name).is_err());
-        eligible.map(|node| &node.name).find(|node| policy != Some("Local") || serves(node)).cloned()
+        eligible
+            .map(|node| &node.name)
+            .find(|node| policy != Some("Local") || serves(node))
+            .cloned()
     }
 }

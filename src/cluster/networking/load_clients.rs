@@ -28,7 +28,9 @@ impl Cluster {
 
     /// Sends a client's next request and schedules the one after it.
     pub(crate) fn on_load(&mut self, index: usize) {
-        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else { return };
+        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else {
+            return;
+        };
         self.schedule_after(spec.interval(), Signal::Load(index));
         if self.load_sender(&spec).is_none() {
             return;
@@ -45,8 +47,15 @@ impl Cluster {
         let origin = Origin::Load(index, number);
         self.schedule_after(spec.timeout, Signal::Hop(Box::new(Hop::Timeout { origin })));
         let existing = self.networking.loads[index].connection_of(number);
-        if let Some(connection) = existing.filter(|connection| !self.is_closed(&sender, *connection)) {
-            return self.send_on_connection(origin, &sender, connection, build_request(&spec, &sender));
+        if let Some(connection) =
+            existing.filter(|connection| !self.is_closed(&sender, *connection))
+        {
+            return self.send_on_connection(
+                origin,
+                &sender,
+                connection,
+                build_request(&spec, &sender),
+            );
         }
         if let Some(ip) = self.networking.loads[index].cached_address(self.now) {
             return self.send_load(index, number, ip);
@@ -60,7 +69,10 @@ impl Cluster {
                 self.send_result(origin, result, elapsed);
             }
             (Some(ip), elapsed) if Self::is_slow_lookup(elapsed) => {
-                self.schedule_after(elapsed, Signal::Hop(Box::new(Hop::Resolved { load: index, number, ip })));
+                self.schedule_after(
+                    elapsed,
+                    Signal::Hop(Box::new(Hop::Resolved { load: index, number, ip })),
+                );
             }
             (Some(ip), _) => self.on_resolved(index, number, ip),
         }
@@ -74,7 +86,9 @@ impl Cluster {
     }
 
     fn send_load(&mut self, index: usize, number: u64, ip: IpAddr) {
-        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else { return };
+        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else {
+            return;
+        };
         let Some(sender) = self.load_sender(&spec) else { return };
         let to = SocketAddr::new(ip, spec.port);
         self.open_connection(
@@ -89,29 +103,45 @@ impl Cluster {
     /// Whether the peer has closed the connection and its node can notify the client.
     fn is_closed(&self, sender: &Sender, connection: Connection) -> bool {
         let target = &self.nodes[NodeIndex(connection.node_index)];
-        let is_reachable =
-            target.is_on && self.networking.can_reach(sender.node.as_deref().unwrap_or_default(), &target.name);
+        let is_reachable = target.is_on
+            && self.networking.can_reach(sender.node.as_deref().unwrap_or_default(), &target.name);
         let sandbox = self.nodes.find_sandbox(NodeIndex(connection.node_index), connection.to);
-        let listens =
-            sandbox.is_some_and(|sandbox| target.machine.listening_ports(sandbox).contains(&connection.to.port()));
+        let listens = sandbox.is_some_and(|sandbox| {
+            target.machine.listening_ports(sandbox).contains(&connection.to.port())
+        });
         is_reachable && !listens
     }
 
     /// Sends a request on an established connection, bypassing the kube-proxy rules.
-    fn send_on_connection(&mut self, origin: Origin, sender: &Sender, connection: Connection, request: HttpRequest) {
+    fn send_on_connection(
+        &mut self,
+        origin: Origin,
+        sender: &Sender,
+        connection: Connection,
+        request: HttpRequest,
+    ) {
         let (node_index, to) = (NodeIndex(connection.node_index), connection.to);
-        let (source, target) = (sender.node.clone().unwrap_or_default(), Arc::clone(&self.nodes[node_index].name));
+        let (source, target) =
+            (sender.node.clone().unwrap_or_default(), Arc::clone(&self.nodes[node_index].name));
         let request = HttpRequest { port: to.port(), ..request };
         if self.networking.can_reach(&source, &target)
             && let Some(delay) = self.transit_time(&source, &target, 0)
         {
             let (request, cause) = (Some(request), CauseId::NONE);
-            self.schedule_after(delay, Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })));
+            self.schedule_after(
+                delay,
+                Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })),
+            );
         }
     }
 
     /// Records an attempt's outcome (`None` for a timeout). A retry is sent immediately.
-    pub(crate) fn on_attempt_finished(&mut self, index: usize, number: u64, outcome: Option<Outcome>) {
+    pub(crate) fn on_attempt_finished(
+        &mut self,
+        index: usize,
+        number: u64,
+        outcome: Option<Outcome>,
+    ) {
         let now = self.now;
         let Some(load) = self.networking.loads.get_mut(index) else { return };
         let next = match outcome {
@@ -130,7 +160,11 @@ impl Cluster {
             LoadSource::Outside => Some(Sender::external()),
             LoadSource::Pod(namespace, name) => {
                 let (node, sandbox) = self.nodes.running_sandbox(namespace, name)?;
-                Some(Sender { node: Some(Arc::clone(&node.name)), ip: sandbox.config.ip, port: None })
+                Some(Sender {
+                    node: Some(Arc::clone(&node.name)),
+                    ip: sandbox.config.ip,
+                    port: None,
+                })
             }
         }
     }
@@ -141,12 +175,18 @@ impl Cluster {
         self.load_sender(load)?.node
     }
 
-    /// Resolves the target host; returns the address and the lookup time. External clients can resolve cluster names too.
-    fn resolve_load_host(&mut self, sender: &Sender, spec: &LoadSpec) -> (Option<IpAddr>, SimDuration) {
+    /// Resolves the target host; returns the address and the lookup time. External clients can
+    /// resolve cluster names too.
+    fn resolve_load_host(
+        &mut self,
+        sender: &Sender,
+        spec: &LoadSpec,
+    ) -> (Option<IpAddr>, SimDuration) {
         let pod_dns = match &spec.stand {
-            LoadSource::Pod(namespace, name) => {
-                self.nodes.running_sandbox(namespace, name).map(|(_, sandbox)| Arc::clone(&sandbox.config.dns))
-            }
+            LoadSource::Pod(namespace, name) => self
+                .nodes
+                .running_sandbox(namespace, name)
+                .map(|(_, sandbox)| Arc::clone(&sandbox.config.dns)),
             _ => None,
         };
         let dns = pod_dns.unwrap_or_else(|| self.default_dns_config(&spec.namespace).into());
@@ -157,5 +197,11 @@ impl Cluster {
 fn build_request(spec: &LoadSpec, sender: &Sender) -> HttpRequest {
     let headers = vec![("Host".to_owned(), spec.host.to_string())];
     let tls = spec.is_secure.then(|| Arc::clone(&spec.host));
-    HttpRequest { from: sender.ip, headers, weight: spec.weight(), tls, ..HttpRequest::get(spec.port, &spec.path) }
+    HttpRequest {
+        from: sender.ip,
+        headers,
+        weight: spec.weight(),
+        tls,
+        ..HttpRequest::get(spec.port, &spec.path)
+    }
 }

@@ -1,6 +1,8 @@
-//! The cluster network: Service routing, links, partitions, DNS, add-ons and the traffic between machines.
+//! The cluster network: Service routing, links, partitions, DNS, add-ons and the traffic between
+//! machines.
 //!
-//! Reading order: `connection_path`, `fabric`, `plugins`, `traffic`, `ping`, `dns`, `addons`, `reverse_proxy`, `load_clients`.
+//! Reading order: `connection_path`, `fabric`, `plugins`, `traffic`, `ping`, `dns`, `addons`,
+//! `reverse_proxy`, `load_clients`.
 
 pub(crate) mod addons;
 pub(crate) mod connection_path;
@@ -53,7 +55,10 @@ pub(crate) struct Networking {
 impl Networking {
     pub(crate) fn new(spec: &ClusterSpec, seed: Seed) -> Self {
         Self {
-            services: Network::new(SimDuration::from_micros(spec.delays.proxy), spec.kube_proxy.clone()),
+            services: Network::new(
+                SimDuration::from_micros(spec.delays.proxy),
+                spec.kube_proxy.clone(),
+            ),
             fabric: Fabric::new(spec),
             partitioned: BTreeSet::new(),
             isolated: BTreeMap::new(),
@@ -65,16 +70,21 @@ impl Networking {
         }
     }
 
-    /// Whether two machines are on the same side of any partition. The empty name means outside the cluster, including the load
-    /// balancer.
+    /// Whether two machines are on the same side of any partition. The empty name means outside the
+    /// cluster, including the load balancer.
     pub(crate) fn can_reach(&self, from: &str, to: &str) -> bool {
         let isolation = self.isolated.get(from);
-        let is_linked = isolation == self.isolated.get(to) && (isolation != Some(&Isolation::Alone) || from == to);
+        let is_linked = isolation == self.isolated.get(to)
+            && (isolation != Some(&Isolation::Alone) || from == to);
         is_linked && self.partitioned.contains(from) == self.partitioned.contains(to)
     }
 
     /// Replaces the set of isolated machines; returns whether it has changed.
-    pub(crate) fn isolate(&mut self, isolated: BTreeMap<Arc<str>, Isolation>, now: SimTime) -> bool {
+    pub(crate) fn isolate(
+        &mut self,
+        isolated: BTreeMap<Arc<str>, Isolation>,
+        now: SimTime,
+    ) -> bool {
         if isolated == self.isolated {
             return false;
         }

@@ -36,14 +36,20 @@ impl Cluster {
             // A control plane node replies even though nothing listens on the port.
             PathEnd::Refused if self.control_plane.find_by_ip(to).is_some() => {
                 match self.control_plane.find_by_ip(to) {
-                    Some(control_plane) => (Arc::clone(&self.control_plane[control_plane].name), true),
+                    Some(control_plane) => {
+                        (Arc::clone(&self.control_plane[control_plane].name), true)
+                    }
                     None => return,
                 }
             }
-            PathEnd::NoRoute(_) => return self.send_result(origin, OutgoingResult::NoRoute, ARP_TIMEOUT),
+            PathEnd::NoRoute(_) => {
+                return self.send_result(origin, OutgoingResult::NoRoute, ARP_TIMEOUT);
+            }
             _ => return,
         };
-        let Some(delay) = self.transit_time(&path.routing_node, &target, PACKET_BYTES) else { return };
+        let Some(delay) = self.transit_time(&path.routing_node, &target, PACKET_BYTES) else {
+            return;
+        };
         // Every machine on the path counts as a router, unless it is the destination.
         let routers = match (*path.routing_node == *target, is_machine) {
             (true, _) => 0,

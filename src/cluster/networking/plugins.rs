@@ -1,4 +1,5 @@
-//! Network plugin installation: each plugin's DaemonSet Pod configures the plugin on its node when it starts.
+//! Network plugin installation: each plugin's DaemonSet Pod configures the plugin on its node when
+//! it starts.
 
 use std::sync::Arc;
 
@@ -43,7 +44,12 @@ pub(crate) fn objects(plugin: Plugin) -> Vec<Object> {
 
 impl Cluster {
     /// Reads the agent's configuration and installs the matching plugin.
-    pub(crate) fn on_plugin_started(&mut self, node_index: NodeIndex, container: ContainerId, cause: CauseId) {
+    pub(crate) fn on_plugin_started(
+        &mut self,
+        node_index: NodeIndex,
+        container: ContainerId,
+        cause: CauseId,
+    ) {
         let now = self.now;
         let machine = &mut self.nodes[node_index].machine;
         let component = machine.component_of(container).map(str::to_owned);
@@ -67,12 +73,24 @@ impl Cluster {
     }
 
     /// Removes, breaks or restores the plugin on a node.
-    pub(crate) fn apply_plugin_fault(&mut self, fault: &Fault, node_index: NodeIndex, cause: CauseId) {
-        let plugin = self.networking.fabric.plugin(&self.nodes[node_index].name).unwrap_or(Plugin::Flannel).model();
+    pub(crate) fn apply_plugin_fault(
+        &mut self,
+        fault: &Fault,
+        node_index: NodeIndex,
+        cause: CauseId,
+    ) {
+        let plugin = self
+            .networking
+            .fabric
+            .plugin(&self.nodes[node_index].name)
+            .unwrap_or(Plugin::Flannel)
+            .model();
         let healthy = NodeNetwork { plugin: plugin.name, ..NodeNetwork::default() };
         let network = match fault {
             Fault::LoseNetworkPlugin { .. } => NodeNetwork { is_missing: true, ..healthy },
-            Fault::BreakNetworkPlugin { .. } => NodeNetwork { error: Some(Arc::from(plugin.setup_error)), ..healthy },
+            Fault::BreakNetworkPlugin { .. } => {
+                NodeNetwork { error: Some(Arc::from(plugin.setup_error)), ..healthy }
+            }
             _ => healthy,
         };
         self.set_node_network(node_index, network, cause);
@@ -89,7 +107,11 @@ mod tests {
             let text = manifest(plugin);
             let documents = text.matches("\nkind: ").count();
             assert_eq!(objects(plugin).len(), documents, "{plugin:?}");
-            assert_eq!(Plugin::ALL.iter().filter(|other| manifest(**other) == text).count(), 1, "{plugin:?}");
+            assert_eq!(
+                Plugin::ALL.iter().filter(|other| manifest(**other) == text).count(),
+                1,
+                "{plugin:?}"
+            );
         }
     }
 }

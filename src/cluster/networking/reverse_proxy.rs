@@ -1,4 +1,5 @@
-//! HTTP reverse proxying at ingress controllers: direct responses, upstream requests, timeouts and retries.
+//! HTTP reverse proxying at ingress controllers: direct responses, upstream requests, timeouts and
+//! retries.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -53,11 +54,17 @@ impl Cluster {
         port: u16,
     ) -> Option<AddonIndex> {
         let machine = &self.nodes[node_index].machine;
-        let is_in_sandbox = |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
+        let is_in_sandbox =
+            |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
         // The health check has its own port and bypasses the routing rules.
-        let listens = |index| self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port));
-        let mut candidates =
-            self.networking.addons.balancers_on(node_index).filter(|(_, container)| is_in_sandbox(*container));
+        let listens = |index| {
+            self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
+        };
+        let mut candidates = self
+            .networking
+            .addons
+            .balancers_on(node_index)
+            .filter(|(_, container)| is_in_sandbox(*container));
         let found = candidates.find(|(index, _)| listens(*index) && self.is_addon_up(*index));
         found.map(|(index, _)| index).filter(|_| machine.listening_ports(sandbox).contains(&port))
     }
@@ -106,28 +113,41 @@ impl Cluster {
         }
     }
 
-    /// Forwards the request to the next endpoint, or responds with the last failure if no attempt is left.
+    /// Forwards the request to the next endpoint, or responds with the last failure if no attempt
+    /// is left.
     fn try_next_endpoint(&mut self, id: u64, failure: UpstreamError) {
         let Some(proxied) = self.networking.addons.in_flight.requests.get_mut(&id) else { return };
         if proxied.remaining.is_empty() || proxied.attempt == proxied.upstream.tries {
-            let Some(ProxiedRequest { addon_index, origin, request, upstream, last_endpoint, .. }) =
-                self.networking.addons.in_flight.requests.remove(&id)
+            let Some(ProxiedRequest {
+                addon_index, origin, request, upstream, last_endpoint, ..
+            }) = self.networking.addons.in_flight.requests.remove(&id)
             else {
                 return;
             };
-            let Some(response) =
-                self.networking.addons.balancer(addon_index).map(|balancer| balancer.error_response(failure))
+            let Some(response) = self
+                .networking
+                .addons
+                .balancer(addon_index)
+                .map(|balancer| balancer.error_response(failure))
             else {
                 return;
             };
-            return self.respond_downstream(addon_index, origin, &request, &upstream.name, last_endpoint, response);
+            return self.respond_downstream(
+                addon_index,
+                origin,
+                &request,
+                &upstream.name,
+                last_endpoint,
+                response,
+            );
         }
         let to = proxied.remaining.remove(0);
         (proxied.attempt, proxied.last_endpoint) = (proxied.attempt + 1, Some(to));
         (proxied.is_connected, proxied.awaits_response) = (false, false);
         let (cause, attempt, addon_index) = (proxied.cause, proxied.attempt, proxied.addon_index);
         let timeouts = [proxied.upstream.connect_timeout, proxied.upstream.read_timeout];
-        let path = proxied.upstream.path.clone().unwrap_or_else(|| Arc::clone(&proxied.request.path));
+        let path =
+            proxied.upstream.path.clone().unwrap_or_else(|| Arc::clone(&proxied.request.path));
         // The balancer terminates TLS.
         let mut request = HttpRequest { path, tls: None, ..proxied.request.clone() };
         proxied.upstream.request_headers.apply(&mut request.headers);
@@ -142,7 +162,13 @@ impl Cluster {
 
     /// Called twice per attempt: for the connect timeout, then for the read timeout.
     pub(crate) fn on_upstream_timeout(&mut self, id: u64, attempt: u32) {
-        let Some(proxied) = self.networking.addons.in_flight.requests.get_mut(&id).filter(|one| one.attempt == attempt)
+        let Some(proxied) = self
+            .networking
+            .addons
+            .in_flight
+            .requests
+            .get_mut(&id)
+            .filter(|one| one.attempt == attempt)
         else {
             return;
         };
@@ -150,12 +176,23 @@ impl Cluster {
             proxied.awaits_response = true;
             return;
         }
-        let failure = if proxied.awaits_response { UpstreamError::ReadTimeout } else { UpstreamError::ConnectTimeout };
+        let failure = if proxied.awaits_response {
+            UpstreamError::ReadTimeout
+        } else {
+            UpstreamError::ConnectTimeout
+        };
         self.try_next_endpoint(id, failure);
     }
 
     pub(crate) fn on_upstream_response(&mut self, id: u64, attempt: u32, result: OutgoingResult) {
-        if self.networking.addons.in_flight.requests.get(&id).is_none_or(|one| one.attempt != attempt) {
+        if self
+            .networking
+            .addons
+            .in_flight
+            .requests
+            .get(&id)
+            .is_none_or(|one| one.attempt != attempt)
+        {
             return;
         }
         let mut response = match result {
@@ -169,7 +206,14 @@ impl Cluster {
             return;
         };
         upstream.response_headers.apply(&mut response.headers);
-        self.respond_downstream(addon_index, origin, &request, &upstream.name, last_endpoint, response);
+        self.respond_downstream(
+            addon_index,
+            origin,
+            &request,
+            &upstream.name,
+            last_endpoint,
+            response,
+        );
     }
 
     /// Responds to the client and writes the access log.
@@ -190,9 +234,13 @@ impl Cluster {
         }
         let certificate = request.tls.as_deref().map(|host| balancer.certificate(host));
         let response = HttpResponse { certificate, ..response };
-        if let Some(line) =
-            balancer.access_log_line(&AccessLogEntry { at: now, request, response: &response, upstream, endpoint })
-        {
+        if let Some(line) = balancer.access_log_line(&AccessLogEntry {
+            at: now,
+            request,
+            response: &response,
+            upstream,
+            endpoint,
+        }) {
             self.nodes[node_index].machine.write_component_log(now, container, &line);
             self.schedule_machine_wake(node_index);
         }

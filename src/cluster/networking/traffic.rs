@@ -1,5 +1,6 @@
-//! Traffic between machines: DNS resolution, endpoint selection by kube-proxy, connection and response. The senders are [load
-//! clients](crate::networking::load_clients) and processes in containers.
+//! Traffic between machines: DNS resolution, endpoint selection by kube-proxy, connection and
+//! response. The senders are [load clients](crate::networking::load_clients) and processes in
+//! containers.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -7,8 +8,8 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimDuration};
 use podlab_etcd::RequestId;
 use podlab_machine::cri::{
-    Certificate, ConntrackTable, DnsOutcome, HttpRequest, Outgoing, OutgoingId, OutgoingResult, SandboxId,
-    SocketOutcome,
+    Certificate, ConntrackTable, DnsOutcome, HttpRequest, Outgoing, OutgoingId, OutgoingResult,
+    SandboxId, SocketOutcome,
 };
 use podlab_machine::data::etcd;
 use podlab_network::load::Connection;
@@ -95,9 +96,17 @@ impl Cluster {
         match outgoing {
             Outgoing::Dns { server, name, record, port } => {
                 let sender = Sender { port, ..sender };
-                let options = entry.machine.sandbox(sandbox).map(|sandbox| sandbox.config.dns.options.clone());
+                let options = entry
+                    .machine
+                    .sandbox(sandbox)
+                    .map(|sandbox| sandbox.config.dns.options.clone());
                 // If the query is dropped, the process waits for its own timeout.
-                if !self.conntrack_drops_query(&sender, server, &options.unwrap_or_default(), record) {
+                if !self.conntrack_drops_query(
+                    &sender,
+                    server,
+                    &options.unwrap_or_default(),
+                    record,
+                ) {
                     self.query_name_server(origin, &sender, server, &name, record);
                 }
             }
@@ -111,13 +120,23 @@ impl Cluster {
                     cause,
                 );
             }
-            Outgoing::Tcp { to } => {
-                self.open_connection(origin, &sender, self.behind_loopback(node_index, "TCP", to), None, cause)
-            }
+            Outgoing::Tcp { to } => self.open_connection(
+                origin,
+                &sender,
+                self.behind_loopback(node_index, "TCP", to),
+                None,
+                cause,
+            ),
             Outgoing::Conntrack => {
-                let is_host = entry.machine.sandbox(sandbox).is_some_and(|sandbox| sandbox.config.host_network);
-                let table =
-                    if is_host { self.conntrack_table(&Arc::clone(&entry.name)) } else { ConntrackTable::default() };
+                let is_host = entry
+                    .machine
+                    .sandbox(sandbox)
+                    .is_some_and(|sandbox| sandbox.config.host_network);
+                let table = if is_host {
+                    self.conntrack_table(&Arc::clone(&entry.name))
+                } else {
+                    ConntrackTable::default()
+                };
                 self.send_result(origin, OutgoingResult::Conntrack(table), SimDuration::ZERO);
             }
             Outgoing::Host(call) => self.on_host_call(origin, node_index, &call, cause),
@@ -136,20 +155,24 @@ impl Cluster {
         }
     }
 
-    /// Whether the client accepts the server's certificate. True if the connection failed before the handshake.
+    /// Whether the client accepts the server's certificate. True if the connection failed before
+    /// the handshake.
     fn is_tls_valid(&self, host: &str, result: &OutgoingResult) -> bool {
         match result {
-            OutgoingResult::Http(response) => response.certificate.as_ref().is_some_and(|certificate| {
-                let trusted = [Certificate::clone(certificate)];
-                certificate.verify_error(host, &trusted, self.now).is_none()
-            }),
+            OutgoingResult::Http(response) => {
+                response.certificate.as_ref().is_some_and(|certificate| {
+                    let trusted = [Certificate::clone(certificate)];
+                    certificate.verify_error(host, &trusted, self.now).is_none()
+                })
+            }
             // The peer accepted the connection but does not speak TLS.
             OutgoingResult::Connected => false,
             _ => true,
         }
     }
 
-    /// Opens a connection along its [path](crate::networking::connection_path) and sends the request, if any.
+    /// Opens a connection along its [path](crate::networking::connection_path) and sends the
+    /// request, if any.
     pub(crate) fn open_connection(
         &mut self,
         origin: Origin,
@@ -159,8 +182,12 @@ impl Cluster {
         cause: CauseId,
     ) {
         let mut random = self.networking.random.clone();
-        let path =
-            self.connection_path(request.as_ref().map_or("TCP", HttpRequest::transport), sender, to, &mut random);
+        let path = self.connection_path(
+            request.as_ref().map_or("TCP", HttpRequest::transport),
+            sender,
+            to,
+            &mut random,
+        );
         self.networking.random = random;
         let network_delay = SimDuration::from_micros(self.spec.delays.network);
         let network = &mut self.networking.services;
@@ -168,7 +195,8 @@ impl Cluster {
         if !path.routing_node.is_empty()
             && !network.conntrack.try_insert(&path.routing_node, entries, self.now, TCP_TIMEOUT)
         {
-            // The kernel logs `nf_conntrack: table full, dropping packet`; the sender is not notified.
+            // The kernel logs `nf_conntrack: table full, dropping packet`; the sender is not
+            // notified.
             return;
         }
         let mut lookup = SimDuration::ZERO;
@@ -179,15 +207,23 @@ impl Cluster {
         match path.end {
             PathEnd::Arrives(node_index, to) => {
                 let target = Arc::clone(&self.nodes[node_index].name);
-                let payload = request.as_ref().map_or(0, |request| message_size(&request.headers, request.body.len()));
-                let Some(delay) = self.transit_time(&path.routing_node, &target, payload) else { return };
+                let payload = request
+                    .as_ref()
+                    .map_or(0, |request| message_size(&request.headers, request.body.len()));
+                let Some(delay) = self.transit_time(&path.routing_node, &target, payload) else {
+                    return;
+                };
                 let delay = delay + lookup;
                 if let Origin::Load(load, number) = origin {
-                    self.networking.loads[load].connected(number, Connection { node_index: node_index.0, to });
+                    self.networking.loads[load]
+                        .connected(number, Connection { node_index: node_index.0, to });
                 }
                 let from = self.snat_address(path.route.as_ref(), &target);
-                let request =
-                    request.map(|request| HttpRequest { port: to.port(), from: from.or(request.from), ..request });
+                let request = request.map(|request| HttpRequest {
+                    port: to.port(),
+                    from: from.or(request.from),
+                    ..request
+                });
                 self.schedule_after(
                     delay,
                     Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })),
@@ -208,7 +244,11 @@ impl Cluster {
                     Some(request) => {
                         self.schedule_after(
                             delay,
-                            Signal::Hop(Box::new(Hop::EtcdRequest { origin, control_plane, body: request.body })),
+                            Signal::Hop(Box::new(Hop::EtcdRequest {
+                                origin,
+                                control_plane,
+                                body: request.body,
+                            })),
                         );
                     }
                     None => self.send_result(origin, OutgoingResult::Connected, delay * 2),
@@ -231,7 +271,12 @@ impl Cluster {
     }
 
     /// The time to carry `payload` bytes between two machines; `None` if they are dropped.
-    pub(crate) fn transit_time(&mut self, source: &str, target: &str, payload: u64) -> Option<SimDuration> {
+    pub(crate) fn transit_time(
+        &mut self,
+        source: &str,
+        target: &str,
+        payload: u64,
+    ) -> Option<SimDuration> {
         if !self.networking.fabric.fits_mtu(source, target, payload) {
             return None;
         }
@@ -244,14 +289,20 @@ impl Cluster {
             Hop::Arrive { origin, node_index, to, request, cause } => {
                 self.on_arrival(origin, node_index, to, request, cause)
             }
-            Hop::EtcdRequest { origin, control_plane, body } => self.on_etcd_call(origin, control_plane, &body),
+            Hop::EtcdRequest { origin, control_plane, body } => {
+                self.on_etcd_call(origin, control_plane, &body)
+            }
             Hop::Return { origin, result } => self.on_result(origin, result),
-            Hop::DnsResponse { origin, outcome, addon_index } => self.on_dns_response(origin, outcome, addon_index),
+            Hop::DnsResponse { origin, outcome, addon_index } => {
+                self.on_dns_response(origin, outcome, addon_index)
+            }
             Hop::Resolved { load, number, ip } => self.on_resolved(load, number, ip),
             Hop::Timeout { origin: Origin::Load(load, number) } => {
                 self.on_attempt_finished(load, number, None);
             }
-            Hop::Timeout { origin: Origin::Proxied(id, attempt) } => self.on_upstream_timeout(id, attempt),
+            Hop::Timeout { origin: Origin::Proxied(id, attempt) } => {
+                self.on_upstream_timeout(id, attempt)
+            }
             Hop::Timeout { .. } => {}
         }
     }
@@ -282,7 +333,10 @@ impl Cluster {
         let now = self.now;
         let entry = &mut self.nodes[node_index];
         // On a port without a certificate, a TLS client only gets a TCP connection.
-        let speaks_tls = entry.machine.sandbox(sandbox).is_some_and(|it| it.certificates.contains_key(&to.port()));
+        let speaks_tls = entry
+            .machine
+            .sandbox(sandbox)
+            .is_some_and(|it| it.certificates.contains_key(&to.port()));
         let socket = match request.filter(|request| request.tls.is_none() || speaks_tls) {
             Some(request) => entry.machine.http_request(now, sandbox, request, cause),
             None => entry.machine.tcp_connect(now, sandbox, to.port(), cause),
@@ -292,7 +346,12 @@ impl Cluster {
     }
 
     /// Returns the outcome of an inbound connection to its sender.
-    pub(crate) fn on_socket_done(&mut self, node_index: NodeIndex, origin: Origin, outcome: SocketOutcome) {
+    pub(crate) fn on_socket_done(
+        &mut self,
+        node_index: NodeIndex,
+        origin: Origin,
+        outcome: SocketOutcome,
+    ) {
         if let Origin::Forward { call, connection, port } = origin {
             return self.on_port_forward_done(call, connection, port, outcome);
         }
@@ -331,7 +390,12 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn send_result(&mut self, origin: Origin, result: OutgoingResult, delay: SimDuration) {
+    pub(crate) fn send_result(
+        &mut self,
+        origin: Origin,
+        result: OutgoingResult,
+        delay: SimDuration,
+    ) {
         self.schedule_after(delay, Signal::Hop(Box::new(Hop::Return { origin, result })));
     }
 
@@ -348,7 +412,9 @@ impl Cluster {
                 self.on_attempt_finished(load, number, Some(outcome));
             }
             Origin::Proxied(id, attempt) => self.on_upstream_response(id, attempt, result),
-            Origin::Webhook(server, request, number) => self.on_webhook_result(server, request, number, &result),
+            Origin::Webhook(server, request, number) => {
+                self.on_webhook_result(server, request, number, &result)
+            }
             // Port-forward connections never leave their node.
             Origin::Forward { .. } => {}
             Origin::Process(node_index, id) => {
@@ -362,12 +428,16 @@ impl Cluster {
 /// Whether the response has `Connection: close`.
 fn closes_connection(result: &OutgoingResult) -> bool {
     let OutgoingResult::Http(response) = result else { return false };
-    response.headers.iter().any(|(name, value)| name.eq_ignore_ascii_case("connection") && value == "close")
+    response
+        .headers
+        .iter()
+        .any(|(name, value)| name.eq_ignore_ascii_case("connection") && value == "close")
 }
 
 /// The approximate size of an HTTP message in bytes.
 fn message_size(headers: &[(String, String)], body: usize) -> u64 {
-    let header_bytes: usize = headers.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
+    let header_bytes: usize =
+        headers.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
     (header_bytes + body) as u64 + 64
 }
 

@@ -14,7 +14,8 @@ use crate::spec::{NodePool, parse_taint};
 /// Control plane nodes have 2 CPUs and 4 GiB, and are tainted against ordinary Pods.
 pub(crate) fn control_plane_pool() -> NodePool {
     let labels = [("node-role.kubernetes.io/control-plane", "")];
-    let allocatable = [("cpu", "2"), ("memory", "4Gi"), ("pods", "110"), ("ephemeral-storage", "40Gi")];
+    let allocatable =
+        [("cpu", "2"), ("memory", "4Gi"), ("pods", "110"), ("ephemeral-storage", "40Gi")];
     NodePool {
         name: "master".into(),
         count: 1,
@@ -39,7 +40,8 @@ pub(crate) fn worker_address(number: u32) -> IpAddr {
 }
 
 fn amount(pool: &NodePool, resource: &str, default: u64) -> u64 {
-    let quantity = pool.allocatable.get(resource).and_then(|amount| amount.parse::<Quantity>().ok());
+    let quantity =
+        pool.allocatable.get(resource).and_then(|amount| amount.parse::<Quantity>().ok());
     quantity.and_then(|quantity| u64::try_from(quantity.value()).ok()).unwrap_or(default)
 }
 

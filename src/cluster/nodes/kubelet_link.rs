@@ -1,5 +1,5 @@
-//! Connects each kubelet to its machine and to the API: messages, machine events, and proxied log, exec and port-forward
-//! streams.
+//! Connects each kubelet to its machine and to the API: messages, machine events, and proxied log,
+//! exec and port-forward streams.
 
 use std::sync::Arc;
 
@@ -26,7 +26,12 @@ pub struct StreamClient {
 }
 
 impl Cluster {
-    pub(crate) fn call_kubelet(&mut self, node_index: NodeIndex, cause: CauseId, incoming: Option<Incoming>) {
+    pub(crate) fn call_kubelet(
+        &mut self,
+        node_index: NodeIndex,
+        cause: CauseId,
+        incoming: Option<Incoming>,
+    ) {
         self.with_kubelet(node_index, cause, |kubelet, host, ctx| match incoming {
             Some(incoming) => kubelet.handle(incoming, host, ctx),
             None => kubelet.start(host, ctx),
@@ -103,7 +108,9 @@ impl Cluster {
         }
         let actor = &self.actors[self.nodes[index].actor];
         if actor.is_up && !for_kubelet.is_empty() {
-            self.with_kubelet(index, CauseId::NONE, |kubelet, host, ctx| kubelet.on_machine(for_kubelet, host, ctx));
+            self.with_kubelet(index, CauseId::NONE, |kubelet, host, ctx| {
+                kubelet.on_machine(for_kubelet, host, ctx)
+            });
         }
         if self.hosts.has_session_on(index) {
             self.notice_changed_files(index);
@@ -112,14 +119,20 @@ impl Cluster {
     }
 
     /// Consumes network events and returns those that the kubelet must see.
-    fn intercept_machine_event(&mut self, index: NodeIndex, event: MachineEvent) -> Option<MachineEvent> {
+    fn intercept_machine_event(
+        &mut self,
+        index: NodeIndex,
+        event: MachineEvent,
+    ) -> Option<MachineEvent> {
         match event.what {
             MachineEventKind::Outgoing { request, sandbox, what } => {
                 self.on_outgoing(index, sandbox, request, what, event.cause);
                 None
             }
             MachineEventKind::SocketDone { socket, ref outcome, .. } => {
-                let Some(origin) = self.nodes[index].sockets.remove(&socket) else { return Some(event) };
+                let Some(origin) = self.nodes[index].sockets.remove(&socket) else {
+                    return Some(event);
+                };
                 self.on_socket_done(index, origin, outcome.clone());
                 None
             }
@@ -157,19 +170,30 @@ impl Cluster {
         cause: CauseId,
         delay: SimDuration,
     ) {
-        let request = self.control_plane.open_requests.get(actor, call_id).and_then(|open| open.request.clone());
+        let request = self
+            .control_plane
+            .open_requests
+            .get(actor, call_id)
+            .and_then(|open| open.request.clone());
         let (Some(request), Some(index)) = (request, self.nodes.find(node)) else {
             return self.reject_stream(actor, call_id, &format!("no such host {node}"), delay);
         };
         let is_up = self.nodes[index].is_on && self.actors[self.nodes[index].actor].is_up;
         if !is_up || self.is_partitioned(node) {
-            // Source of the text: the API server's dialer, as kubectl shows it for a node that does not answer.
-            let text = format!("Get \"https://{node}:10250/\": dial tcp {node}:10250: connect: connection refused");
+            // Source of the text: the API server's dialer, as kubectl shows it for a node that does
+            // not answer.
+            let text = format!(
+                "Get \"https://{node}:10250/\": dial tcp {node}:10250: connect: connection refused"
+            );
             return self.reject_stream(actor, call_id, &text, delay);
         }
         let stream = StreamId::of(actor.0, call_id.0);
         self.nodes[index].streams.insert(stream, StreamClient { actor, call_id, is_open: false });
-        self.external.register_stream(actor, call_id, StreamTarget { node_index: index, stream, sandbox: None });
+        self.external.register_stream(
+            actor,
+            call_id,
+            StreamTarget { node_index: index, stream, sandbox: None },
+        );
         match self.start_stream(index, (actor, call_id), stream, &request, cause) {
             Ok(None) => {}
             Ok(Some(chunk)) => self.on_stream(index, stream, Ok(chunk)),
@@ -180,7 +204,8 @@ impl Cluster {
         }
     }
 
-    /// Starts a log, exec, attach or port-forward stream. Returns the first chunk if it is available immediately.
+    /// Starts a log, exec, attach or port-forward stream. Returns the first chunk if it is
+    /// available immediately.
     fn start_stream(
         &mut self,
         index: NodeIndex,
@@ -192,7 +217,12 @@ impl Cluster {
         match &request.body {
             Body::Exec(options) | Body::Attach(options) if request.options.dry_run => {
                 let entry = &self.nodes[index];
-                let checked = entry.kubelet.can_exec(&request.namespace, &request.name, options, &entry.machine);
+                let checked = entry.kubelet.can_exec(
+                    &request.namespace,
+                    &request.name,
+                    options,
+                    &entry.machine,
+                );
                 checked.map(|()| Some(StreamChunk { exit_code: Some(0), ..StreamChunk::default() }))
             }
             Body::Exec(options) => self
@@ -205,22 +235,33 @@ impl Cluster {
                     kubelet.attach(stream, &request.namespace, &request.name, options, host, ctx)
                 })
                 .map(|()| Some(StreamChunk::default())),
-            Body::PortForward => self.nodes[index].kubelet.forward(&request.namespace, &request.name).map(|sandbox| {
-                self.external.register_stream(
-                    actor,
-                    call_id,
-                    StreamTarget { node_index: index, stream, sandbox: Some(sandbox) },
-                );
-                Some(StreamChunk::default())
-            }),
+            Body::PortForward => self.nodes[index]
+                .kubelet
+                .forward(&request.namespace, &request.name)
+                .map(|sandbox| {
+                    self.external.register_stream(
+                        actor,
+                        call_id,
+                        StreamTarget { node_index: index, stream, sandbox: Some(sandbox) },
+                    );
+                    Some(StreamChunk::default())
+                }),
             Body::Log(options) if options.follow => self
                 .with_kubelet(index, cause, |kubelet, host, ctx| {
                     kubelet.follow(stream, &request.namespace, &request.name, options, host, ctx)
                 })
-                .map(|text| Some(StreamChunk { stdout: text.into_bytes().into(), ..StreamChunk::default() })),
+                .map(|text| {
+                    Some(StreamChunk { stdout: text.into_bytes().into(), ..StreamChunk::default() })
+                }),
             Body::Log(options) => {
                 let entry = &self.nodes[index];
-                let text = entry.kubelet.logs(&request.namespace, &request.name, options, &entry.machine, self.now);
+                let text = entry.kubelet.logs(
+                    &request.namespace,
+                    &request.name,
+                    options,
+                    &entry.machine,
+                    self.now,
+                );
                 text.map(|text| {
                     let stdout = text.into_bytes().into();
                     Some(StreamChunk { stdout, exit_code: Some(0), ..StreamChunk::default() })
@@ -238,9 +279,15 @@ impl Cluster {
     }
 
     /// Forwards a chunk of kubelet output to its client.
-    fn on_stream(&mut self, index: NodeIndex, stream: StreamId, chunk: Result<StreamChunk, String>) {
+    fn on_stream(
+        &mut self,
+        index: NodeIndex,
+        stream: StreamId,
+        chunk: Result<StreamChunk, String>,
+    ) {
         let Some(client) = self.nodes[index].streams.get(&stream).copied() else { return };
-        let delay = self.latency(&self.nodes[index].name, &self.actors[client.actor].identity.host) * 2;
+        let delay =
+            self.latency(&self.nodes[index].name, &self.actors[client.actor].identity.host) * 2;
         let chunk = match chunk {
             Ok(chunk) => chunk,
             Err(text) => {
@@ -259,7 +306,10 @@ impl Cluster {
             Incoming::Stream { ticket: client.call_id, chunk }
         } else {
             // A stream of a single chunk is sent as the response itself.
-            Incoming::Response { ticket: client.call_id, outcome: Ok(Payload::Stream(chunk).into()) }
+            Incoming::Response {
+                ticket: client.call_id,
+                outcome: Ok(Payload::Stream(chunk).into()),
+            }
         };
         self.deliver(client.actor, CauseId::NONE, incoming, delay);
     }

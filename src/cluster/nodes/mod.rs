@@ -38,22 +38,33 @@ impl Nodes {
     pub(crate) fn is_running(&self, index: NodeIndex, container: ContainerId) -> bool {
         let node = &self[index];
         node.is_on
-            && node.machine.container(container).is_some_and(|container| container.state == ContainerState::Running)
+            && node
+                .machine
+                .container(container)
+                .is_some_and(|container| container.state == ContainerState::Running)
     }
 
-    /// The sandbox with this IP. Among host-network sandboxes, prefers the one that listens on the port.
+    /// The sandbox with this IP. Among host-network sandboxes, prefers the one that listens on the
+    /// port.
     pub(crate) fn find_sandbox(&self, node_index: NodeIndex, to: SocketAddr) -> Option<SandboxId> {
         let machine = &self[node_index].machine;
-        let with_address = || machine.sandboxes().filter(|sandbox| sandbox.config.ip == Some(to.ip()));
-        let listening = with_address()
-            .find(|sandbox| sandbox.listens_externally(to.port()) || sandbox.udp_listeners.contains_key(&to.port()));
+        let with_address =
+            || machine.sandboxes().filter(|sandbox| sandbox.config.ip == Some(to.ip()));
+        let listening = with_address().find(|sandbox| {
+            sandbox.listens_externally(to.port()) || sandbox.udp_listeners.contains_key(&to.port())
+        });
         listening.or_else(|| with_address().next()).map(|sandbox| sandbox.id)
     }
 
     /// The node and sandbox of a running Pod.
-    pub(crate) fn running_sandbox(&self, namespace: &str, name: &str) -> Option<(&ClusterNode, &Sandbox)> {
+    pub(crate) fn running_sandbox(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> Option<(&ClusterNode, &Sandbox)> {
         self.iter().filter(|node| node.is_on).find_map(|node| {
-            let is_match = |one: &&Sandbox| *one.config.namespace == *namespace && *one.config.name == *name;
+            let is_match =
+                |one: &&Sandbox| *one.config.namespace == *namespace && *one.config.name == *name;
             let sandbox = node.machine.sandboxes().filter(|one| one.is_ready).find(is_match)?;
             Some((&**node, sandbox))
         })

@@ -38,7 +38,8 @@ impl ClusterNode {
         }
     }
 
-    /// If the user has put a file in the place of a directory, nothing is written, and the reader reports a missing file.
+    /// If the user has put a file in the place of a directory, nothing is written, and the reader
+    /// reports a missing file.
     pub(crate) fn write_file(&mut self, file: &str, text: &str, now: SimTime) {
         let mut content = File::new(text, 0o600);
         content.meta.modified = now;

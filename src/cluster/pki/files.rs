@@ -30,8 +30,11 @@ pub(crate) const CA: &Authority =
     &Authority { name: "ca", file: "/etc/kubernetes/pki/ca.crt", subject: "CN=kubernetes" };
 const ETCD_CA: &Authority =
     &Authority { name: "etcd-ca", file: "/etc/kubernetes/pki/etcd/ca.crt", subject: "CN=etcd-ca" };
-const FRONT_PROXY_CA: &Authority =
-    &Authority { name: "front-proxy-ca", file: "/etc/kubernetes/pki/front-proxy-ca.crt", subject: "CN=front-proxy-ca" };
+const FRONT_PROXY_CA: &Authority = &Authority {
+    name: "front-proxy-ca",
+    file: "/etc/kubernetes/pki/front-proxy-ca.crt",
+    subject: "CN=front-proxy-ca",
+};
 pub(crate) const AUTHORITIES: [&Authority; 3] = [CA, ETCD_CA, FRONT_PROXY_CA];
 
 /// A certificate that `kubeadm certs` manages.
@@ -138,8 +141,10 @@ impl ClusterNode {
     pub(crate) fn install_control_plane_certificates(&mut self, now: SimTime) {
         let from = unix_seconds(now);
         for authority in AUTHORITIES {
-            let certificate =
-                Certificate { valid: (from, from + 10 * YEAR), ..authority.issue(authority.subject, from) };
+            let certificate = Certificate {
+                valid: (from, from + 10 * YEAR),
+                ..authority.issue(authority.subject, from)
+            };
             self.write_certificate(authority.file, &certificate, now);
         }
         LEAVES.iter().for_each(|leaf| self.issue_certificate(leaf, now));
@@ -156,9 +161,11 @@ impl ClusterNode {
     }
 
     pub(crate) fn issue_certificate(&mut self, leaf: &Leaf, now: SimTime) {
-        let mut certificate = leaf.authority.issue(&leaf.subject.replace("$HOST", &self.name), unix_seconds(now));
+        let mut certificate =
+            leaf.authority.issue(&leaf.subject.replace("$HOST", &self.name), unix_seconds(now));
         if leaf.file == SERVING {
-            certificate.names = CERTIFICATE_NAMES.into_iter().chain([&*self.name]).map(str::to_owned).collect();
+            certificate.names =
+                CERTIFICATE_NAMES.into_iter().chain([&*self.name]).map(str::to_owned).collect();
         }
         self.write_certificate(leaf.file, &certificate, now);
     }
@@ -170,11 +177,20 @@ impl ClusterNode {
     /// A rotated certificate takes the place of the one in `kubelet.conf`.
     pub(crate) fn kubelet_certificate(&self) -> Option<Certificate> {
         let embedded = parse(&self.read_file(KUBELET_CONF)?);
-        self.read_certificate(KUBELET_CURRENT).into_iter().chain(embedded).max_by_key(|certificate| certificate.valid.1)
+        self.read_certificate(KUBELET_CURRENT)
+            .into_iter()
+            .chain(embedded)
+            .max_by_key(|certificate| certificate.valid.1)
     }
 
-    pub(super) fn write_certificate(&mut self, file: &str, certificate: &Certificate, now: SimTime) {
-        let text = if file.ends_with(".conf") { embed(certificate) } else { x509::to_pem(certificate) };
+    pub(super) fn write_certificate(
+        &mut self,
+        file: &str,
+        certificate: &Certificate,
+        now: SimTime,
+    ) {
+        let text =
+            if file.ends_with(".conf") { embed(certificate) } else { x509::to_pem(certificate) };
         self.write_file(file, &text, now);
     }
 }

@@ -1,9 +1,11 @@
-//! The cluster's own certificates: which ones the running processes have loaded, and what happens when they expire.
+//! The cluster's own certificates: which ones the running processes have loaded, and what happens
+//! when they expire.
 //!
-//! An API server rereads its serving certificate when the file changes. Clients read their kubeconfig only when they start.
+//! An API server rereads its serving certificate when the file changes. Clients read their
+//! kubeconfig only when they start.
 //!
-//! **Not modelled.** Keys and signatures; the expiry of the authorities and of the certificates used towards etcd, kubelets and
-//! aggregated APIs; the CertificateSigningRequest of a rotation.
+//! **Not modelled.** Keys and signatures; the expiry of the authorities and of the certificates
+//! used towards etcd, kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
 pub(crate) mod files;
 pub(crate) mod x509;
@@ -23,9 +25,11 @@ use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::state::Cluster;
 
 const DAY: i64 = 86_400;
-/// kubeadm's `certificateValidityPeriod`, and the controller manager's `--cluster-signing-duration`.
+/// kubeadm's `certificateValidityPeriod`, and the controller manager's
+/// `--cluster-signing-duration`.
 const YEAR: i64 = 365 * DAY;
-/// What is left of a certificate when the kubelet rotates it. Upstream picks from 10 % to 30 % of its lifetime.
+/// What is left of a certificate when the kubelet rotates it. Upstream picks from 10 % to 30 % of
+/// its lifetime.
 const ROTATION_MARGIN: i64 = YEAR / 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,7 +55,11 @@ pub(crate) fn unix_seconds(at: SimTime) -> i64 {
 
 impl Pki {
     pub(crate) fn new(now: SimTime) -> Self {
-        Self { initial: unix_seconds(now) + YEAR, reloaded: BTreeMap::new(), logged: BTreeMap::new() }
+        Self {
+            initial: unix_seconds(now) + YEAR,
+            reloaded: BTreeMap::new(),
+            logged: BTreeMap::new(),
+        }
     }
 
     fn expiry(&self, holder: Holder) -> i64 {
@@ -79,7 +87,11 @@ impl Cluster {
     }
 
     /// The error of a request for which the server or the client has no valid certificate.
-    pub(crate) fn reject_certificates(&mut self, id: ActorId, server: ControlPlaneIndex) -> Option<Status> {
+    pub(crate) fn reject_certificates(
+        &mut self,
+        id: ActorId,
+        server: ControlPlaneIndex,
+    ) -> Option<Status> {
         let client = match self.actors[id].role {
             // These are part of the API server, or make their own TLS connection.
             Role::Bootstrap | Role::ApiServices | Role::External => return None,
@@ -94,7 +106,9 @@ impl Cluster {
         };
         let status = match self.serving_error(server) {
             Some(error) => Status::no_connection(error),
-            None => client.filter(|client| self.has_expired(*client)).map(|_| Status::unauthorized())?,
+            None => {
+                client.filter(|client| self.has_expired(*client)).map(|_| Status::unauthorized())?
+            }
         };
         self.actors[id].server = None;
         if self.pki.logged.insert(id, status.code) != Some(status.code) {
@@ -112,12 +126,16 @@ impl Cluster {
 
     fn log_rejection(&mut self, id: ActorId, error: &str) {
         let (component, host) = match self.actors[id].role {
-            Role::Kubelet(node) => return self.log_kubelet(node, &format!("\"Failed to update lease\" err={error:?}")),
+            Role::Kubelet(node) => {
+                return self
+                    .log_kubelet(node, &format!("\"Failed to update lease\" err={error:?}"));
+            }
             Role::Scheduler(host) => (ComponentName::KubeScheduler, host),
             Role::ControllerManager(host) => (ComponentName::KubeControllerManager, host),
             _ => return,
         };
-        let (time, name) = (time::timestamp(self.now).strftime("%m%d %H:%M:%S"), component.as_str());
+        let (time, name) =
+            (time::timestamp(self.now).strftime("%m%d %H:%M:%S"), component.as_str());
         self.log_process(
             component,
             host,
@@ -130,7 +148,9 @@ impl Cluster {
         let node = self.node(&self.actors[id].identity.host)?;
         Some(match self.actors[id].role {
             Role::Kubelet(_) => (ComponentName::Kubelet, node.kubelet_certificate()),
-            Role::Scheduler(_) => (ComponentName::KubeScheduler, node.read_certificate(files::SCHEDULER_CONF)),
+            Role::Scheduler(_) => {
+                (ComponentName::KubeScheduler, node.read_certificate(files::SCHEDULER_CONF))
+            }
             Role::ControllerManager(_) => {
                 (ComponentName::KubeControllerManager, node.read_certificate(files::MANAGER_CONF))
             }
@@ -144,9 +164,12 @@ impl Cluster {
         self.pki.load(Holder::Client(id), certificate.as_ref());
         self.pki.logged.remove(&id);
         if let Some(Certificate { subject, .. }) = &certificate {
-            let values = |key: &'static str| subject.split(", ").filter_map(move |part| part.strip_prefix(key));
+            let values = |key: &'static str| {
+                subject.split(", ").filter_map(move |part| part.strip_prefix(key))
+            };
             let groups: Vec<&str> = values("O=").chain([User::AUTHENTICATED]).collect();
-            self.actors[id].identity.user = Arc::new(User::new(values("CN=").next().unwrap_or_default(), &groups));
+            self.actors[id].identity.user =
+                Arc::new(User::new(values("CN=").next().unwrap_or_default(), &groups));
         }
     }
 
@@ -158,13 +181,17 @@ impl Cluster {
         }
     }
 
-    /// A kubelet asks with its old certificate, so that and an API server's must still be valid. `in_the_past` makes up for the
-    /// rotations of skipped time.
+    /// A kubelet asks with its old certificate, so that and an API server's must still be valid.
+    /// `in_the_past` makes up for the rotations of skipped time.
     fn rotate_if_due(&mut self, node: NodeIndex, in_the_past: bool) {
         let (holder, now) = (Holder::Client(self.nodes[node].actor), unix_seconds(self.now));
         while self.pki.expiry(holder) - ROTATION_MARGIN <= now && self.rotates_certificate(node) {
             let at = if in_the_past { self.pki.expiry(holder) - ROTATION_MARGIN } else { now };
-            let has_server = self.control_plane.nodes.indices().any(|server| self.pki.serving_expiry(server) >= at);
+            let has_server = self
+                .control_plane
+                .nodes
+                .indices()
+                .any(|server| self.pki.serving_expiry(server) >= at);
             if !has_server || self.pki.expiry(holder) < at {
                 return;
             }
@@ -186,11 +213,17 @@ impl Cluster {
             self.actors[id].is_up && !self.has_expired(Holder::Client(id))
         };
         let rotating: Vec<NodeIndex> = self.nodes.indices().filter(can_rotate).collect();
-        self.pki.reloaded.values_mut().chain([&mut self.pki.initial]).for_each(|expiry| *expiry -= age);
+        self.pki
+            .reloaded
+            .values_mut()
+            .chain([&mut self.pki.initial])
+            .for_each(|expiry| *expiry -= age);
         self.pki.logged.clear();
         for node in self.nodes.indices() {
-            let managed =
-                files::LEAVES.iter().map(|leaf| leaf.file).chain(files::AUTHORITIES.map(|authority| authority.file));
+            let managed = files::LEAVES
+                .iter()
+                .map(|leaf| leaf.file)
+                .chain(files::AUTHORITIES.map(|authority| authority.file));
             for file in managed.chain([files::KUBELET_CONF, files::KUBELET_CURRENT]) {
                 if let Some(old) = self.nodes[node].read_certificate(file) {
                     self.nodes[node].write_certificate(
@@ -207,15 +240,21 @@ impl Cluster {
     }
 
     pub(crate) fn certificate_problems(&self) -> Vec<ControlPlaneProblem> {
-        let servers =
-            self.control_plane.nodes.iter_enumerated().filter(|(server, _)| self.has_expired(Holder::Server(*server)));
+        let servers = self
+            .control_plane
+            .nodes
+            .iter_enumerated()
+            .filter(|(server, _)| self.has_expired(Holder::Server(*server)));
         let servers = servers.map(|(_, host)| ControlPlaneProblem::ExpiredCertificate {
             component: ComponentName::KubeApiserver,
             node: Arc::clone(&host.name),
             is_renewed: false,
         });
-        let clients =
-            self.actors.iter().filter(|actor| self.has_expired(Holder::Client(actor.id))).filter_map(|actor| {
+        let clients = self
+            .actors
+            .iter()
+            .filter(|actor| self.has_expired(Holder::Client(actor.id)))
+            .filter_map(|actor| {
                 let (component, on_disk) = self.certificate_on_disk(actor.id)?;
                 let is_renewed = on_disk.is_some_and(|it| it.valid.1 >= unix_seconds(self.now));
                 Some(ControlPlaneProblem::ExpiredCertificate {
@@ -225,7 +264,9 @@ impl Cluster {
                 })
             });
         servers
-            .chain(self.has_expired(Holder::Kubectl).then_some(ControlPlaneProblem::ExpiredKubeconfig))
+            .chain(
+                self.has_expired(Holder::Kubectl).then_some(ControlPlaneProblem::ExpiredKubeconfig),
+            )
             .chain(clients)
             .collect()
     }

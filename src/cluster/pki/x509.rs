@@ -1,4 +1,5 @@
-//! Writes a certificate as X.509 (RFC 5280). Key and signature are zeros: podlab compares only names and dates.
+//! Writes a certificate as X.509 (RFC 5280). Key and signature are zeros: podlab compares only
+//! names and dates.
 
 use std::net::Ipv4Addr;
 
@@ -62,7 +63,13 @@ fn name(text: &str) -> Vec<u8> {
         let oid = if key == "CN" { COMMON_NAME } else { ORGANIZATION };
         element(SET, &sequence(&[element(OID, &oid), element(UTF8_STRING, value.as_bytes())]))
     };
-    sequence(&text.split(", ").filter_map(|part| part.split_once('=')).map(attribute).collect::<Vec<_>>())
+    sequence(
+        &text
+            .split(", ")
+            .filter_map(|part| part.split_once('='))
+            .map(attribute)
+            .collect::<Vec<_>>(),
+    )
 }
 
 pub(crate) fn timestamp(seconds: i64) -> Timestamp {

@@ -17,7 +17,13 @@ use crate::state::Cluster;
 
 impl Networking {
     /// Traces the interfaces, tunnel and MTU between two machines.
-    fn trace_links(&self, client: &TraceClient<'_>, last_hop: &str, target: &Arc<str>, trace: &mut Trace) {
+    fn trace_links(
+        &self,
+        client: &TraceClient<'_>,
+        last_hop: &str,
+        target: &Arc<str>,
+        trace: &mut Trace,
+    ) {
         let source = client.node();
         let is_pod = client.sandbox.is_some_and(|sandbox| !sandbox.config.host_network);
         if source == &**target {
@@ -38,10 +44,17 @@ impl Networking {
         } else {
             format!(", wrapped in {} ({})", model.encapsulation, model.tunnel)
         };
-        let interfaces = if is_pod { format!(": {}", model.interfaces(true)) } else { String::new() };
-        trace.add_hop("link", target, format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title));
-        let (largest, path_mtu) =
-            (model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin)), self.fabric.path_mtu(source, target));
+        let interfaces =
+            if is_pod { format!(": {}", model.interfaces(true)) } else { String::new() };
+        trace.add_hop(
+            "link",
+            target,
+            format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title),
+        );
+        let (largest, path_mtu) = (
+            model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin)),
+            self.fabric.path_mtu(source, target),
+        );
         if largest > path_mtu {
             let message = format!(
                 "packets of {largest} bytes will be sent, the wire carries {path_mtu}: whatever is large vanishes, whatever is small passes"
@@ -63,35 +76,51 @@ impl Cluster {
         let target = &self.nodes[node_index];
         self.networking.trace_links(client, last_hop, &target.name, trace);
         self.trace_policies(to.ip(), trace);
-        let Some(sandbox) = target.machine.sandboxes().find(|sandbox| sandbox.config.ip == Some(to.ip())) else {
+        let Some(sandbox) =
+            target.machine.sandboxes().find(|sandbox| sandbox.config.ip == Some(to.ip()))
+        else {
             let message = format!("{} belongs to no Pod any more", to.ip());
             return trace.fail_at("bridge", &target.name, message, "No route to host");
         };
         let pod = format!("pod/{}", sandbox.config.name);
         trace.add_waypoint(&target.name, &pod, false);
         if !sandbox.is_ready {
-            return trace.fail_at("bridge", &target.name, format!("the network of {pod} is gone"), "timeout");
+            return trace.fail_at(
+                "bridge",
+                &target.name,
+                format!("the network of {pod} is gone"),
+                "timeout",
+            );
         }
         let ports = target.machine.listening_ports(sandbox.id);
         if ports.contains(&to.port()) {
             trace.add_hop("socket", &pod, format!("a process listens on {}", to.port()));
             if let Some(request) = &client.request
-                && let Some(addon_index) = self.balancer_listening_on(node_index, sandbox.id, to.port())
+                && let Some(addon_index) =
+                    self.balancer_listening_on(node_index, sandbox.id, to.port())
             {
-                return self.trace_balancer(addon_index, HttpRequest { port: to.port(), ..request.clone() }, trace);
+                return self.trace_balancer(
+                    addon_index,
+                    HttpRequest { port: to.port(), ..request.clone() },
+                    trace,
+                );
             }
             trace.arrives = true;
             trace.end = format!("arrives at {pod}, port {}", to.port());
             return;
         }
         if sandbox.loopback_ports.contains(&to.port()) {
-            let message = format!("the process on {} listens on 127.0.0.1, to its own Pod only", to.port());
+            let message =
+                format!("the process on {} listens on 127.0.0.1, to its own Pod only", to.port());
             return trace.fail_at("socket", &pod, message, "Connection refused");
         }
         let inner = sandbox.loopback_ports.iter().map(|port| format!("127.0.0.1:{port}"));
         let others = ports.iter().map(u16::to_string).chain(inner).collect::<Vec<_>>().join(", ");
-        let others =
-            if others.is_empty() { "no port is open at all".to_owned() } else { format!("only {others} is open") };
+        let others = if others.is_empty() {
+            "no port is open at all".to_owned()
+        } else {
+            format!("only {others} is open")
+        };
         let message = format!("nobody listens on {}; {others}", to.port());
         trace.fail_at("socket", &pod, message, "Connection refused");
     }
@@ -102,10 +131,16 @@ impl Cluster {
         let (node_index, container) = self.networking.addons.location(addon_index);
         let machine = &self.nodes[node_index].machine;
         let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
-        let label = sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
+        let label =
+            sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
         match balancer.route(&request, self.networking.addons.request_count(addon_index)) {
             RoutingDecision::Respond { response, reason, .. } if response.status >= 400 => {
-                trace.fail_at(balancer.hop_name(), &label, reason, &format!("HTTP {}", response.status));
+                trace.fail_at(
+                    balancer.hop_name(),
+                    &label,
+                    reason,
+                    &format!("HTTP {}", response.status),
+                );
             }
             RoutingDecision::Respond { response, reason, .. } => {
                 trace.end = format!("answered by {label} with {}: {reason}", response.status);
@@ -114,9 +149,21 @@ impl Cluster {
             }
             RoutingDecision::Forward(upstream) => {
                 let Some(to) = upstream.endpoints.first().copied() else { return };
-                let asks = upstream.path.as_ref().map_or_else(String::new, |path| format!(", asked for {path}"));
-                trace.add_hop(balancer.hop_name(), &label, format!("{}: {to}{asks}", upstream.reason));
-                let client = TraceClient { label, sender: self.addon_sender(addon_index), sandbox, request: None };
+                let asks = upstream
+                    .path
+                    .as_ref()
+                    .map_or_else(String::new, |path| format!(", asked for {path}"));
+                trace.add_hop(
+                    balancer.hop_name(),
+                    &label,
+                    format!("{}: {to}{asks}", upstream.reason),
+                );
+                let client = TraceClient {
+                    label,
+                    sender: self.addon_sender(addon_index),
+                    sandbox,
+                    request: None,
+                };
                 self.trace_path("TCP", &client, to, trace);
             }
         }
@@ -134,9 +181,11 @@ impl Cluster {
         let text = ip.to_string();
         let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip() == Some(&text)) else { return };
         let selects = |policy: &Arc<NetworkPolicy>| {
-            let selector = policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
+            let selector =
+                policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
             policy.metadata.namespace() == pod.metadata.namespace()
-                && Selector::from_typed(Some(&selector)).is_ok_and(|one| one.matches(pod.metadata.label_map()))
+                && Selector::from_typed(Some(&selector))
+                    .is_ok_and(|one| one.matches(pod.metadata.label_map()))
         };
         let names: Vec<String> = self
             .all::<NetworkPolicy>()
@@ -145,8 +194,10 @@ impl Cluster {
             .map(|policy| policy.metadata.name().to_owned())
             .collect();
         if !names.is_empty() {
-            let message =
-                format!("NetworkPolicy {} selects it, but this network plugin enforces none", names.join(", "));
+            let message = format!(
+                "NetworkPolicy {} selects it, but this network plugin enforces none",
+                names.join(", ")
+            );
             trace.add_hop("policy", &format!("pod/{}", pod.metadata.name()), message);
         }
     }

@@ -19,30 +19,44 @@ impl Cluster {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let path = self.connection_path(protocol, &client.sender, to, &mut self.networking.random.clone());
+        let path =
+            self.connection_path(protocol, &client.sender, to, &mut self.networking.random.clone());
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }
         let table = &self.networking.services.conntrack;
         let count = table.count(&path.routing_node, self.now);
         if count >= table.max() {
-            let message = format!("nf_conntrack: table full ({count} of {}), dropping packet", table.max());
+            let message =
+                format!("nf_conntrack: table full ({count} of {}), dropping packet", table.max());
             return trace.fail_at("conntrack", &path.routing_node, message, "timeout");
         }
-        let source = if path.routing_node.is_empty() { client.location() } else { &*path.routing_node };
+        let source =
+            if path.routing_node.is_empty() { client.location() } else { &*path.routing_node };
         match &path.end {
-            PathEnd::PoweredOff(node) | PathEnd::Partitioned(_, node) | PathEnd::OtherSegment(_, node) => {
+            PathEnd::PoweredOff(node)
+            | PathEnd::Partitioned(_, node)
+            | PathEnd::OtherSegment(_, node) => {
                 trace.add_waypoint(node, &format!("node/{node}"), false);
             }
-            PathEnd::ApiServer(control_plane) => {
-                trace.add_waypoint(&self.control_plane[*control_plane].name, "kube-apiserver", false)
+            PathEnd::ApiServer(control_plane) => trace.add_waypoint(
+                &self.control_plane[*control_plane].name,
+                "kube-apiserver",
+                false,
+            ),
+            PathEnd::Etcd(control_plane) => {
+                trace.add_waypoint(&self.control_plane[*control_plane].name, "etcd", false)
             }
-            PathEnd::Etcd(control_plane) => trace.add_waypoint(&self.control_plane[*control_plane].name, "etcd", false),
             _ => {}
         }
         match path.end {
             PathEnd::Refused if trace.end.is_empty() => {
-                trace.fail_at("socket", source, format!("nobody listens on {}", to.port()), "Connection refused");
+                trace.fail_at(
+                    "socket",
+                    source,
+                    format!("nobody listens on {}", to.port()),
+                    "Connection refused",
+                );
             }
             PathEnd::Refused | PathEnd::Dropped => {}
             PathEnd::NoRoute(ip) => {
@@ -53,18 +67,31 @@ impl Cluster {
                 let message = format!("nobody outside the cluster knows a way to {ip}");
                 trace.fail_at("route", &client.label, message, "timeout");
             }
-            PathEnd::PoweredOff(node) => trace.fail_at("link", &node, "the machine has no power".into(), "timeout"),
+            PathEnd::PoweredOff(node) => {
+                trace.fail_at("link", &node, "the machine has no power".into(), "timeout")
+            }
             PathEnd::Partitioned(from, target) => {
                 let from = if from.is_empty() { "outside" } else { &*from };
-                trace.fail_at("link", from, format!("the network between {from} and {target} is cut"), "timeout");
+                trace.fail_at(
+                    "link",
+                    from,
+                    format!("the network between {from} and {target} is cut"),
+                    "timeout",
+                );
             }
             PathEnd::OtherSegment(from, target) => {
-                let plugin = self.networking.fabric.plugin(&from).map_or("", |plugin| plugin.model().title);
-                let message = format!("{plugin} sets a route to {target}, which is in another network segment");
+                let plugin =
+                    self.networking.fabric.plugin(&from).map_or("", |plugin| plugin.model().title);
+                let message = format!(
+                    "{plugin} sets a route to {target}, which is in another network segment"
+                );
                 trace.fail_at("link", &from, message, "timeout");
             }
             PathEnd::Denied(denial) => {
-                let place = format!("pod/{}", denial.pod.split_once('/').map_or(&*denial.pod, |(_, name)| name));
+                let place = format!(
+                    "pod/{}",
+                    denial.pod.split_once('/').map_or(&*denial.pod, |(_, name)| name)
+                );
                 trace.fail_at("policy", &place, denial.to_string(), "timeout");
             }
             PathEnd::ApiServer(control_plane) => {
@@ -81,14 +108,18 @@ impl Cluster {
                 trace.arrives = true;
                 trace.end = format!("arrives at etcd on {name}, port {}", to.port());
             }
-            PathEnd::Arrives(node_index, chosen) => self.trace_arrival(client, source, node_index, chosen, trace),
+            PathEnd::Arrives(node_index, chosen) => {
+                self.trace_arrival(client, source, node_index, chosen, trace)
+            }
         }
     }
 
     fn trace_rule(&self, route: &Route, routing_node: &str, to: SocketAddr, trace: &mut Trace) {
         let name = |service: &(Arc<str>, Arc<str>)| format!("{}/{}", service.0, service.1);
         match route {
-            Route::Direct(_) => trace.add_hop("proxy", routing_node, format!("{to} is no address of a Service")),
+            Route::Direct(_) => {
+                trace.add_hop("proxy", routing_node, format!("{to} is no address of a Service"))
+            }
             Route::Chosen(choice) => {
                 let summary = self.endpoint_summary(&choice.service, routing_node);
                 let (service, chosen, pod) = (name(&choice.service), choice.to, &choice.pod);
@@ -97,23 +128,37 @@ impl Cluster {
                     routing_node,
                     format!("{to} is Service {service}{summary}: {chosen} (pod/{pod})"),
                 );
-                trace.add_hop("rule", routing_node, chain::path(self.networking.services.proxy().mode, choice));
+                trace.add_hop(
+                    "rule",
+                    routing_node,
+                    chain::path(self.networking.services.proxy().mode, choice),
+                );
             }
             Route::Blocked { service, reason: why, is_refused } => {
                 let service_name = service.as_ref().map(name).unwrap_or_default();
-                let summary =
-                    service.as_ref().map(|service| self.endpoint_summary(service, routing_node)).unwrap_or_default();
+                let summary = service
+                    .as_ref()
+                    .map(|service| self.endpoint_summary(service, routing_node))
+                    .unwrap_or_default();
                 let message = match why {
                     BlockReason::NoEndpoints => format!("{to} is Service {service_name}{summary}"),
                     BlockReason::NoLocalEndpoints => {
-                        format!("Service {service_name} has no endpoint on this node and its policy is Local")
+                        format!(
+                            "Service {service_name} has no endpoint on this node and its policy is Local"
+                        )
                     }
                     BlockReason::NotAllowed => {
-                        format!("Service {service_name} has loadBalancerSourceRanges that do not name the sender")
+                        format!(
+                            "Service {service_name} has loadBalancerSourceRanges that do not name the sender"
+                        )
                     }
-                    BlockReason::NoSuchPort => format!("Service {service_name} has no port {}", to.port()),
+                    BlockReason::NoSuchPort => {
+                        format!("Service {service_name} has no port {}", to.port())
+                    }
                     BlockReason::NoRule => {
-                        format!("this node has no rule for {to}: the packet leaves, and nobody takes it")
+                        format!(
+                            "this node has no rule for {to}: the packet leaves, and nobody takes it"
+                        )
                     }
                 };
                 trace.fail_at(

@@ -105,7 +105,8 @@ mod tests {
 
     #[test]
     fn parses_urls_and_host_port_pairs() {
-        let read = |text| Target::parse(text).map(|one| (one.host, one.port, one.path, one.is_secure));
+        let read =
+            |text| Target::parse(text).map(|one| (one.host, one.port, one.path, one.is_secure));
         assert_eq!(read("http://web.shop/cart"), Some(("web.shop", 80, "/cart", false)));
         assert_eq!(read("db:5432"), Some(("db", 5432, "/", false)));
         assert_eq!(read("https://api"), Some(("api", 443, "/", true)));

@@ -3,7 +3,9 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, HttpRequest, RecordType, resolved_address};
+use podlab_machine::cri::{
+    DnsData, DnsOutcome, DnsRecord, HttpRequest, RecordType, resolved_address,
+};
 use podlab_machine::kernel::Sandbox;
 use podlab_network::{CLUSTER_DNS, QueryResult};
 
@@ -49,7 +51,8 @@ impl Cluster {
         let headers = vec![("Host".to_owned(), host.to_owned())];
         let tls = is_secure.then(|| host.into());
         let client = self.trace_client(source)?;
-        let request = HttpRequest { headers, tls, from: client.sender.ip, ..HttpRequest::get(port, path) };
+        let request =
+            HttpRequest { headers, tls, from: client.sender.ip, ..HttpRequest::get(port, path) };
         let client = TraceClient { request: Some(request), ..client };
         let mut trace = Trace::default();
         trace.add_waypoint(client.node(), &client.label, false);
@@ -69,23 +72,42 @@ impl Cluster {
                     request: None,
                 }),
                 Some(_) => Err(format!("node \"{name}\" is switched off and sends nothing")),
-                None => Err(format!("no node \"{name}\" with a kubelet; `kubectl get nodes` lists them")),
+                None => Err(format!(
+                    "no node \"{name}\" with a kubelet; `kubectl get nodes` lists them"
+                )),
             },
-            Source::Outside => {
-                Ok(TraceClient { label: "outside".into(), sender: Sender::external(), sandbox: None, request: None })
-            }
+            Source::Outside => Ok(TraceClient {
+                label: "outside".into(),
+                sender: Sender::external(),
+                sandbox: None,
+                request: None,
+            }),
             Source::Pod(namespace, name) => {
                 let (node, sandbox) = self.nodes.running_sandbox(namespace, name).ok_or_else(|| {
                     format!("no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them")
                 })?;
-                let sender = Sender { node: Some(Arc::clone(&node.name)), ip: sandbox.config.ip, port: None };
-                Ok(TraceClient { label: format!("pod/{name}"), sender, sandbox: Some(sandbox), request: None })
+                let sender = Sender {
+                    node: Some(Arc::clone(&node.name)),
+                    ip: sandbox.config.ip,
+                    port: None,
+                };
+                Ok(TraceClient {
+                    label: format!("pod/{name}"),
+                    sender,
+                    sandbox: Some(sandbox),
+                    request: None,
+                })
             }
         }
     }
 
     /// Traces every name of the search list until one resolves.
-    fn trace_resolution(&self, client: &TraceClient<'_>, host: &str, trace: &mut Trace) -> Option<IpAddr> {
+    fn trace_resolution(
+        &self,
+        client: &TraceClient<'_>,
+        host: &str,
+        trace: &mut Trace,
+    ) -> Option<IpAddr> {
         const SYMPTOM: &str = "curl: Could not resolve host";
         if let Ok(ip) = host.parse() {
             return Some(ip);
@@ -93,10 +115,15 @@ impl Cluster {
         let dns = client.sandbox.map(|sandbox| &sandbox.config.dns);
         let Some((dns, server)) = dns.and_then(|dns| Some((dns, *dns.nameservers.first()?))) else {
             if let Some(ip) = self.resolve_external(host) {
-                trace.add_hop("resolver", &client.label, format!("{host} -> {ip} (a name server outside)"));
+                trace.add_hop(
+                    "resolver",
+                    &client.label,
+                    format!("{host} -> {ip} (a name server outside)"),
+                );
                 return Some(ip);
             }
-            let message = format!("{host}: this resolver does not ask the cluster's DNS at {CLUSTER_DNS}");
+            let message =
+                format!("{host}: this resolver does not ask the cluster's DNS at {CLUSTER_DNS}");
             trace.fail_at("resolver", &client.label, message, SYMPTOM);
             return None;
         };
@@ -104,7 +131,12 @@ impl Cluster {
             && let Some(denial) = self.networking.dns_denial(host, client.sender.ip)
         {
             let message = format!("the DNS is not asked: {denial}");
-            trace.fail_at("policy", &client.label, message, "timeout; curl: Could not resolve host");
+            trace.fail_at(
+                "policy",
+                &client.label,
+                message,
+                "timeout; curl: Could not resolve host",
+            );
             return None;
         }
         for name in dns.search_names(host) {
@@ -131,7 +163,12 @@ impl Cluster {
                 return Some(ip);
             }
         }
-        trace.fail_at("resolver", &client.label, format!("{host}: no name that was tried has an address"), SYMPTOM);
+        trace.fail_at(
+            "resolver",
+            &client.label,
+            format!("{host}: no name that was tried has an address"),
+            SYMPTOM,
+        );
         None
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Models `pkg/controller/cronjob/cronjob_controllerv2.go`.
 //!
-//! Reading order: [`times`] (when it is due), [`job`] (what it makes), [`history`] (what is kept), then this file.
+//! Reading order: [`times`] (when it is due), [`job`] (what it makes), [`history`] (what is kept),
+//! then this file.
 
 pub mod history;
 pub mod job;
@@ -13,8 +14,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Propagation, Reason,
-    Recorder, Subresource, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
+    Propagation, Reason, Recorder, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::{CronJob, CronJobStatus, Job};
@@ -72,19 +73,31 @@ impl Controller for CronJobController {
             enqueue.add(object.key());
             return;
         }
-        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::CronJob.name()) else { return };
+        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::CronJob.name())
+        else {
+            return;
+        };
         let cron = caches.get::<CronJob>(object.namespace(), &owner.name);
         if cron.is_some_and(|cron| cron.metadata.uid() == owner.uid) {
             enqueue.add(ObjectKey::new(Kind::CronJob, object.namespace(), owner.name.as_str()));
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(cron) = caches.get::<CronJob>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(cron) = caches.get::<CronJob>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         if cron.metadata.is_terminating() {
             return Plan::none();
         }
-        let jobs: Vec<Arc<Job>> = caches.controlled_by::<Job>(cron.metadata.uid()).cloned().collect();
+        let jobs: Vec<Arc<Job>> =
+            caches.controlled_by::<Job>(cron.metadata.uid()).cloned().collect();
         let status = cron.status.clone().unwrap_or_default();
         let mut sync = Sync {
             cron: Arc::clone(cron),
@@ -96,11 +109,13 @@ impl Controller for CronJobController {
             requeue_after: None,
             status_written: false,
         };
-        // An active Job that the cached status does not list may have just been created by this controller, so the
-        // status is read from the API server. Source: `syncCronJob`, `GetCronJob`.
+        // An active Job that the cached status does not list may have just been created by this
+        // controller, so the status is read from the API server. Source: `syncCronJob`,
+        // `GetCronJob`.
         sync.is_refreshing = sync.jobs.iter().any(|job| !is_finished(job) && !sync.is_active(job));
         let plan = if sync.is_refreshing {
-            let request = ctx.request(Verb::Get, Kind::CronJob, &key.namespace).named(key.name.clone());
+            let request =
+                ctx.request(Verb::Get, Kind::CronJob, &key.namespace).named(key.name.clone());
             Plan::none().stage(vec![Call { request, tag: GET }])
         } else {
             sync.work(recorder, ctx)
@@ -140,7 +155,9 @@ impl Controller for CronJobController {
                 sync.status.last_schedule_time = sync.due.map(time::time);
                 Verdict::Continue
             }
-            (CREATE, Err(status)) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => {
+            (CREATE, Err(status))
+                if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) =>
+            {
                 Verdict::Continue
             }
             (CREATE, Err(status)) => {
@@ -158,7 +175,13 @@ impl Controller for CronJobController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         if std::mem::take(&mut sync.is_refreshing) {
             return sync.work(recorder, ctx);
@@ -186,15 +209,27 @@ impl Sync {
         Object::from(Arc::clone(&self.cron))
     }
 
-    fn event(&self, kind: EventType, reason: &str, text: impl AsRef<str>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+    fn event(
+        &self,
+        kind: EventType,
+        reason: &str,
+        text: impl AsRef<str>,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) {
         recorder.event(ctx, &self.object(), kind, reason, text);
     }
 
     fn is_active(&self, job: &Job) -> bool {
-        self.status.active.iter().flatten().any(|one| one.uid.as_deref() == Some(job.metadata.uid()))
+        self.status
+            .active
+            .iter()
+            .flatten()
+            .any(|one| one.uid.as_deref() == Some(job.metadata.uid()))
     }
 
-    /// Updates the status, deletes old Jobs and creates the next one. The CronJob is up to date here.
+    /// Updates the status, deletes old Jobs and creates the next one. The CronJob is up to date
+    /// here.
     fn work(&mut self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         let jobs = std::mem::take(&mut self.jobs);
         self.sync_active(&jobs, recorder, ctx);
@@ -203,32 +238,40 @@ impl Sync {
         self.schedule(plan, &jobs, recorder, ctx)
     }
 
-    /// Removes finished and missing Jobs from the list of active ones, and reports unexpected ones. Source:
-    /// `syncCronJob`.
+    /// Removes finished and missing Jobs from the list of active ones, and reports unexpected ones.
+    /// Source: `syncCronJob`.
     fn sync_active(&mut self, jobs: &[Arc<Job>], recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         for job in jobs {
             let active = self.status.active.get_or_insert_default();
-            let known = active.iter().position(|one| one.uid.as_deref() == Some(job.metadata.uid()));
+            let known =
+                active.iter().position(|one| one.uid.as_deref() == Some(job.metadata.uid()));
             match (known, is_finished(job)) {
                 (None, false) => {
                     let name = job.metadata.name();
-                    let text = format!("Saw a job that the controller did not create or forgot: {name}");
+                    let text =
+                        format!("Saw a job that the controller did not create or forgot: {name}");
                     self.event(EventType::Warning, "UnexpectedJob", text, recorder, ctx);
                 }
                 (Some(index), true) => {
                     active.remove(index);
-                    let how = if holding(job, "Complete").is_some() { "Complete" } else { "Failed" };
-                    let text = format!("Saw completed job: {}, condition: {how}", job.metadata.name());
+                    let how =
+                        if holding(job, "Complete").is_some() { "Complete" } else { "Failed" };
+                    let text =
+                        format!("Saw completed job: {}, condition: {how}", job.metadata.name());
                     self.event(EventType::Normal, "SawCompletedJob", text, recorder, ctx);
                 }
                 _ => {}
             }
             self.record_success(job);
         }
-        let is_listed = |gone: &ObjectReference| self.status.active.iter().flatten().any(|one| one.uid == gone.uid);
-        let missing: Vec<_> = std::mem::take(&mut self.missing).into_iter().filter(is_listed).collect();
+        let is_listed = |gone: &ObjectReference| {
+            self.status.active.iter().flatten().any(|one| one.uid == gone.uid)
+        };
+        let missing: Vec<_> =
+            std::mem::take(&mut self.missing).into_iter().filter(is_listed).collect();
         for gone in missing {
-            let text = format!("Active job went missing: {}", gone.name.clone().unwrap_or_default());
+            let text =
+                format!("Active job went missing: {}", gone.name.clone().unwrap_or_default());
             self.event(EventType::Normal, "MissingJob", text, recorder, ctx);
             self.status.active.get_or_insert_default().retain(|one| one.uid != gone.uid);
         }
@@ -236,13 +279,22 @@ impl Sync {
     }
 
     fn record_success(&mut self, job: &Job) {
-        let Some(ended) = job.status.as_ref().and_then(|status| status.completion_time.clone()) else { return };
+        let Some(ended) = job.status.as_ref().and_then(|status| status.completion_time.clone())
+        else {
+            return;
+        };
         if self.status.last_successful_time.as_ref().is_none_or(|last| last.0 < ended.0) {
             self.status.last_successful_time = Some(ended);
         }
     }
 
-    fn schedule(&mut self, plan: Plan, jobs: &[Arc<Job>], recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn schedule(
+        &mut self,
+        plan: Plan,
+        jobs: &[Arc<Job>],
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let cron = Arc::clone(&self.cron);
         let spec = &cron.spec;
         if spec.suspend == Some(true) {
@@ -263,8 +315,11 @@ impl Sync {
             }
         };
         let schedule = ZonedSchedule { schedule: &schedule, zone };
-        self.requeue_after = times::next(&schedule, ctx.now).map(|next| next.since(ctx.now) + NEXT_SCHEDULE_DELTA);
-        let deadline = spec.starting_deadline_seconds.map(|seconds| SimDuration::from_secs(seconds.unsigned_abs()));
+        self.requeue_after =
+            times::next(&schedule, ctx.now).map(|next| next.since(ctx.now) + NEXT_SCHEDULE_DELTA);
+        let deadline = spec
+            .starting_deadline_seconds
+            .map(|seconds| SimDuration::from_secs(seconds.unsigned_abs()));
         let earliest = times::earliest(&cron, &self.status, deadline, ctx.now);
         let missed = times::missed(&schedule, earliest, ctx.now);
         let Some(due) = missed.last().copied() else { return plan };
@@ -291,14 +346,19 @@ impl Sync {
             }
             Some("Replace") if is_busy => {
                 let active = self.status.active.take().unwrap_or_default();
-                let is_active =
-                    |job: &&Arc<Job>| active.iter().any(|one| one.uid.as_deref() == Some(job.metadata.uid()));
-                plan = plan.stage(jobs.iter().filter(is_active).map(|job| delete(job, ctx)).collect());
+                let is_active = |job: &&Arc<Job>| {
+                    active.iter().any(|one| one.uid.as_deref() == Some(job.metadata.uid()))
+                };
+                plan =
+                    plan.stage(jobs.iter().filter(is_active).map(|job| delete(job, ctx)).collect());
             }
             _ => {}
         }
         self.due = Some(due);
-        plan.stage(vec![Call { request: ctx.request_with(Verb::Create, job::job(&cron, due)), tag: CREATE }])
+        plan.stage(vec![Call {
+            request: ctx.request_with(Verb::Create, job::job(&cron, due)),
+            tag: CREATE,
+        }])
     }
 }
 
@@ -312,7 +372,9 @@ fn missing(status: &CronJobStatus, namespace: &str, caches: &Caches) -> Vec<Obje
 }
 
 fn delete(job: &Arc<Job>, ctx: &Ctx<'_>) -> Call {
-    let options = DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
-    let request = ctx.request(Verb::Delete, Kind::Job, job.metadata.namespace()).named(job.metadata.name());
+    let options =
+        DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
+    let request =
+        ctx.request(Verb::Delete, Kind::Job, job.metadata.namespace()).named(job.metadata.name());
     Call { request: request.body(Body::Delete(options)), tag: DELETE }
 }

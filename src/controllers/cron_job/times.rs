@@ -8,7 +8,8 @@ use podlab_model::cron::Schedule;
 use podlab_model::time::TimeZone;
 use podlab_model::{Meta, time};
 
-/// How far ahead the next time is searched; `30 2 31 2 *` never comes. Source: the parser gives up after five years.
+/// How far ahead the next time is searched; `30 2 31 2 *` never comes. Source: the parser gives up
+/// after five years.
 const DAYS_MAX: u64 = 5 * 366;
 const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
@@ -29,8 +30,8 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
     while at < end {
         let (minute, hour, day, month, weekday) = fields(at, &schedule.zone);
         if !schedule.schedule.has_day(day, month, weekday) {
-            // Goes on to the next midnight. Days with a change of the clock are an hour longer or shorter, so the
-            // last hours are single steps.
+            // Goes on to the next midnight. Days with a change of the clock are an hour longer or
+            // shorter, so the last hours are single steps.
             let rest = DAY - u64::from(hour * 60 + minute) * MINUTE;
             at += if rest > 3 * HOUR { rest - 2 * HOUR } else { HOUR - u64::from(minute) * MINUTE };
             continue;
@@ -43,7 +44,8 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
     None
 }
 
-/// The scheduled times after `earliest` and up to `now`, oldest first. Only the newest ones are kept.
+/// The scheduled times after `earliest` and up to `now`, oldest first. Only the newest ones are
+/// kept.
 #[must_use]
 pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> Vec<SimTime> {
     // More than 100 are reported as too many, so a few more than that are enough.
@@ -62,10 +64,16 @@ pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> 
 
 /// The time from which missed start times are counted.
 #[must_use]
-pub fn earliest(cron: &CronJob, status: &CronJobStatus, deadline: Option<SimDuration>, now: SimTime) -> SimTime {
+pub fn earliest(
+    cron: &CronJob,
+    status: &CronJobStatus,
+    deadline: Option<SimDuration>,
+    now: SimTime,
+) -> SimTime {
     let last = status.last_schedule_time.as_ref().map(|at| time::sim_time(at.0));
     let begin = last.unwrap_or_else(|| cron.metadata.created_at());
-    let reach = deadline.map(|deadline| SimTime::from_micros(now.as_micros().saturating_sub(deadline.as_micros())));
+    let reach = deadline
+        .map(|deadline| SimTime::from_micros(now.as_micros().saturating_sub(deadline.as_micros())));
     reach.map_or(begin, |reach| begin.max(reach))
 }
 
@@ -79,7 +87,13 @@ fn fields(at: u64, zone: &TimeZone) -> (u32, u32, u32, u32, u32) {
     let schedule = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
     let number = |value: i8| u32::try_from(value).unwrap_or(0);
     let weekday = number(schedule.weekday().to_sunday_zero_offset());
-    (number(schedule.minute()), number(schedule.hour()), number(schedule.day()), number(schedule.month()), weekday)
+    (
+        number(schedule.minute()),
+        number(schedule.hour()),
+        number(schedule.day()),
+        number(schedule.month()),
+        weekday,
+    )
 }
 
 #[cfg(test)]
@@ -110,7 +124,8 @@ mod tests {
     fn a_schedule_uses_its_time_zone() {
         assert_eq!(in_zone("0 3 * * *", "Asia/Taipei", 0), "2026-01-05T19:00:00Z");
         assert_eq!(in_zone("0 9 * * 1", "America/New_York", 0), "2026-01-05T14:00:00Z");
-        // Daylight saving time changes the hour in UTC. A run at 02:30 is skipped in the night that has no such time.
+        // Daylight saving time changes the hour in UTC. A run at 02:30 is skipped in the night that
+        // has no such time.
         let spring = 24 * 62;
         assert_eq!(in_zone("0 9 * * *", "America/New_York", spring + 48), "2026-03-10T13:00:00Z");
         assert_eq!(in_zone("30 2 8 3 *", "America/New_York", spring), "2027-03-08T07:30:00Z");

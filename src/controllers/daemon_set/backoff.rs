@@ -1,6 +1,8 @@
-//! The back-off before a failed Pod of a DaemonSet is replaced. It doubles with each failure on a node.
+//! The back-off before a failed Pod of a DaemonSet is replaced. It doubles with each failure on a
+//! node.
 //!
-//! Models `failedPodsBackoff` of `pkg/controller/daemon/daemon_controller.go` and `client-go/util/flowcontrol/backoff.go`.
+//! Models `failedPodsBackoff` of `pkg/controller/daemon/daemon_controller.go` and
+//! `client-go/util/flowcontrol/backoff.go`.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +19,8 @@ pub type BackoffKey = (String, i64, String);
 pub struct FailedPodsBackoff(BTreeMap<BackoffKey, (SimDuration, SimTime)>);
 
 impl FailedPodsBackoff {
-    /// How long a failed Pod must stay. `None` when it may be deleted now; then the next one has a longer back-off.
+    /// How long a failed Pod must stay. `None` when it may be deleted now; then the next one has a
+    /// longer back-off.
     pub fn wait(&mut self, key: BackoffKey, now: SimTime) -> Option<SimDuration> {
         let known = self.0.get(&key).copied();
         // An entry expires after twice the longest back-off.
@@ -38,7 +41,8 @@ mod tests {
     #[test]
     fn each_failure_doubles_the_wait() {
         let mut failed = FailedPodsBackoff::default();
-        let mut at = |seconds| failed.wait(("u".into(), 1, "n".into()), SimTime::from_secs(seconds));
+        let mut at =
+            |seconds| failed.wait(("u".into(), 1, "n".into()), SimTime::from_secs(seconds));
         assert_eq!([at(0), at(0)], [None, Some(INITIAL)]);
         assert_eq!([at(1), at(2)], [None, Some(INITIAL * 2)]);
         assert_eq!(at(3), None);

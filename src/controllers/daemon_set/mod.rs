@@ -1,10 +1,10 @@
 //! The DaemonSet controller: runs one Pod on every matching node.
 //!
-//! Models `pkg/controller/daemon/daemon_controller.go`. The default scheduler binds the Pods: each is made for one node by a node
-//! affinity on its name.
+//! Models `pkg/controller/daemon/daemon_controller.go`. The default scheduler binds the Pods: each
+//! is made for one node by a node affinity on its name.
 //!
-//! Reading order: [`node`] (which nodes are meant), [`pods`] (what a Pod of the set is), [`state`] (what is done next), [`backoff`], [`status`], then
-//! this file.
+//! Reading order: [`node`] (which nodes are meant), [`pods`] (what a Pod of the set is), [`state`]
+//! (what is done next), [`backoff`], [`status`], then this file.
 
 pub mod backoff;
 pub mod node;
@@ -18,7 +18,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
+    Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::apps::{ControllerRevision, DaemonSet, DaemonSetStatus};
@@ -95,7 +96,9 @@ impl Controller for DaemonSetController {
             Kind::Node => {
                 self.states.values_mut().for_each(|state| state.observe_node(object.name()));
                 if let Some(node) = Node::of(object).filter(|_| node::is_relevant(delta)) {
-                    for set in caches.all::<DaemonSet>().filter(|set| node::affects(set, node, caches)) {
+                    for set in
+                        caches.all::<DaemonSet>().filter(|set| node::affects(set, node, caches))
+                    {
                         enqueue.add(Object::from(Arc::clone(set)).key());
                     }
                 }
@@ -104,9 +107,19 @@ impl Controller for DaemonSetController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(set) = caches.get::<DaemonSet>(&key.namespace, &key.name) else { return Plan::none() };
-        let Some(spec) = set.spec.as_ref().filter(|_| !set.metadata.is_terminating()) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(set) = caches.get::<DaemonSet>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
+        let Some(spec) = set.spec.as_ref().filter(|_| !set.metadata.is_terminating()) else {
+            return Plan::none();
+        };
         let object = Object::from(Arc::clone(set));
         if spec.selector == LabelSelector::default() {
             let text = "This daemon set is selecting all pods. A non-empty selector is required.";
@@ -114,17 +127,26 @@ impl Controller for DaemonSetController {
             return Plan::none();
         }
         let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
-        let (history, revisions) = History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
+        let (history, revisions) =
+            History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
-        let template_revision = history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
+        let template_revision =
+            history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
         let hash = template_revision.name().rsplit('-').next().unwrap_or_default();
         let orphans = || self.orphans.in_namespace::<Pod>(&key.namespace, caches);
-        let known =
-            self.states.remove(key).filter(|_| !orphans().any(|pod| selector.matches(pod.metadata.label_map())));
+        let known = self
+            .states
+            .remove(key)
+            .filter(|_| !orphans().any(|pod| selector.matches(pod.metadata.label_map())));
         let known = known.and_then(|state| state.refreshed(set, hash, &selector, caches, ctx.now));
         let daemons = match known {
             Some(_) => ClaimedObjects::default(),
-            None => claim_objects(&set.metadata, &selector, caches.controlled_by(set.metadata.uid()), orphans()),
+            None => claim_objects(
+                &set.metadata,
+                &selector,
+                caches.controlled_by(set.metadata.uid()),
+                orphans(),
+            ),
         };
         let check = daemons.owner_check(Kind::DaemonSet, &set.metadata, ctx);
         let check = check.or_else(|| revisions.owner_check(Kind::DaemonSet, &set.metadata, ctx));
@@ -136,27 +158,38 @@ impl Controller for DaemonSetController {
             .stage(patches.into_iter().map(tagged(ADOPT)).collect());
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
-            set.status.get_or_insert_default().collision_count = Some(collisions.unwrap_or(0).saturating_add(1));
+            set.status.get_or_insert_default().collision_count =
+                Some(collisions.unwrap_or(0).saturating_add(1));
             return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
         }
         if let Some(request) = template_revision.request(ctx) {
             // The watch event of the new revision triggers the next sync.
             return plan.stage(vec![Call { request, tag: REVISION }]);
         }
-        let state = known.unwrap_or_else(|| DaemonSetState::new(set, hash, &daemons.claimed, caches, ctx.now));
+        let state = known
+            .unwrap_or_else(|| DaemonSetState::new(set, hash, &daemons.claimed, caches, ctx.now));
         let (pods, status) = (PodControl::of(object), Some(status::status(set, &state)));
         let mut sync = Sync { set: Arc::clone(set), status, pods, retry_after: state.next_check() };
         let mut plan = plan;
         if self.expectations.satisfied(key, ctx.now) {
-            plan = sync.manage(&state, plan, &mut self.expectations, &mut self.failed_pods, recorder, ctx);
+            plan = sync.manage(
+                &state,
+                plan,
+                &mut self.expectations,
+                &mut self.failed_pods,
+                recorder,
+                ctx,
+            );
         }
         let limit = usize::try_from(spec.revision_history_limit.unwrap_or(10)).unwrap_or(0);
         let prune = |one: &Arc<ControllerRevision>| {
             let request = ctx.deletion(Kind::ControllerRevision, &one.metadata);
             Call { request, tag: PRUNE }
         };
-        let is_live =
-            |name: &str| name == template_revision.name() || state.uses(name.rsplit('-').next().unwrap_or_default());
+        let is_live = |name: &str| {
+            name == template_revision.name()
+                || state.uses(name.rsplit('-').next().unwrap_or_default())
+        };
         plan = plan.stage(history.surplus(limit, is_live).iter().map(prune).collect());
         if daemons.adopt.is_empty() && daemons.release.is_empty() {
             self.states.insert(key.clone(), state);
@@ -180,15 +213,29 @@ impl Controller for DaemonSetController {
             CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
             ADOPT => patch_verdict(outcome),
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
-            DELETE => sync.pods.on_deleted(&call.request.name, outcome, &mut self.expectations, recorder, ctx),
+            DELETE => sync.pods.on_deleted(
+                &call.request.name,
+                outcome,
+                &mut self.expectations,
+                recorder,
+                ctx,
+            ),
             _ => Verdict::from_outcome(outcome, Verdict::Continue),
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
-        if let Some(wanted) = sync.status.take().filter(|wanted| sync.set.status.as_ref() != Some(wanted)) {
+        if let Some(wanted) =
+            sync.status.take().filter(|wanted| sync.set.status.as_ref() != Some(wanted))
+        {
             let mut set = (*sync.set).clone();
             set.status = Some(wanted);
             return Plan::call(ctx.request_with(Verb::Update, set).part(Subresource::Status));
@@ -207,15 +254,22 @@ impl DaemonSetController {
     /// A Pod or ControllerRevision has changed.
     fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
-        let orphans = if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
+        let orphans =
+            if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
         orphans.observe(delta);
         for pod in delta.old.iter().chain(&delta.new).filter_map(Pod::of) {
             self.states.values_mut().for_each(|state| state.observe_pod(pod));
         }
         if !delta.is_removal() {
-            enqueue_adopters::<DaemonSet>(object, |set| Some(&set.spec.as_ref()?.selector), caches, enqueue);
+            enqueue_adopters::<DaemonSet>(
+                object,
+                |set| Some(&set.spec.as_ref()?.selector),
+                caches,
+                enqueue,
+            );
         }
-        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::DaemonSet.name()) else {
+        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::DaemonSet.name())
+        else {
             return;
         };
         let key = ObjectKey::new(Kind::DaemonSet, object.namespace(), owner.name.as_str());
@@ -232,7 +286,10 @@ impl DaemonSetController {
             let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
             if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
                 // One more second, since timestamps are cut to whole ones.
-                enqueue.add_after(key.clone(), SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1));
+                enqueue.add_after(
+                    key.clone(),
+                    SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1),
+                );
             }
         }
         enqueue.add(key);
@@ -259,13 +316,15 @@ impl Sync {
                 continue;
             }
             let name = Object::from(Arc::clone(&pod)).key().namespaced_name();
-            let text = format!("Found failed daemon pod {name} on node {node}, will try to kill it");
+            let text =
+                format!("Found failed daemon pod {name} on node {node}, will try to kill it");
             recorder.event(ctx, &owner, EventType::Warning, "FailedDaemonPod", text);
             steps.delete.push(pod);
         }
         for (pod, node) in std::mem::take(&mut steps.succeeded) {
             let name = Object::from(Arc::clone(&pod)).key().namespaced_name();
-            let text = format!("Found succeeded daemon pod {name} on node {node}, will try to delete it");
+            let text =
+                format!("Found succeeded daemon pod {name} on node {node}, will try to delete it");
             recorder.event(ctx, &owner, EventType::Normal, "SucceededDaemonPod", text);
             steps.delete.push(pod);
         }

@@ -25,7 +25,10 @@ pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
     let Some(spec) = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()) else {
         return NodeFit::ShouldNotRun;
     };
-    let is_named = spec.node_name.as_deref().is_none_or(|name| name.is_empty() || name == node.metadata.name());
+    let is_named = spec
+        .node_name
+        .as_deref()
+        .is_none_or(|name| name.is_empty() || name == node.metadata.name());
     if !is_named || !is_selected(spec, node) {
         return NodeFit::ShouldNotRun;
     }
@@ -33,7 +36,8 @@ pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
         return NodeFit::ShouldRun;
     }
     let tolerations = pods::tolerations(spec);
-    match (tolerates(&tolerations, node, "NoExecute"), tolerates(&tolerations, node, "NoSchedule")) {
+    match (tolerates(&tolerations, node, "NoExecute"), tolerates(&tolerations, node, "NoSchedule"))
+    {
         (true, true) => NodeFit::ShouldRun,
         (true, false) => NodeFit::ShouldContinueRunning,
         (false, _) => NodeFit::ShouldNotRun,
@@ -42,21 +46,28 @@ pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
 
 fn is_selected(spec: &PodSpec, node: &Node) -> bool {
     let labels = node.metadata.label_map();
-    let selected = spec.node_selector.iter().flatten().all(|(key, value)| labels.get(key) == Some(value));
+    let selected =
+        spec.node_selector.iter().flatten().all(|(key, value)| labels.get(key) == Some(value));
     let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
-    let required = affinity.and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
+    let required = affinity
+        .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
     selected
-        && required.is_none_or(|terms| NodeTerms::new(&terms.node_selector_terms).matches(node.metadata.name(), labels))
+        && required.is_none_or(|terms| {
+            NodeTerms::new(&terms.node_selector_terms).matches(node.metadata.name(), labels)
+        })
 }
 
 fn tolerates(tolerations: &[Toleration], node: &Node, effect: &str) -> bool {
-    let mut taints =
-        node.spec.iter().flat_map(|spec| spec.taints.iter().flatten()).filter(|taint| taint.effect == effect);
+    let mut taints = node
+        .spec
+        .iter()
+        .flat_map(|spec| spec.taints.iter().flatten())
+        .filter(|taint| taint.effect == effect);
     taints.all(|taint| toleration::is_tolerated(tolerations, taint))
 }
 
-/// Whether a change of a node can change where Pods should run. When a node is deleted, the deletions of its Pods
-/// trigger the sync. Source: `shouldIgnoreNodeUpdate`.
+/// Whether a change of a node can change where Pods should run. When a node is deleted, the
+/// deletions of its Pods trigger the sync. Source: `shouldIgnoreNodeUpdate`.
 #[must_use]
 pub fn is_relevant(delta: &Delta) -> bool {
     let node = |side: &Option<Object>| side.as_ref().and_then(Node::of).cloned();
@@ -65,8 +76,8 @@ pub fn is_relevant(delta: &Delta) -> bool {
     old.is_none_or(|old| old.metadata.labels != new.metadata.labels || taints(&old) != taints(&new))
 }
 
-/// Whether `set` must be synced after a change of `node`. A new NoSchedule taint is not enough: the status counts a
-/// Pod that may stay until the next sync. Source: `syncNodeUpdate`.
+/// Whether `set` must be synced after a change of `node`. A new NoSchedule taint is not enough: the
+/// status counts a Pod that may stay until the next sync. Source: `syncNodeUpdate`.
 #[must_use]
 pub fn affects(set: &DaemonSet, node: &Node, caches: &Caches) -> bool {
     let is_there = caches

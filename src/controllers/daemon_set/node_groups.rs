@@ -1,5 +1,5 @@
-//! The nodes of a DaemonSet, grouped by the state of their Pods. A sync reads the sizes of the groups and the few nodes that
-//! need something, instead of every node.
+//! The nodes of a DaemonSet, grouped by the state of their Pods. A sync reads the sizes of the
+//! groups and the few nodes that need something, instead of every node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

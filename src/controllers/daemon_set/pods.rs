@@ -5,7 +5,9 @@
 use crate::controller_history::REVISION_LABEL;
 use crate::pod_template::PodTemplate;
 use podlab_model::apps::DaemonSet;
-use podlab_model::core::{Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Toleration};
+use podlab_model::core::{
+    Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Toleration,
+};
 use podlab_model::{Kind, Meta, Pod};
 
 /// Source: `extensions.DaemonSetTemplateGenerationKey`, `apps.DeprecatedTemplateGeneration`.
@@ -58,7 +60,8 @@ pub fn pod(set: &DaemonSet, node: &str, hash: &str) -> Pod {
     pod
 }
 
-/// Replaces the required node affinity by the name of the node. Source: `ReplaceDaemonSetPodNodeNameNodeAffinity`.
+/// Replaces the required node affinity by the name of the node. Source:
+/// `ReplaceDaemonSetPodNodeNameNodeAffinity`.
 fn set_node_affinity(spec: &mut PodSpec, node: &str) {
     let name = NodeSelectorRequirement {
         key: "metadata.name".into(),
@@ -67,9 +70,11 @@ fn set_node_affinity(spec: &mut PodSpec, node: &str) {
     };
     let affinity: &mut Affinity = spec.affinity.get_or_insert_default();
     let nodes: &mut NodeAffinity = affinity.node_affinity.get_or_insert_default();
-    let required = nodes.required_during_scheduling_ignored_during_execution.get_or_insert_default();
+    let required =
+        nodes.required_during_scheduling_ignored_during_execution.get_or_insert_default();
     // As in the original, this replaces all terms: they were already used to choose the node.
-    required.node_selector_terms = vec![NodeSelectorTerm { match_fields: Some(vec![name]), match_expressions: None }];
+    required.node_selector_terms =
+        vec![NodeSelectorTerm { match_fields: Some(vec![name]), match_expressions: None }];
 }
 
 /// The node for which a Pod was created, whether it is bound or not.
@@ -79,7 +84,8 @@ pub fn target_node(pod: &Pod) -> Option<&str> {
         return Some(pod.node_name());
     }
     let affinity = pod.spec.affinity.as_ref()?.node_affinity.as_ref()?;
-    let terms = &affinity.required_during_scheduling_ignored_during_execution.as_ref()?.node_selector_terms;
+    let terms =
+        &affinity.required_during_scheduling_ignored_during_execution.as_ref()?.node_selector_terms;
     let fields = terms.iter().flat_map(|term| term.match_fields.iter().flatten());
     let named = fields.filter(|field| field.key == "metadata.name");
     named.flat_map(|field| field.values.iter().flatten()).next().map(String::as_str)

@@ -18,26 +18,36 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
         return RolloutStatus::NotObserved;
     }
     let desired = status.desired_number_scheduled;
-    let (updated, available) = (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
+    let (updated, available) =
+        (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
     if updated == desired && available == desired {
         return RolloutStatus::Complete;
     }
     let pods: Vec<&Arc<Pod>> = caches.controlled_by::<Pod>(set.metadata.uid()).collect();
     let strategy = spec.update_strategy.as_ref();
-    if strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete") && updated < desired {
+    if strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete")
+        && updated < desired
+    {
         let revisions = caches.controlled_by::<ControllerRevision>(set.metadata.uid());
-        let newest = revisions.max_by_key(|one| one.revision).and_then(|one| one.metadata.label(REVISION_LABEL));
+        let newest = revisions
+            .max_by_key(|one| one.revision)
+            .and_then(|one| one.metadata.label(REVISION_LABEL));
         let old = pods.iter().filter(|pod| pod.metadata.label(REVISION_LABEL) != newest);
-        return RolloutStatus::WaitsForDeletion(old.map(|pod| pod.metadata.name().to_owned()).collect());
+        return RolloutStatus::WaitsForDeletion(
+            old.map(|pod| pod.metadata.name().to_owned()).collect(),
+        );
     }
-    let sick: Vec<BlockingPod> = pods.iter().filter(|pod| !pod.is_ready()).map(|pod| BlockingPod::of(pod)).collect();
+    let sick: Vec<BlockingPod> =
+        pods.iter().filter(|pod| !pod.is_ready()).map(|pod| BlockingPod::of(pod)).collect();
     if sick.is_empty() {
         return RolloutStatus::Progressing;
     }
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
     let limit = |number| scaled(number, desired, true);
     let surge = limit(rolling.and_then(|rolling| rolling.max_surge.as_ref()));
-    let missing = rolling.and_then(|rolling| rolling.max_unavailable.as_ref()).map_or(1, |number| limit(Some(number)));
+    let missing = rolling
+        .and_then(|rolling| rolling.max_unavailable.as_ref())
+        .map_or(1, |number| limit(Some(number)));
     RolloutStatus::WaitsForNewPods(RollingUpdateStatus {
         updated: (updated, desired),
         total: (i32::try_from(pods.len()).unwrap_or(i32::MAX), desired.saturating_add(surge)),

@@ -1,7 +1,8 @@
-//! The Pods of a DaemonSet by node, and the next steps: create missing Pods, delete surplus ones, replace old
-//! revisions.
+//! The Pods of a DaemonSet by node, and the next steps: create missing Pods, delete surplus ones,
+//! replace old revisions.
 //!
-//! Models `pkg/controller/daemon/daemon_controller.go`, `podsShouldBeOnNode`, and `update.go`, `rollingUpdate`.
+//! Models `pkg/controller/daemon/daemon_controller.go`, `podsShouldBeOnNode`, and `update.go`,
+//! `rollingUpdate`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -60,7 +61,13 @@ pub struct Steps {
 
 impl DaemonSetState {
     #[must_use]
-    pub fn new(set: &Arc<DaemonSet>, hash: &str, daemons: &[Arc<Pod>], caches: &Caches, now: SimTime) -> Self {
+    pub fn new(
+        set: &Arc<DaemonSet>,
+        hash: &str,
+        daemons: &[Arc<Pod>],
+        caches: &Caches,
+        now: SimTime,
+    ) -> Self {
         let mut by_node: BTreeMap<&str, Vec<Arc<Pod>>> =
             caches.all::<Node>().map(|node| (node.metadata.name(), Vec::new())).collect();
         for pod in daemons {
@@ -68,7 +75,15 @@ impl DaemonSetState {
             by_node.entry(name).or_default().push(Arc::clone(pod));
         }
         let (nodes, groups, revisions, dirty) = Default::default();
-        let mut state = Self { set: Arc::clone(set), now, hash: hash.to_owned(), nodes, groups, revisions, dirty };
+        let mut state = Self {
+            set: Arc::clone(set),
+            now,
+            hash: hash.to_owned(),
+            nodes,
+            groups,
+            revisions,
+            dirty,
+        };
         for (name, pods) in by_node {
             state.set_node(name.into(), pods, caches);
         }
@@ -90,7 +105,8 @@ impl DaemonSetState {
         pod.metadata.controller().is_some_and(|owner| owner.uid == self.set.metadata.uid())
     }
 
-    /// The same as [`Self::new`], reading only what has changed; `None` if the set has changed or a Pod must be released.
+    /// The same as [`Self::new`], reading only what has changed; `None` if the set has changed or a
+    /// Pod must be released.
     pub(super) fn refreshed(
         mut self,
         set: &DaemonSet,
@@ -99,7 +115,10 @@ impl DaemonSetState {
         caches: &Caches,
         now: SimTime,
     ) -> Option<Self> {
-        if self.set.metadata.uid != set.metadata.uid || self.set.spec != set.spec || self.hash != hash {
+        if self.set.metadata.uid != set.metadata.uid
+            || self.set.spec != set.spec
+            || self.hash != hash
+        {
             return None;
         }
         self.now = now;
@@ -109,7 +128,8 @@ impl DaemonSetState {
         for (node, mut names) in std::mem::take(&mut self.dirty) {
             let known = self.nodes.get(&node).into_iter().flat_map(|node_pods| &node_pods.pods);
             names.extend(known.map(|pod| pod.metadata.name().to_owned()));
-            let current = names.iter().filter_map(|name| caches.get::<Pod>(set.metadata.namespace(), name));
+            let current =
+                names.iter().filter_map(|name| caches.get::<Pod>(set.metadata.namespace(), name));
             let mut owned: Vec<_> = current.filter(|pod| self.owns(pod)).cloned().collect();
             if !owned.iter().all(|pod| selector.matches(pod.metadata.label_map())) {
                 return None;
@@ -122,10 +142,13 @@ impl DaemonSetState {
 
     fn set_node(&mut self, name: Arc<str>, mut pods: Vec<Arc<Pod>>, caches: &Caches) {
         pods.sort_by_key(|pod| pod.metadata.created_at());
-        let fit = caches.get::<Node>("", &name).map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
+        let fit = caches
+            .get::<Node>("", &name)
+            .map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
         let groups = self.groups_of(fit, &pods);
         let nodes = Arc::make_mut(&mut self.nodes);
-        let (old_pods, old_groups) = nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
+        let (old_pods, old_groups) =
+            nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
         Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
         for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.entry(hash.to_owned()).or_default() += 1;
@@ -141,10 +164,11 @@ impl DaemonSetState {
         let Some(oldest) = pods.first() else {
             return if is_desired { vec![Group::Desired, Group::Missing] } else { Vec::new() };
         };
-        // Only one Pod of each node counts: the oldest one that is bound. Source: `podByCreationTimestampAndPhase`.
+        // Only one Pod of each node counts: the oldest one that is bound. Source:
+        // `podByCreationTimestampAndPhase`.
         let counted = pods.iter().find(|pod| pod.node().is_some()).unwrap_or(oldest);
-        let may_be_deleted =
-            !oldest.metadata.is_terminating() && (fit == NodeFit::ShouldNotRun || oldest.is_terminal());
+        let may_be_deleted = !oldest.metadata.is_terminating()
+            && (fit == NodeFit::ShouldNotRun || oldest.is_terminal());
         let (old, new) = self.old_and_new(pods);
         let memberships = [
             (Group::Desired, is_desired),
@@ -154,19 +178,35 @@ impl DaemonSetState {
             (Group::Available, is_desired && self.is_available(counted)),
             (Group::Updated, is_desired && self.is_updated(counted)),
             (Group::Surplus, pods.len() > 1 || may_be_deleted),
-            (Group::BecomingAvailable, pods.iter().any(|pod| self.until_available(pod) > Some(SimDuration::ZERO))),
+            (
+                Group::BecomingAvailable,
+                pods.iter().any(|pod| self.until_available(pod) > Some(SimDuration::ZERO)),
+            ),
             (Group::OldAvailable, new.is_none() && old.is_some_and(|old| self.is_available(old))),
-            (Group::OldUnavailable, new.is_none() && old.is_some_and(|old| !self.is_available(old))),
+            (
+                Group::OldUnavailable,
+                new.is_none() && old.is_some_and(|old| !self.is_available(old)),
+            ),
             (Group::OldAndNew, old.is_some() && new.is_some()),
             (Group::Replacing, old.is_none() && new.is_none_or(|new| !self.is_available(new))),
         ];
-        memberships.into_iter().filter_map(|(group, is_member)| is_member.then_some(group)).collect()
+        memberships
+            .into_iter()
+            .filter_map(|(group, is_member)| is_member.then_some(group))
+            .collect()
     }
 
-    /// The first Pod of an old revision and the first of the current one that are not being deleted.
-    fn old_and_new<'p>(&self, pods: &'p [Arc<Pod>]) -> (Option<&'p Arc<Pod>>, Option<&'p Arc<Pod>>) {
+    /// The first Pod of an old revision and the first of the current one that are not being
+    /// deleted.
+    fn old_and_new<'p>(
+        &self,
+        pods: &'p [Arc<Pod>],
+    ) -> (Option<&'p Arc<Pod>>, Option<&'p Arc<Pod>>) {
         let mut staying = pods.iter().filter(|pod| !pod.metadata.is_terminating());
-        (staying.clone().find(|pod| !self.is_updated(pod)), staying.find(|pod| self.is_updated(pod)))
+        (
+            staying.clone().find(|pod| !self.is_updated(pod)),
+            staying.find(|pod| self.is_updated(pod)),
+        )
     }
 
     fn pods_in(&self, group: Group) -> impl Iterator<Item = &[Arc<Pod>]> {
@@ -203,7 +243,10 @@ impl DaemonSetState {
     /// The time until the next ready Pod becomes available.
     #[must_use]
     pub fn next_check(&self) -> Option<SimDuration> {
-        let waits = self.pods_in(Group::BecomingAvailable).flatten().filter_map(|pod| self.until_available(pod));
+        let waits = self
+            .pods_in(Group::BecomingAvailable)
+            .flatten()
+            .filter_map(|pod| self.until_available(pod));
         waits.filter(|wait| *wait > SimDuration::ZERO).min()
     }
 
@@ -215,11 +258,13 @@ impl DaemonSetState {
 
     #[must_use]
     pub fn steps(&self) -> Steps {
-        let mut steps = Steps { create: self.names_in(Group::Missing).collect(), ..Steps::default() };
+        let mut steps =
+            Steps { create: self.names_in(Group::Missing).collect(), ..Steps::default() };
         for name in self.groups.nodes(Group::Surplus) {
             self.manage_node(name, &self.nodes[name], &mut steps);
         }
-        let is_settled = steps.create.is_empty() && steps.delete.is_empty() && steps.succeeded.is_empty();
+        let is_settled =
+            steps.create.is_empty() && steps.delete.is_empty() && steps.succeeded.is_empty();
         if is_settled && steps.failed.is_empty() && !self.is_on_delete() {
             self.rolling_update(&mut steps);
         }
@@ -270,13 +315,15 @@ impl DaemonSetState {
             None => otherwise,
             Some(IntOrString::Int(number)) => usize::try_from(number).unwrap_or(0),
             Some(IntOrString::String(text)) => {
-                let percent: usize = text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
+                let percent: usize =
+                    text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
                 self.desired().saturating_mul(percent).div_ceil(100)
             }
         }
     }
 
-    /// Replaces Pods of old revisions: unavailable ones at once, the others within `maxUnavailable` or `maxSurge`.
+    /// Replaces Pods of old revisions: unavailable ones at once, the others within `maxUnavailable`
+    /// or `maxSurge`.
     fn rolling_update(&self, steps: &mut Steps) {
         let surge = self.max_surge();
         if surge > 0 {
@@ -284,18 +331,24 @@ impl DaemonSetState {
         }
         let most = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
         // Nodes without a Pod do not count: one is being created, or none should run there.
-        let unavailable =
-            [Group::OldUnavailable, Group::OldAndNew, Group::Replacing].map(|group| self.groups.count(group));
-        let old_pods = |group| self.pods_in(group).take(BURST).filter_map(|pods| self.old_and_new(pods).0.cloned());
+        let unavailable = [Group::OldUnavailable, Group::OldAndNew, Group::Replacing]
+            .map(|group| self.groups.count(group));
+        let old_pods = |group| {
+            self.pods_in(group).take(BURST).filter_map(|pods| self.old_and_new(pods).0.cloned())
+        };
         steps.delete.extend(old_pods(Group::OldUnavailable));
-        steps.delete.extend(old_pods(Group::OldAvailable).take(most.saturating_sub(unavailable.iter().sum())));
+        steps.delete.extend(
+            old_pods(Group::OldAvailable).take(most.saturating_sub(unavailable.iter().sum())),
+        );
     }
 
     fn surge(&self, most: usize, steps: &mut Steps) {
         let mut surging = 0;
         for pods in self.pods_in(Group::OldAndNew) {
             match self.old_and_new(pods) {
-                (Some(old), Some(new)) if self.is_available(new) => steps.delete.push(Arc::clone(old)),
+                (Some(old), Some(new)) if self.is_available(new) => {
+                    steps.delete.push(Arc::clone(old))
+                }
                 _ => surging += 1,
             }
         }

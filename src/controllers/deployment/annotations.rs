@@ -46,18 +46,29 @@ pub fn next_revision<'a>(old: impl Iterator<Item = &'a ReplicaSet>) -> i64 {
 
 /// The annotations that are copied to ReplicaSets.
 fn copied(deployment: &Deployment) -> impl Iterator<Item = (&String, &String)> {
-    deployment.metadata.annotations.iter().flatten().filter(|(key, _)| !NOT_COPIED.contains(&key.as_str()))
+    deployment
+        .metadata
+        .annotations
+        .iter()
+        .flatten()
+        .filter(|(key, _)| !NOT_COPIED.contains(&key.as_str()))
 }
 
 /// Whether [`annotate_new`] would not change this ReplicaSet.
 #[must_use]
 pub fn is_annotated(deployment: &Deployment, rs: &ReplicaSet, new_revision: i64) -> bool {
-    copied(deployment).all(|(key, value)| rs.metadata.annotation(key) == Some(value)) && revision(rs) >= new_revision
+    copied(deployment).all(|(key, value)| rs.metadata.annotation(key) == Some(value))
+        && revision(rs) >= new_revision
 }
 
-/// Sets the annotations of the new ReplicaSet; `exists` is false while it is being created. Returns whether anything
-/// changed.
-pub fn annotate_new(deployment: &Deployment, rs: &mut ReplicaSet, new_revision: i64, exists: bool) -> bool {
+/// Sets the annotations of the new ReplicaSet; `exists` is false while it is being created. Returns
+/// whether anything changed.
+pub fn annotate_new(
+    deployment: &Deployment,
+    rs: &mut ReplicaSet,
+    new_revision: i64,
+    exists: bool,
+) -> bool {
     let mut changed = false;
     for (key, value) in copied(deployment) {
         changed |= set(rs, key, value);
@@ -82,7 +93,8 @@ pub fn annotate_new(deployment: &Deployment, rs: &mut ReplicaSet, new_revision: 
 pub fn set_sizes(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
     let replicas = bounds::replicas(deployment);
     let desired = set(rs, DESIRED_REPLICAS, &replicas.to_string());
-    set(rs, MAX_REPLICAS, &replicas.wrapping_add(bounds::max_surge(deployment)).to_string()) || desired
+    set(rs, MAX_REPLICAS, &replicas.wrapping_add(bounds::max_surge(deployment)).to_string())
+        || desired
 }
 
 fn set(rs: &mut ReplicaSet, key: &str, value: &str) -> bool {
@@ -117,8 +129,13 @@ mod tests {
         assert!(annotate_new(&deployment, &mut rs, 3, true));
         assert!(annotate_new(&deployment, &mut rs, 5, true));
         assert!(!annotate_new(&deployment, &mut rs, 4, true));
-        let annotations: Vec<_> =
-            rs.metadata.annotations.iter().flatten().map(|(key, value)| format!("{key}={value}")).collect();
+        let annotations: Vec<_> = rs
+            .metadata
+            .annotations
+            .iter()
+            .flatten()
+            .map(|(key, value)| format!("{key}={value}"))
+            .collect();
         assert_eq!(
             annotations,
             [

@@ -1,7 +1,8 @@
 //! How many Pods a rollout may have above and below the desired number.
 //!
-//! Models `pkg/controller/deployment/util/deployment_util.go`, `ResolveFenceposts`. Go's `int32` wraps around, and so does the
-//! arithmetic of this controller: with two billion replicas, the annotation `max-replicas` is negative on a real cluster too.
+//! Models `pkg/controller/deployment/util/deployment_util.go`, `ResolveFenceposts`. Go's `int32`
+//! wraps around, and so does the arithmetic of this controller: with two billion replicas, the
+//! annotation `max-replicas` is negative on a real cluster too.
 
 use podlab_model::apps::Deployment;
 use podlab_model::metav1::IntOrString;
@@ -15,7 +16,9 @@ pub fn replicas(deployment: &Deployment) -> i32 {
 #[must_use]
 pub fn is_rolling(deployment: &Deployment) -> bool {
     let strategy = deployment.spec.as_ref().and_then(|spec| spec.strategy.as_ref());
-    strategy.and_then(|strategy| strategy.type_.as_deref()).is_none_or(|kind| kind == "RollingUpdate")
+    strategy
+        .and_then(|strategy| strategy.type_.as_deref())
+        .is_none_or(|kind| kind == "RollingUpdate")
 }
 
 #[must_use]
@@ -40,8 +43,8 @@ pub fn max_unavailable(deployment: &Deployment) -> i32 {
     if is_rolling(deployment) && replicas > 0 { resolve(deployment).1.min(replicas) } else { 0 }
 }
 
-/// Surge is rounded up and unavailability down. If both are 0, one Pod may be unavailable, or the rollout could not
-/// begin.
+/// Surge is rounded up and unavailability down. If both are 0, one Pod may be unavailable, or the
+/// rollout could not begin.
 fn resolve(deployment: &Deployment) -> (i32, i32) {
     let strategy = deployment.spec.as_ref().and_then(|spec| spec.strategy.as_ref());
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
@@ -61,7 +64,8 @@ pub fn scaled(value: Option<&IntOrString>, total: i32, round_up: bool) -> i32 {
         None => 0,
         Some(IntOrString::Int(number)) => *number,
         Some(IntOrString::String(text)) => {
-            let percent: i64 = text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
+            let percent: i64 =
+                text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
             let product = i128::from(percent) * i128::from(total) + if round_up { 99 } else { 0 };
             // Go's `int32(…)` keeps the low bits.
             (product / 100) as i32
@@ -75,11 +79,22 @@ mod tests {
     use podlab_model::apps::{DeploymentSpec, DeploymentStrategy, RollingUpdateDeployment};
 
     fn bounds(replicas: i32, surge: &str, unavailable: &str) -> (i32, i32) {
-        let parse = |text: &str| text.parse().map_or_else(|_| IntOrString::String(text.into()), IntOrString::Int);
-        let rolling =
-            RollingUpdateDeployment { max_surge: Some(parse(surge)), max_unavailable: Some(parse(unavailable)) };
-        let strategy = DeploymentStrategy { rolling_update: Some(rolling), type_: Some("RollingUpdate".into()) };
-        let spec = DeploymentSpec { replicas: Some(replicas), strategy: Some(strategy), ..DeploymentSpec::default() };
+        let parse = |text: &str| {
+            text.parse().map_or_else(|_| IntOrString::String(text.into()), IntOrString::Int)
+        };
+        let rolling = RollingUpdateDeployment {
+            max_surge: Some(parse(surge)),
+            max_unavailable: Some(parse(unavailable)),
+        };
+        let strategy = DeploymentStrategy {
+            rolling_update: Some(rolling),
+            type_: Some("RollingUpdate".into()),
+        };
+        let spec = DeploymentSpec {
+            replicas: Some(replicas),
+            strategy: Some(strategy),
+            ..DeploymentSpec::default()
+        };
         let deployment = Deployment { spec: Some(spec.into()), ..Deployment::default() };
         (max_surge(&deployment), max_unavailable(&deployment))
     }

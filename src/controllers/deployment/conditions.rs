@@ -24,7 +24,13 @@ pub mod reason {
 
 /// A new condition with both times set to `now`.
 #[must_use]
-pub fn condition(kind: &str, status: &str, reason: &str, message: &str, now: SimTime) -> DeploymentCondition {
+pub fn condition(
+    kind: &str,
+    status: &str,
+    reason: &str,
+    message: &str,
+    now: SimTime,
+) -> DeploymentCondition {
     DeploymentCondition {
         type_: kind.to_owned(),
         status: status.to_owned(),
@@ -48,10 +54,13 @@ pub fn of<'a>(deployment: &'a Deployment, kind: &str) -> Option<&'a DeploymentCo
 /// The reason of the condition [`PROGRESSING`]; empty without one.
 #[must_use]
 pub fn progress_reason(deployment: &Deployment) -> &str {
-    of(deployment, PROGRESSING).and_then(|condition| condition.reason.as_deref()).unwrap_or_default()
+    of(deployment, PROGRESSING)
+        .and_then(|condition| condition.reason.as_deref())
+        .unwrap_or_default()
 }
 
-/// Sets a condition, unless its status and reason stay the same. The transition time changes only with the status.
+/// Sets a condition, unless its status and reason stay the same. The transition time changes only
+/// with the status.
 pub fn set(status: &mut DeploymentStatus, mut new: DeploymentCondition) {
     if let Some(old) = get(status, &new.type_) {
         if old.status == new.status && old.reason == new.reason {

@@ -1,6 +1,7 @@
 //! Decides the next steps for a Deployment from the state of its ReplicaSets.
 //!
-//! Models `pkg/controller/deployment/deployment_controller.go`, `syncDeployment`, without its calls.
+//! Models `pkg/controller/deployment/deployment_controller.go`, `syncDeployment`, without its
+//! calls.
 
 use std::sync::Arc;
 
@@ -36,8 +37,11 @@ pub fn decide(view: &View, old_pods: bool) -> Decision {
         steps.extend(scaling::plan(&view));
         return Decision { steps, finish: Finish::Counts };
     }
-    let rollout =
-        if bounds::is_rolling(&view.deployment) { rolling_update(&mut view) } else { recreate(&view, old_pods) };
+    let rollout = if bounds::is_rolling(&view.deployment) {
+        rolling_update(&mut view)
+    } else {
+        recreate(&view, old_pods)
+    };
     let waits = rollout.is_empty();
     steps.extend(rollout);
     let nothing = DeploymentStatus::default();
@@ -69,12 +73,15 @@ fn recreate(view: &View, old_pods: bool) -> Vec<Step> {
     match recreate::phase(view, old_pods) {
         Phase::ScaleDown(steps) => steps,
         Phase::Wait => Vec::new(),
-        Phase::ScaleUp if view.new.is_none() => vec![Step::Create(Box::new(revision::new_replica_set(view)))],
+        Phase::ScaleUp if view.new.is_none() => {
+            vec![Step::Create(Box::new(revision::new_replica_set(view)))]
+        }
         Phase::ScaleUp => recreate::scale_up(view),
     }
 }
 
-/// The Deployment with a condition that it was paused or resumed; `None` when the condition is right.
+/// The Deployment with a condition that it was paused or resumed; `None` when the condition is
+/// right.
 fn with_pause_condition(view: &View) -> Option<Deployment> {
     progress_deadline(&view.deployment)?;
     let reason = progress_reason(&view.deployment);

@@ -30,12 +30,14 @@ pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
         return false;
     }
     let nothing = ObjectMeta::default();
-    let (one, two) = (one.metadata.as_ref().unwrap_or(&nothing), two.metadata.as_ref().unwrap_or(&nothing));
+    let (one, two) =
+        (one.metadata.as_ref().unwrap_or(&nothing), two.metadata.as_ref().unwrap_or(&nothing));
     own_labels(one).eq(own_labels(two))
         && one.annotations == two.annotations
         && one.finalizers == two.finalizers
         && one.owner_references == two.owner_references
-        && (&one.name, &one.generate_name, &one.namespace) == (&two.name, &two.generate_name, &two.namespace)
+        && (&one.name, &one.generate_name, &one.namespace)
+            == (&two.name, &two.generate_name, &two.namespace)
 }
 
 /// The labels without the hash.
@@ -53,7 +55,10 @@ mod tests {
         assert_eq!(hash(&template, None), hash(&template, None));
         assert_ne!(hash(&template, None), hash(&template, Some(1)));
         let labels = Some([(LABEL.to_owned(), "x".to_owned())].into());
-        let labelled = PodTemplateSpec { metadata: Some(ObjectMeta { labels, ..ObjectMeta::default() }), spec: None };
+        let labelled = PodTemplateSpec {
+            metadata: Some(ObjectMeta { labels, ..ObjectMeta::default() }),
+            spec: None,
+        };
         assert!(same_template(&template, &labelled));
     }
 }

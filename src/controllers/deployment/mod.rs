@@ -1,14 +1,16 @@
-//! The Deployment controller: replaces the Pods of an old template by new ones, within `maxSurge` and
-//! `maxUnavailable`.
+//! The Deployment controller: replaces the Pods of an old template by new ones, within `maxSurge`
+//! and `maxUnavailable`.
 //!
-//! Models `pkg/controller/deployment`. **Not modelled:** the annotation `deprecated.deployment.rollback.to` of the API that
-//! was removed with v1.16.
+//! Models `pkg/controller/deployment`. **Not modelled:** the annotation
+//! `deprecated.deployment.rollback.to` of the API that was removed with v1.16.
 //!
-//! What comes in: a [`View`] of the Deployment and its ReplicaSets. [`decide`](decision::decide) turns it
-//! into [`Step`](step::Step)s, which are carried out one after another, each on what the one before brought.
+//! What comes in: a [`View`] of the Deployment and its ReplicaSets. [`decide`](decision::decide)
+//! turns it into [`Step`](step::Step)s, which are carried out one after another, each on what the
+//! one before brought.
 //!
-//! Reading order: [`bounds`], [`hash`], [`replica_sets`], [`annotations`], [`conditions`], [`step`], [`revision`], [`rolling`],
-//! [`recreate`], [`scaling`], [`status`], [`decision`], [`mod@rollout_status`], then this file.
+//! Reading order: [`bounds`], [`hash`], [`replica_sets`], [`annotations`], [`conditions`],
+//! [`step`], [`revision`], [`rolling`], [`recreate`], [`scaling`], [`status`], [`decision`],
+//! [`mod@rollout_status`], then this file.
 
 pub mod annotations;
 pub mod bounds;
@@ -30,7 +32,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
+    Verb, Verdict,
 };
 use podlab_engine::FastMap;
 use podlab_model::apps::{Deployment, ReplicaSet};
@@ -77,7 +80,13 @@ impl Controller for DeploymentController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(deployment) = caches.get::<Deployment>(&key.namespace, &key.name) else {
             self.specs.swap_remove(key);
             return Plan::none();
@@ -95,10 +104,21 @@ impl Controller for DeploymentController {
         let tagged = |tag| move |request| Call { request, tag };
         let plan = Plan::none()
             .stage(
-                claim.owner_check(Kind::Deployment, &deployment.metadata, ctx).into_iter().map(tagged(CHECK)).collect(),
+                claim
+                    .owner_check(Kind::Deployment, &deployment.metadata, ctx)
+                    .into_iter()
+                    .map(tagged(CHECK))
+                    .collect(),
             )
-            .stage(claim.patches(Kind::Deployment, &deployment.metadata, ctx).into_iter().map(tagged(CLAIM)).collect());
-        let view = View::split_by(Arc::clone(deployment), claim.claimed, ctx.now, |rs| parsed.is_new(rs));
+            .stage(
+                claim
+                    .patches(Kind::Deployment, &deployment.metadata, ctx)
+                    .into_iter()
+                    .map(tagged(CLAIM))
+                    .collect(),
+            );
+        let view =
+            View::split_by(Arc::clone(deployment), claim.claimed, ctx.now, |rs| parsed.is_new(rs));
         let old_pods = has_old_pods(&view, caches);
         let decision = decision::decide(&view, old_pods);
         let mut sync = Sync::new(view, decision);
@@ -123,7 +143,13 @@ impl Controller for DeploymentController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) else {
             self.syncs.remove(key);
             return Plan::none();
@@ -143,7 +169,13 @@ impl Controller for DeploymentController {
 /// An empty selector matches every Pod of the namespace. It is reported, and nothing else is done.
 fn selects_all(deployment: &Arc<Deployment>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
     let text = "This deployment is selecting all pods. A non-empty selector is required.";
-    recorder.event(ctx, &Object::from(Arc::clone(deployment)), EventType::Warning, "SelectingAll", text);
+    recorder.event(
+        ctx,
+        &Object::from(Arc::clone(deployment)),
+        EventType::Warning,
+        "SelectingAll",
+        text,
+    );
     let generation = deployment.metadata.generation;
     if deployment.status.as_ref().and_then(|status| status.observed_generation) >= generation {
         return Plan::none();
@@ -165,8 +197,10 @@ fn key_of(deployment: &Deployment) -> ObjectKey {
 }
 
 fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-    let (old, new) = (delta.old.as_ref().and_then(ReplicaSet::of), delta.new.as_ref().and_then(ReplicaSet::of));
-    let moved = old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
+    let (old, new) =
+        (delta.old.as_ref().and_then(ReplicaSet::of), delta.new.as_ref().and_then(ReplicaSet::of));
+    let moved =
+        old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
     if moved && let Some(deployment) = old.and_then(|rs| owner(rs, caches)) {
         enqueue.add(key_of(deployment));
     }
@@ -175,14 +209,21 @@ fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         enqueue.add(key_of(deployment));
     } else {
         let orphan = Object::from(Arc::clone(rs));
-        enqueue_adopters::<Deployment>(&orphan, |one| Some(&one.spec.as_ref()?.selector), caches, enqueue);
+        enqueue_adopters::<Deployment>(
+            &orphan,
+            |one| Some(&one.spec.as_ref()?.selector),
+            caches,
+            enqueue,
+        );
     }
 }
 
 /// A Recreate rollout continues when its last Pod is gone.
 fn on_pod_gone(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let Some(pod) = delta.old.as_ref().and_then(Pod::of) else { return };
-    let Some(reference) = pod.metadata.controller().filter(|owner| owner.kind == Kind::ReplicaSet.name()) else {
+    let Some(reference) =
+        pod.metadata.controller().filter(|owner| owner.kind == Kind::ReplicaSet.name())
+    else {
         return;
     };
     let rs = caches.get::<ReplicaSet>(pod.metadata.namespace(), &reference.name);
@@ -199,7 +240,10 @@ fn on_pod_gone(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
 /// Whether a Pod of an old ReplicaSet is still running; only checked for the strategy Recreate.
 fn has_old_pods(view: &View, caches: &Caches) -> bool {
     !bounds::is_rolling(&view.deployment)
-        && view.old.iter().any(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()).any(|pod| !pod.is_terminal()))
+        && view
+            .old
+            .iter()
+            .any(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()).any(|pod| !pod.is_terminal()))
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! What follows from the spec of a Deployment. It is kept between syncs, most of which see only new statuses.
+//! What follows from the spec of a Deployment. It is kept between syncs, most of which see only new
+//! statuses.
 
 use std::sync::Arc;
 
@@ -30,7 +31,12 @@ impl ParsedSpec {
 
     /// Whether a ReplicaSet has the current template.
     pub(super) fn is_new(&mut self, rs: &ReplicaSet) -> bool {
-        if self.matching.as_ref().zip(rs.spec.as_ref()).is_some_and(|(known, spec)| Arc::ptr_eq(known, spec)) {
+        if self
+            .matching
+            .as_ref()
+            .zip(rs.spec.as_ref())
+            .is_some_and(|(known, spec)| Arc::ptr_eq(known, spec))
+        {
             return true;
         }
         let is_new = has_template(rs, &self.spec.template);

@@ -19,7 +19,8 @@ pub enum Phase {
 /// `old_pods`: a Pod of an old ReplicaSet is still running.
 #[must_use]
 pub fn phase(view: &View, old_pods: bool) -> Phase {
-    let down: Vec<_> = view.old.iter().filter(|rs| replicas(rs) > 0).map(|rs| Step::scale(rs, 0)).collect();
+    let down: Vec<_> =
+        view.old.iter().filter(|rs| replicas(rs) > 0).map(|rs| Step::scale(rs, 0)).collect();
     if !down.is_empty() {
         Phase::ScaleDown(down)
     } else if old_pods || view.old.iter().any(|rs| actual(rs) > 0) {

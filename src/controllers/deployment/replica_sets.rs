@@ -26,9 +26,14 @@ pub struct View {
 impl View {
     /// Finds the new one among the ReplicaSets of `deployment`.
     #[must_use]
-    pub fn new(deployment: Arc<Deployment>, replica_sets: Vec<Arc<ReplicaSet>>, now: SimTime) -> Self {
+    pub fn new(
+        deployment: Arc<Deployment>,
+        replica_sets: Vec<Arc<ReplicaSet>>,
+        now: SimTime,
+    ) -> Self {
         let spec = deployment.spec.clone();
-        let is_new = |rs: &ReplicaSet| spec.as_ref().is_some_and(|spec| has_template(rs, &spec.template));
+        let is_new =
+            |rs: &ReplicaSet| spec.as_ref().is_some_and(|spec| has_template(rs, &spec.template));
         Self::split_by(deployment, replica_sets, now, is_new)
     }
 
@@ -40,7 +45,8 @@ impl View {
     ) -> Self {
         replica_sets.sort_by(|one, two| by_creation(one, two));
         // After a hash collision several can match; then the oldest one counts.
-        let new = replica_sets.iter().position(|rs| is_new(rs)).map(|index| replica_sets.remove(index));
+        let new =
+            replica_sets.iter().position(|rs| is_new(rs)).map(|index| replica_sets.remove(index));
         Self { deployment, new, old: replica_sets, now }
     }
 
@@ -67,7 +73,11 @@ impl View {
 
     /// Stores the newer state of a ReplicaSet.
     pub fn replace(&mut self, rs: &Arc<ReplicaSet>) {
-        let mine = self.old.iter_mut().chain(&mut self.new).find(|one| one.metadata.uid() == rs.metadata.uid());
+        let mine = self
+            .old
+            .iter_mut()
+            .chain(&mut self.new)
+            .find(|one| one.metadata.uid() == rs.metadata.uid());
         if let Some(mine) = mine {
             *mine = Arc::clone(rs);
         }
@@ -75,7 +85,10 @@ impl View {
 }
 
 pub(super) fn has_template(rs: &ReplicaSet, template: &PodTemplateSpec) -> bool {
-    rs.spec.as_ref().and_then(|spec| spec.template.as_ref()).is_some_and(|own| same_template(own, template))
+    rs.spec
+        .as_ref()
+        .and_then(|spec| spec.template.as_ref())
+        .is_some_and(|own| same_template(own, template))
 }
 
 /// Oldest first, then by name.

@@ -16,16 +16,20 @@ use super::status::progress_deadline;
 use super::step::Step;
 use super::{hash, rolling};
 
-/// The longest name of a ReplicaSet. Source: `apimachinery/pkg/util/validation`, DNS-1123 subdomain.
+/// The longest name of a ReplicaSet. Source: `apimachinery/pkg/util/validation`, DNS-1123
+/// subdomain.
 const NAME_LIMIT: usize = 253;
 
-/// Updates the annotations of the new ReplicaSet, or else those of the Deployment: at most one write.
+/// Updates the annotations of the new ReplicaSet, or else those of the Deployment: at most one
+/// write.
 #[must_use]
 pub fn sync(view: &mut View) -> Vec<Step> {
     let Some(found) = view.new.clone() else { return Vec::new() };
     let revision = next_revision(view.old.iter().map(|rs| &**rs));
-    let min_ready = view.deployment.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
-    let same_min_ready = found.spec.as_ref().is_none_or(|spec| spec.min_ready_seconds.unwrap_or(0) == min_ready);
+    let min_ready =
+        view.deployment.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
+    let same_min_ready =
+        found.spec.as_ref().is_none_or(|spec| spec.min_ready_seconds.unwrap_or(0) == min_ready);
     if !same_min_ready || !annotations::is_annotated(&view.deployment, &found, revision) {
         let mut rs = (*found).clone();
         annotate_new(&view.deployment, &mut rs, revision, true);
@@ -38,8 +42,8 @@ pub fn sync(view: &mut View) -> Vec<Step> {
     }
     let revision = annotations::revision(&found).to_string();
     let same_revision = view.deployment.metadata.annotation(REVISION) == Some(&revision);
-    let lacks_condition =
-        progress_deadline(&view.deployment).is_some() && conditions::of(&view.deployment, PROGRESSING).is_none();
+    let lacks_condition = progress_deadline(&view.deployment).is_some()
+        && conditions::of(&view.deployment, PROGRESSING).is_none();
     if same_revision && !lacks_condition {
         return Vec::new();
     }

@@ -1,4 +1,5 @@
-//! The rolling update: scales the new ReplicaSet up within `maxSurge`, and the old ones down within `maxUnavailable`.
+//! The rolling update: scales the new ReplicaSet up within `maxSurge`, and the old ones down within
+//! `maxUnavailable`.
 //!
 //! Models `pkg/controller/deployment/rolling.go`.
 
@@ -85,7 +86,9 @@ pub fn surplus_history(view: &View) -> Vec<Step> {
     let surplus = alive.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
     let is_empty = |rs: &&&Arc<ReplicaSet>| {
         let observed = rs.status.as_ref().and_then(|status| status.observed_generation);
-        replicas(rs) == 0 && super::replica_sets::actual(rs) == 0 && rs.metadata.generation <= observed
+        replicas(rs) == 0
+            && super::replica_sets::actual(rs) == 0
+            && rs.metadata.generation <= observed
     };
     alive.iter().take(surplus).filter(is_empty).map(|rs| Step::Delete(Arc::clone(rs))).collect()
 }

@@ -32,7 +32,10 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
     let view = View::new(Arc::clone(deployment), sets, SimTime::ZERO);
     if !bounds::is_rolling(deployment) {
         let old = view.old.iter().flat_map(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()));
-        let names: Vec<_> = old.filter(|pod| !pod.is_terminal()).map(|pod| pod.metadata.name().to_owned()).collect();
+        let names: Vec<_> = old
+            .filter(|pod| !pod.is_terminal())
+            .map(|pod| pod.metadata.name().to_owned())
+            .collect();
         if !names.is_empty() {
             return RolloutStatus::WaitsForOldPods(names);
         }
@@ -46,7 +49,9 @@ fn waiting(view: &View, caches: &Caches) -> Option<RollingUpdateStatus> {
     if available(new) >= replicas(new) {
         return None;
     }
-    let pods = caches.controlled_by::<Pod>(new.metadata.uid()).filter(|pod| pod.is_active() && !pod.is_ready());
+    let pods = caches
+        .controlled_by::<Pod>(new.metadata.uid())
+        .filter(|pod| pod.is_active() && !pod.is_ready());
     Some(RollingUpdateStatus {
         updated: (actual(new), wanted),
         total: (view.total(actual), bounds::max_total(deployment)),

@@ -24,7 +24,9 @@ pub fn plan(view: &View) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
     let active: Vec<&Arc<ReplicaSet>> = view.active().collect();
     match active[..] {
-        [] => view.new.as_ref().or(view.old.last()).map(|rs| to_size(rs, wanted)).unwrap_or_default(),
+        [] => {
+            view.new.as_ref().or(view.old.last()).map(|rs| to_size(rs, wanted)).unwrap_or_default()
+        }
         [only] => to_size(only, wanted),
         _ if is_saturated(view) => view.old.iter().flat_map(|rs| to_size(rs, 0)).collect(),
         _ if bounds::is_rolling(&view.deployment) => in_proportion(view, active),
@@ -40,7 +42,9 @@ fn to_size(rs: &ReplicaSet, size: i32) -> Vec<Step> {
 fn is_saturated(view: &View) -> bool {
     let wanted = bounds::replicas(&view.deployment);
     view.new.as_ref().is_some_and(|rs| {
-        replicas(rs) == wanted && number(rs, DESIRED_REPLICAS) == Some(wanted) && available(rs) == wanted
+        replicas(rs) == wanted
+            && number(rs, DESIRED_REPLICAS) == Some(wanted)
+            && available(rs) == wanted
     })
 }
 

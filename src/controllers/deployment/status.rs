@@ -24,15 +24,18 @@ pub fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
-    let terminating =
-        view.all().try_fold(0_i32, |sum, rs| Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?)));
+    let terminating = view.all().try_fold(0_i32, |sum, rs| {
+        Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?))
+    });
     let mut status = DeploymentStatus {
         observed_generation: deployment.metadata.generation,
         replicas: omit_zero(view.total(replica_sets::actual)),
         updated_replicas: omit_zero(view.new.as_deref().map_or(0, replica_sets::actual)),
         ready_replicas: omit_zero(view.total(replica_sets::ready)),
         available_replicas: omit_zero(available),
-        unavailable_replicas: omit_zero(view.total(replica_sets::replicas).wrapping_sub(available).max(0)),
+        unavailable_replicas: omit_zero(
+            view.total(replica_sets::replicas).wrapping_sub(available).max(0),
+        ),
         terminating_replicas: terminating,
         collision_count: before.and_then(|before| before.collision_count),
         conditions: before.and_then(|before| before.conditions.clone()),
@@ -57,7 +60,9 @@ pub fn of_rollout(view: &View) -> DeploymentStatus {
         && current.is_some_and(|condition| condition.reason.as_deref() == Some(reason::COMPLETE));
     match progress_deadline(deployment) {
         None => conditions::remove(&mut status, PROGRESSING),
-        Some(deadline) if !was_complete => set_progress_condition(&mut status, view, current, deadline),
+        Some(deadline) if !was_complete => {
+            set_progress_condition(&mut status, view, current, deadline)
+        }
         Some(_) => {}
     }
     match failure(view) {
@@ -77,9 +82,14 @@ fn set_progress_condition(
         Some(rs) => format!("ReplicaSet \"{}\"", rs.metadata.name()),
         None => format!("Deployment \"{}\"", view.deployment.metadata.name()),
     };
-    let progressing = |truth, why, rest: &str| condition(PROGRESSING, truth, why, &format!("{who} {rest}"), view.now);
+    let progressing = |truth, why, rest: &str| {
+        condition(PROGRESSING, truth, why, &format!("{who} {rest}"), view.now)
+    };
     if is_complete(&view.deployment, status) {
-        conditions::set(status, progressing("True", reason::COMPLETE, "has successfully progressed."));
+        conditions::set(
+            status,
+            progressing("True", reason::COMPLETE, "has successfully progressed."),
+        );
     } else if has_progressed(view.deployment.status.as_ref(), status) {
         let mut new = progressing("True", reason::UPDATED, "is progressing.");
         if let Some(current) = current.filter(|current| current.status == "True") {
@@ -89,7 +99,10 @@ fn set_progress_condition(
         conditions::remove(status, PROGRESSING);
         conditions::set(status, new);
     } else if has_timed_out(status, deadline, view.now) {
-        conditions::set(status, progressing("False", reason::TIMED_OUT, "has timed out progressing."));
+        conditions::set(
+            status,
+            progressing("False", reason::TIMED_OUT, "has timed out progressing."),
+        );
     }
 }
 
@@ -105,7 +118,8 @@ pub fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
 
 fn has_progressed(old: Option<&DeploymentStatus>, new: &DeploymentStatus) -> bool {
     let updated = |status: &DeploymentStatus| status.updated_replicas.unwrap_or(0);
-    let outdated = |status: &DeploymentStatus| status.replicas.unwrap_or(0).wrapping_sub(updated(status));
+    let outdated =
+        |status: &DeploymentStatus| status.replicas.unwrap_or(0).wrapping_sub(updated(status));
     let nothing = DeploymentStatus::default();
     let before = old.unwrap_or(&nothing);
     updated(new) > updated(before)
@@ -132,7 +146,8 @@ fn updated_at(condition: &DeploymentCondition) -> SimTime {
 pub fn next_check(view: &View, status: &DeploymentStatus) -> Option<SimDuration> {
     let deadline = progress_deadline(&view.deployment)?;
     let current = conditions::of(&view.deployment, PROGRESSING)?;
-    if is_complete(&view.deployment, status) || current.reason.as_deref() == Some(reason::TIMED_OUT) {
+    if is_complete(&view.deployment, status) || current.reason.as_deref() == Some(reason::TIMED_OUT)
+    {
         return None;
     }
     // One more second, since timestamps are cut to whole ones.
@@ -153,7 +168,10 @@ fn failure(view: &View) -> Option<DeploymentCondition> {
             last_update_time: failed.last_transition_time.clone(),
         })
     };
-    view.new.as_deref().and_then(failure_of).or_else(|| view.old.iter().find_map(|rs| failure_of(rs)))
+    view.new
+        .as_deref()
+        .and_then(failure_of)
+        .or_else(|| view.old.iter().find_map(|rs| failure_of(rs)))
 }
 
 fn omit_zero(count: i32) -> Option<i32> {

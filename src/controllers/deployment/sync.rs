@@ -1,10 +1,12 @@
-//! The state of one sync of one Deployment: the remaining steps, and the newest state of each object.
+//! The state of one sync of one Deployment: the remaining steps, and the newest state of each
+//! object.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Ctx, EventType, Outcome, Plan, Reason, Recorder, Request, Response, Status, Subresource, Verb, Verdict,
+    Caches, Ctx, EventType, Outcome, Plan, Reason, Recorder, Request, Response, Status,
+    Subresource, Verb, Verdict,
 };
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::{Kind, Meta, Object, Resource};
@@ -20,7 +22,8 @@ pub(super) struct Sync {
     view: View,
     steps: VecDeque<Step>,
     finish: Option<Finish>,
-    /// The step in progress, and the size before it. `None` for a write of the Deployment, which the server would have to copy.
+    /// The step in progress, and the size before it. `None` for a write of the Deployment, which
+    /// the server would have to copy.
     running: Option<(Step, i32)>,
     /// A step failed, and the next sync must try again.
     fails: bool,
@@ -41,7 +44,9 @@ impl Sync {
     /// Looks for a ReplicaSet with the name of the one that is to be created.
     pub(super) fn find_same_name(&mut self, caches: &Caches) {
         let same_name = self.steps.iter().find_map(|step| match step {
-            Step::Create(rs) => caches.get::<ReplicaSet>(rs.metadata.namespace(), rs.metadata.name()),
+            Step::Create(rs) => {
+                caches.get::<ReplicaSet>(rs.metadata.namespace(), rs.metadata.name())
+            }
             _ => None,
         });
         self.same_name = same_name.cloned();
@@ -64,7 +69,8 @@ impl Sync {
                 Finish::Counts => status::counted(&self.view),
             };
             if status::same(self.view.deployment.status.as_ref(), &wanted) {
-                let next_check = status::next_check(&self.view, &wanted).filter(|_| finish == Finish::Rollout);
+                let next_check =
+                    status::next_check(&self.view, &wanted).filter(|_| finish == Finish::Rollout);
                 return Plan { requeue_after: next_check, ..Plan::none() };
             }
             self.steps.push_back(Step::write(&self.view.deployment, wanted));
@@ -85,7 +91,11 @@ impl Sync {
                 let scaled = resized(&self.view.deployment, rs, *to)?;
                 if ctx.trace.is_recording() {
                     let why = format!("{} from {before} to {to}", rs.metadata.name());
-                    ctx.record("scale", Object::from(Arc::clone(&self.view.deployment)).key().path(), why);
+                    ctx.record(
+                        "scale",
+                        Object::from(Arc::clone(&self.view.deployment)).key().path(),
+                        why,
+                    );
                 }
                 ctx.request_with(Verb::Update, scaled)
             }
@@ -105,7 +115,12 @@ impl Sync {
     }
 
     /// Handles the outcome of the step in progress.
-    pub(super) fn on_outcome(&mut self, outcome: &Outcome, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Verdict {
+    pub(super) fn on_outcome(
+        &mut self,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
         let Some((step, before)) = self.running.take() else {
             let written = outcome.as_ref().ok().and_then(Response::object).and_then(Deployment::of);
             self.view.deployment = Arc::clone(written.unwrap_or(&self.view.deployment));
@@ -129,7 +144,9 @@ impl Sync {
         ctx: &mut Ctx<'_>,
     ) {
         let Some(object) = response.object() else { return };
-        let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else { return };
+        let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else {
+            return;
+        };
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));
             if let Some(deployment) = revision::after_creation(&self.view, rs) {
@@ -142,12 +159,21 @@ impl Sync {
         let is_scaling = matches!(step, Step::Create(_) | Step::Scale { .. }) && after != before;
         if is_scaling {
             let direction = if after > before { "up" } else { "down" };
-            let text = format!("Scaled {direction} replica set {} from {before} to {after}", rs.metadata.name());
+            let text = format!(
+                "Scaled {direction} replica set {} from {before} to {after}",
+                rs.metadata.name()
+            );
             recorder.event(ctx, &self.deployment(), EventType::Normal, "ScalingReplicaSet", text);
         }
     }
 
-    fn on_failure(&mut self, step: &Step, status: &Status, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Verdict {
+    fn on_failure(
+        &mut self,
+        step: &Step,
+        status: &Status,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
         match step {
             Step::Create(rs) => self.on_not_created(rs, status, recorder, ctx),
             Step::Delete(_) if status.is(Reason::NotFound) => Verdict::Continue,
@@ -165,8 +191,8 @@ impl Sync {
         self.steps.clear();
         self.fails = true;
         if status.is(Reason::AlreadyExists) {
-            // If the cache does not know the ReplicaSet, the watch will deliver it. If it has another owner or
-            // template, two templates have the same hash.
+            // If the cache does not know the ReplicaSet, the watch will deliver it. If it has
+            // another owner or template, two templates have the same hash.
             let Some(same_name) = &self.same_name else { return Verdict::Retry };
             if self.is_mine(same_name, rs) {
                 return Verdict::Retry;
@@ -187,7 +213,9 @@ impl Sync {
     }
 
     fn is_mine(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
-        let template = |rs: &ReplicaSet| rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default();
+        let template = |rs: &ReplicaSet| {
+            rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default()
+        };
         same_name.metadata.controller().is_some_and(|owner| owner.uid == self.uid())
             && hash::same_template(&template(same_name), &template(rs))
     }

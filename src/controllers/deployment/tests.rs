@@ -8,12 +8,17 @@ use super::step::Step;
 use super::{annotations, revision, scaling};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
-use podlab_model::apps::{Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet, ReplicaSetStatus};
+use podlab_model::apps::{
+    Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet, ReplicaSetStatus,
+};
 use podlab_model::core::{Container, PodSpec, PodTemplateSpec};
 
 fn template(image: &str) -> PodTemplateSpec {
     let container = Container { image: Some(image.into()), ..Container::default() };
-    PodTemplateSpec { metadata: None, spec: Some(PodSpec { containers: vec![container], ..PodSpec::default() }) }
+    PodTemplateSpec {
+        metadata: None,
+        spec: Some(PodSpec { containers: vec![container], ..PodSpec::default() }),
+    }
 }
 
 /// A Deployment with its ReplicaSets, and a log of their sizes.
@@ -26,7 +31,11 @@ struct World {
 impl World {
     /// A complete rollout of `image`.
     fn complete(replicas: i32, image: &str) -> Self {
-        let spec = DeploymentSpec { replicas: Some(replicas), template: template(image), ..DeploymentSpec::default() };
+        let spec = DeploymentSpec {
+            replicas: Some(replicas),
+            template: template(image),
+            ..DeploymentSpec::default()
+        };
         let mut deployment = Deployment { spec: Some(spec.into()), ..Deployment::default() };
         deployment.metadata.name = Some("web".into());
         let mut world = Self { deployment, sets: Vec::new(), log: Vec::new() };
@@ -64,16 +73,19 @@ impl World {
             Step::Create(mut rs) => {
                 let number = self.sets.len() as u64 + 1;
                 rs.metadata.uid = Some(format!("uid-{number}"));
-                rs.metadata.creation_timestamp = Some(podlab_model::time::time(SimTime::from_secs(number)));
+                rs.metadata.creation_timestamp =
+                    Some(podlab_model::time::time(SimTime::from_secs(number)));
                 self.log.push(format!("U 0→{}", replicas(&rs)));
-                self.deployment =
-                    revision::after_creation(&self.view(), &rs).unwrap_or_else(|| self.deployment.clone());
+                self.deployment = revision::after_creation(&self.view(), &rs)
+                    .unwrap_or_else(|| self.deployment.clone());
                 self.sets.push(Arc::new(*rs));
                 true
             }
             Step::Scale { uid, to } => {
                 let deployment = self.deployment.clone();
-                let Some(rs) = self.sets.iter_mut().find(|rs| rs.metadata.uid() == uid) else { return false };
+                let Some(rs) = self.sets.iter_mut().find(|rs| rs.metadata.uid() == uid) else {
+                    return false;
+                };
                 let before = replicas(rs);
                 let rs = Arc::make_mut(rs);
                 annotations::set_sizes(&deployment, rs);
@@ -102,7 +114,10 @@ impl World {
         for rs in &mut self.sets {
             let rs = Arc::make_mut(rs);
             let size = replicas(rs);
-            let image = rs.spec.as_ref().and_then(|spec| spec.template.clone()?.spec?.containers[0].image.clone());
+            let image = rs
+                .spec
+                .as_ref()
+                .and_then(|spec| spec.template.clone()?.spec?.containers[0].image.clone());
             let available = if image.as_deref() == Some(broken) { 0 } else { size };
             rs.status = Some(ReplicaSetStatus {
                 replicas: size,
@@ -158,7 +173,8 @@ fn a_rollout_with_a_broken_image_stops_at_the_surge_and_is_scaled_down_first() {
 #[test]
 fn recreate_waits_for_the_last_old_pod() {
     let mut world = World::complete(3, "a");
-    let strategy = DeploymentStrategy { type_: Some("Recreate".into()), ..DeploymentStrategy::default() };
+    let strategy =
+        DeploymentStrategy { type_: Some("Recreate".into()), ..DeploymentStrategy::default() };
     world.deployment.spec_mut().strategy = Some(strategy);
     world.set_image("b");
     world.scale();
@@ -192,7 +208,12 @@ fn a_rollback_gets_a_new_revision_and_records_the_old_one() {
     let revisions: Vec<_> = world
         .sets
         .iter()
-        .map(|rs| (annotations::revision(rs), rs.metadata.annotation(annotations::REVISION_HISTORY).map(str::to_owned)))
+        .map(|rs| {
+            (
+                annotations::revision(rs),
+                rs.metadata.annotation(annotations::REVISION_HISTORY).map(str::to_owned),
+            )
+        })
         .collect();
     assert_eq!(revisions, [(3, Some("1".to_owned())), (2, None)]);
     assert_eq!(world.deployment.metadata.annotation(annotations::REVISION), Some("3"));

@@ -17,7 +17,12 @@ impl PodCounts {
     pub(super) fn add(&mut self, pod: &Arc<Pod>) {
         self.healthy += usize::from(is_healthy(pod));
         match controller(pod) {
-            Some(key) => drop(self.managed.entry(key).or_default().insert(pod.metadata.name().into(), Arc::clone(pod))),
+            Some(key) => drop(
+                self.managed
+                    .entry(key)
+                    .or_default()
+                    .insert(pod.metadata.name().into(), Arc::clone(pod)),
+            ),
             None => self.unmanaged += 1,
         }
     }
@@ -35,9 +40,11 @@ impl PodCounts {
         }
     }
 
-    /// Sorted by name, because the first Pod with an unknown controller decides which error is reported.
+    /// Sorted by name, because the first Pod with an unknown controller decides which error is
+    /// reported.
     pub(super) fn first_of_each_controller(&self) -> Vec<Arc<Pod>> {
-        let first: BTreeMap<_, _> = self.managed.values().filter_map(BTreeMap::first_key_value).collect();
+        let first: BTreeMap<_, _> =
+            self.managed.values().filter_map(BTreeMap::first_key_value).collect();
         first.into_values().cloned().collect()
     }
 }
@@ -47,5 +54,7 @@ fn is_healthy(pod: &Pod) -> bool {
 }
 
 fn controller(pod: &Pod) -> Option<[String; 3]> {
-    pod.metadata.controller().map(|owner| [&owner.api_version, &owner.kind, &owner.name].map(String::clone))
+    pod.metadata
+        .controller()
+        .map(|owner| [&owner.api_version, &owner.kind, &owner.name].map(String::clone))
 }

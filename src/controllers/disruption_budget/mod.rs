@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
+    Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::metav1::{Condition, IntOrString, LabelSelector, LabelSelectorRequirement};
@@ -26,8 +27,8 @@ use owners::Owners;
 
 const SCALE: u64 = 1;
 
-/// A Pod whose eviction was allowed counts as disrupted for this long, even if it is not deleted. Source:
-/// `DeletionTimeout`.
+/// A Pod whose eviction was allowed counts as disrupted for this long, even if it is not deleted.
+/// Source: `DeletionTimeout`.
 const DELETION_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
 #[derive(Clone, Debug, Default)]
@@ -44,7 +45,8 @@ struct Sync {
     /// Includes those in `evicted`.
     healthy: usize,
     has_unmanaged: bool,
-    /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is ready.
+    /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is
+    /// ready.
     evicted: BTreeMap<String, bool>,
     owners: Owners,
 }
@@ -79,7 +81,9 @@ impl Controller for DisruptionController {
             Object::PodDisruptionBudget(_) => enqueue.add(delta.object().key()),
             Object::Pod(pod) => {
                 for budget in caches.list::<PodDisruptionBudget>(pod.metadata.namespace()) {
-                    if selector(budget).is_some_and(|selector| selector.matches(pod.metadata.label_map())) {
+                    if selector(budget)
+                        .is_some_and(|selector| selector.matches(pod.metadata.label_map()))
+                    {
                         enqueue.add(Object::from(Arc::clone(budget)).key());
                     }
                 }
@@ -89,7 +93,13 @@ impl Controller for DisruptionController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(budget) = caches.get::<PodDisruptionBudget>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             return Plan::none();
@@ -109,7 +119,10 @@ impl Controller for DisruptionController {
             Owners::default()
         };
         let call = |(kind, name): (Kind, &str)| Call {
-            request: ctx.request(Verb::Get, kind, &key.namespace).named(name).part(Subresource::Scale),
+            request: ctx
+                .request(Verb::Get, kind, &key.namespace)
+                .named(name)
+                .part(Subresource::Scale),
             tag: SCALE,
         };
         let calls = owners.missing_scales().map(call).collect();
@@ -142,7 +155,13 @@ impl Controller for DisruptionController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.remove(key) else { return Plan::none() };
         let (status, recheck) = match sync.owners.failure() {
             Some(why) => (sync.failed(&why, recorder, ctx), None),
@@ -167,12 +186,18 @@ impl Controller for DisruptionController {
 
 impl Sync {
     /// The expected number of Pods is unknown, so no disruption is allowed. Source: `failSafe`.
-    fn failed(&self, why: &str, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> PodDisruptionBudgetStatus {
+    fn failed(
+        &self,
+        why: &str,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> PodDisruptionBudgetStatus {
         let text = format!("Failed to calculate the number of expected pods: {why}");
         let object = Object::from(Arc::clone(&self.budget));
         recorder.event(ctx, &object, EventType::Warning, "CalculateExpectedPodCountFailed", text);
         let mut status = self.budget.status.clone().unwrap_or_default();
-        let failed = condition(("False", "SyncFailed", why), status.observed_generation, &status, ctx.now);
+        let failed =
+            condition(("False", "SyncFailed", why), status.observed_generation, &status, ctx.now);
         status.disruptions_allowed = Some(0);
         status.conditions = Some(vec![failed]);
         status
@@ -189,13 +214,28 @@ impl Sync {
              set \".spec.minAvailable\" field of the PDB to an integer value.",
             go_text(selector)
         );
-        recorder.event(ctx, &Object::from(Arc::clone(&self.budget)), EventType::Warning, "UnmanagedPods", text);
+        recorder.event(
+            ctx,
+            &Object::from(Arc::clone(&self.budget)),
+            EventType::Warning,
+            "UnmanagedPods",
+            text,
+        );
     }
 }
 
-fn evicted(budget: &PodDisruptionBudget, pods: &BTreeMap<Arc<str>, Arc<Pod>>) -> BTreeMap<String, bool> {
-    let names = budget.status.iter().filter_map(|status| status.disrupted_pods.as_ref()).flat_map(BTreeMap::keys);
-    let waiting = names.filter_map(|name| pods.get(name.as_str())).filter(|pod| !pod.metadata.is_terminating());
+fn evicted(
+    budget: &PodDisruptionBudget,
+    pods: &BTreeMap<Arc<str>, Arc<Pod>>,
+) -> BTreeMap<String, bool> {
+    let names = budget
+        .status
+        .iter()
+        .filter_map(|status| status.disrupted_pods.as_ref())
+        .flat_map(BTreeMap::keys);
+    let waiting = names
+        .filter_map(|name| pods.get(name.as_str()))
+        .filter(|pod| !pod.metadata.is_terminating());
     waiting.map(|pod| (pod.metadata.name().to_owned(), pod.is_ready())).collect()
 }
 
@@ -208,10 +248,14 @@ fn needs_scale(budget: &PodDisruptionBudget) -> bool {
 /// A selector in the format of Go's `%s`. Source: `(*LabelSelector).String`, generated.
 fn go_text(selector: Option<&LabelSelector>) -> String {
     let Some(selector) = selector else { return "nil".to_owned() };
-    let labels = selector.match_labels.iter().flatten().map(|(key, value)| format!("{key}: {value},"));
+    let labels =
+        selector.match_labels.iter().flatten().map(|(key, value)| format!("{key}: {value},"));
     let expression = |one: &LabelSelectorRequirement| {
         let values = one.values.as_deref().unwrap_or_default().join(" ");
-        format!("LabelSelectorRequirement{{Key:{},Operator:{},Values:[{values}],}},", one.key, one.operator)
+        format!(
+            "LabelSelectorRequirement{{Key:{},Operator:{},Values:[{values}],}},",
+            one.key, one.operator
+        )
     };
     let expressions = selector.match_expressions.iter().flatten().map(expression);
     format!(
@@ -241,9 +285,14 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
         }
         stays
     });
-    let healthy = number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+    let healthy =
+        number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
     let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
-    let verdict = if allowed > 0 { ("True", "SufficientPods", "") } else { ("False", "InsufficientPods", "") };
+    let verdict = if allowed > 0 {
+        ("True", "SufficientPods", "")
+    } else {
+        ("False", "InsufficientPods", "")
+    };
     let status = PodDisruptionBudgetStatus {
         conditions: Some(vec![condition(verdict, budget.metadata.generation, &old, now)]),
         current_healthy: Some(healthy),
@@ -279,14 +328,19 @@ fn condition(
     old: &PodDisruptionBudgetStatus,
     now: SimTime,
 ) -> Condition {
-    let before = old.conditions.iter().flatten().find(|one| one.type_ == "DisruptionAllowed" && one.status == status);
+    let before = old
+        .conditions
+        .iter()
+        .flatten()
+        .find(|one| one.type_ == "DisruptionAllowed" && one.status == status);
     Condition {
         type_: "DisruptionAllowed".into(),
         status: status.into(),
         reason: reason.into(),
         message: message.into(),
         observed_generation: generation,
-        last_transition_time: before.map_or_else(|| time::time(now), |one| one.last_transition_time.clone()),
+        last_transition_time: before
+            .map_or_else(|| time::time(now), |one| one.last_transition_time.clone()),
     }
 }
 

@@ -40,10 +40,14 @@ impl Owners {
                     owners.fail(format!("no matches for kind \"{kind}\" in version \"{version}\""));
                 }
                 Some(kind) if !kind.info().subresources.contains(&"scale") => {
-                    owners.fail(format!("{} does not implement the scale subresource", kind.group_resource()));
+                    owners.fail(format!(
+                        "{} does not implement the scale subresource",
+                        kind.group_resource()
+                    ));
                 }
                 Some(kind) => {
-                    let nobody = format!("found no controllers for pod \"{}\"", pod.metadata.name());
+                    let nobody =
+                        format!("found no controllers for pod \"{}\"", pod.metadata.name());
                     owners.requested.entry((kind, owner.name.clone())).or_insert(Err(nobody));
                 }
             }
@@ -78,18 +82,21 @@ impl Owners {
     /// Why the expected number of Pods is unknown.
     #[must_use]
     pub fn failure(&self) -> Option<String> {
-        let unanswered = || self.requested.values().find_map(|answer| answer.as_ref().err().cloned());
+        let unanswered =
+            || self.requested.values().find_map(|answer| answer.as_ref().err().cloned());
         self.error.clone().or_else(unanswered)
     }
 
     #[must_use]
     pub fn scale(&self) -> i32 {
-        let requested = self.requested.values().filter_map(|answer| answer.as_ref().ok().copied().flatten());
+        let requested =
+            self.requested.values().filter_map(|answer| answer.as_ref().ok().copied().flatten());
         self.sizes.values().copied().chain(requested).fold(0, i32::wrapping_add)
     }
 }
 
-/// UID and `spec.replicas` of a cached workload; for a ReplicaSet of a Deployment those of the Deployment.
+/// UID and `spec.replicas` of a cached workload; for a ReplicaSet of a Deployment those of the
+/// Deployment.
 fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(String, i32)> {
     let (namespace, name) = (pod.metadata.namespace(), owner.name.as_str());
     let (uid, size) = match owner.kind.as_str() {

@@ -1,4 +1,5 @@
-//! The Endpoints controller: writes the older form of a Service's endpoints, one object with all of them.
+//! The Endpoints controller: writes the older form of a Service's endpoints, one object with all of
+//! them.
 //!
 //! Models `pkg/controller/endpoint/endpoints_controller.go`. **Not modelled:** IPv6.
 //!
@@ -10,7 +11,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
+    Recorder, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::core::{Endpoints, Service};
@@ -29,12 +31,14 @@ const HEADLESS: &str = "service.kubernetes.io/headless";
 /// Source: `core.EndpointsOverCapacity`.
 const OVER_CAPACITY: &str = "endpoints.kubernetes.io/over-capacity";
 /// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
-const BACKOFF: (SimDuration, SimDuration) = (SimDuration::from_secs(1), SimDuration::from_secs(1000));
+const BACKOFF: (SimDuration, SimDuration) =
+    (SimDuration::from_secs(1), SimDuration::from_secs(1000));
 
 #[derive(Clone, Debug, Default)]
 pub struct EndpointsController {
     selected: SelectedPods<ServiceState>,
-    /// The resource versions that were replaced last. While the cache shows one of them, it is out of date.
+    /// The resource versions that were replaced last. While the cache shows one of them, it is out
+    /// of date.
     replaced: BTreeMap<ObjectKey, u64>,
 }
 
@@ -81,12 +85,20 @@ impl Controller for EndpointsController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let present = caches.get::<Endpoints>(&key.namespace, &key.name);
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             self.replaced.remove(key);
-            let delete = |present: &Arc<Endpoints>| Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata));
+            let delete = |present: &Arc<Endpoints>| {
+                Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata))
+            };
             return present.map_or_else(Plan::none, delete);
         };
         let Some(selector) = super::endpointslice::selector(service) else { return Plan::none() };
@@ -94,7 +106,8 @@ impl Controller for EndpointsController {
         if present.is_some_and(|present| Some(present.metadata.revision()) == replaced) {
             return Plan::failed();
         }
-        let (selection, changed) = self.selected.sync(key, &Selector::from_labels(selector), caches);
+        let (selection, changed) =
+            self.selected.sync(key, &Selector::from_labels(selector), caches);
         let state = &mut selection.derived;
         let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
         if state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service)) {
@@ -103,7 +116,10 @@ impl Controller for EndpointsController {
             *state = ServiceState { service: Some(Arc::clone(service)), ..ServiceState::default() };
             selection.pods.values().for_each(|pod| state.addresses.add_pod(service, pod));
         }
-        if present.zip(state.verified.as_ref()).is_some_and(|(present, verified)| Arc::ptr_eq(present, verified)) {
+        if present
+            .zip(state.verified.as_ref())
+            .is_some_and(|(present, verified)| Arc::ptr_eq(present, verified))
+        {
             return Plan::none();
         }
         let (subsets, is_cut) = state.addresses.truncated();
@@ -111,12 +127,16 @@ impl Controller for EndpointsController {
             state.verified = present.cloned();
             return Plan::none();
         }
-        let metadata = present.map_or_else(|| new_metadata(service), |present| present.metadata.clone());
-        let mut endpoints = Endpoints { metadata, subsets: Some(subsets).filter(|subsets| !subsets.is_empty()) };
+        let metadata =
+            present.map_or_else(|| new_metadata(service), |present| present.metadata.clone());
+        let mut endpoints =
+            Endpoints { metadata, subsets: Some(subsets).filter(|subsets| !subsets.is_empty()) };
         endpoints.metadata.labels = Some(labels(service));
         let annotations = endpoints.metadata.annotations.get_or_insert_default();
         match trigger {
-            Some(at) => drop(annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string())),
+            Some(at) => drop(
+                annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string()),
+            ),
             None => drop(annotations.remove(trigger::ANNOTATION)),
         }
         if is_cut {
@@ -152,7 +172,9 @@ impl Controller for EndpointsController {
                 return Verdict::Continue;
             }
             Err(status) if is_namespace_terminating(status) => return Verdict::Continue,
-            Err(_) if call.request.verb == Verb::Create => ("FailedToCreateEndpoint", "create endpoint for service"),
+            Err(_) if call.request.verb == Verb::Create => {
+                ("FailedToCreateEndpoint", "create endpoint for service")
+            }
             Err(_) => ("FailedToUpdateEndpoint", "update endpoint"),
         };
         if let Err(status) = outcome {
@@ -196,7 +218,8 @@ fn new_metadata(service: &Service) -> ObjectMeta {
 /// The labels of the Service and those of this controller.
 fn labels(service: &Service) -> BTreeMap<String, String> {
     let mut labels = service.metadata.labels.clone().unwrap_or_default();
-    let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default();
+    let address =
+        service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default();
     labels.remove(HEADLESS);
     if matches!(address, "" | "None") {
         labels.insert(HEADLESS.into(), String::new());
@@ -206,7 +229,11 @@ fn labels(service: &Service) -> BTreeMap<String, String> {
 }
 
 /// Whether nothing has to be written.
-fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[podlab_model::core::EndpointSubset]) -> bool {
+fn is_up_to_date(
+    present: &Endpoints,
+    service: &Service,
+    wanted: &[podlab_model::core::EndpointSubset],
+) -> bool {
     let plain = |labels: &BTreeMap<String, String>| {
         let mut labels = labels.clone();
         labels.remove(HEADLESS);

@@ -38,7 +38,8 @@ impl Addresses {
         }
         let spec = service.spec.as_ref();
         let is_headless = spec.and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
-        let has_ports = spec.and_then(|spec| spec.ports.as_ref()).is_some_and(|ports| !ports.is_empty());
+        let has_ports =
+            spec.and_then(|spec| spec.ports.as_ref()).is_some_and(|ports| !ports.is_empty());
         let ports = endpoint::ports(service, pod).into_iter().map(|port| EndpointPort {
             name: port.name.filter(|name| !name.is_empty()),
             port: port.port.unwrap_or(0),
@@ -74,16 +75,20 @@ impl Addresses {
     }
 
     fn add(&mut self, address: EndpointAddress, ports: &[Option<u128>], is_ready: bool) {
-        let uid = address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
+        let uid =
+            address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
         let entry = self.entries.entry((address.ip.clone(), uid));
-        let entry = Arc::make_mut(entry.or_insert_with(|| Arc::new(Entry { address, is_ready: BTreeMap::new() })));
+        let entry = Arc::make_mut(
+            entry.or_insert_with(|| Arc::new(Entry { address, is_ready: BTreeMap::new() })),
+        );
         for port in ports {
             // An address that is not ready in one subset is not ready at all.
             *entry.is_ready.entry(*port).or_insert(true) &= is_ready;
         }
     }
 
-    /// The lists of a single subset end at `limit`. Several subsets are complete, since their order depends on it.
+    /// The lists of a single subset end at `limit`. Several subsets are complete, since their order
+    /// depends on it.
     fn subsets(&self, limit: usize) -> Vec<EndpointSubset> {
         let entries: Vec<_> = self.entries.values().collect();
         let mut by_port: BTreeMap<Option<u128>, Vec<(usize, bool)>> = BTreeMap::new();
@@ -100,9 +105,15 @@ impl Addresses {
         let limit = if by_members.len() == 1 { limit } else { entries.len() };
         let subset = |(members, ports): (Vec<(usize, bool)>, Vec<EndpointPort>)| {
             let of = |wanted: bool| {
-                // Collected first, so that the large list is allocated once and with its exact size.
-                let of: Vec<_> = members.iter().filter(|(_, is_ready)| *is_ready == wanted).take(limit).collect();
-                (!of.is_empty()).then(|| of.iter().map(|(index, _)| entries[*index].address.clone()).collect())
+                // Collected first, so that the large list is allocated once and with its exact
+                // size.
+                let of: Vec<_> = members
+                    .iter()
+                    .filter(|(_, is_ready)| *is_ready == wanted)
+                    .take(limit)
+                    .collect();
+                (!of.is_empty())
+                    .then(|| of.iter().map(|(index, _)| entries[*index].address.clone()).collect())
             };
             let ports = Some(ports).filter(|ports| !ports.is_empty());
             EndpointSubset { addresses: of(true), not_ready_addresses: of(false), ports }
@@ -129,15 +140,20 @@ fn address(pod: &Pod, service: &Service) -> EndpointAddress {
     }
 }
 
-/// The canonical form of a list of subsets: addresses with the same ports are in one subset, and everything is
-/// sorted.
+/// The canonical form of a list of subsets: addresses with the same ports are in one subset, and
+/// everything is sorted.
 #[must_use]
 pub fn repack(subsets: &[EndpointSubset]) -> Vec<EndpointSubset> {
     let mut all = Addresses::default();
     for subset in subsets {
         let ports = all.hashes(subset.ports.as_deref().unwrap_or_default());
-        for (addresses, is_ready) in [(&subset.addresses, true), (&subset.not_ready_addresses, false)] {
-            addresses.iter().flatten().for_each(|address| all.add(address.clone(), &ports, is_ready));
+        for (addresses, is_ready) in
+            [(&subset.addresses, true), (&subset.not_ready_addresses, false)]
+        {
+            addresses
+                .iter()
+                .flatten()
+                .for_each(|address| all.add(address.clone(), &ports, is_ready));
         }
     }
     all.subsets(all.entries.len())
@@ -163,8 +179,8 @@ fn len(addresses: &Option<Vec<EndpointAddress>>) -> usize {
     addresses.as_ref().map_or(0, Vec::len)
 }
 
-/// Cuts the list to the allowed size: ready addresses first, in proportion to the size of the subsets. Also returns
-/// whether addresses were left out.
+/// Cuts the list to the allowed size: ready addresses first, in proportion to the size of the
+/// subsets. Also returns whether addresses were left out.
 #[must_use]
 pub fn truncated(mut subsets: Vec<EndpointSubset>) -> (Vec<EndpointSubset>, bool) {
     let ready: usize = subsets.iter().map(|subset| len(&subset.addresses)).sum();
@@ -214,7 +230,8 @@ mod tests {
 
     #[test]
     fn endpoints_are_truncated_at_a_thousand() {
-        let many: Vec<_> = (0..1200).map(|n| json!({"ip": format!("10.0.{}.{}", n / 200, n % 200)})).collect();
+        let many: Vec<_> =
+            (0..1200).map(|n| json!({"ip": format!("10.0.{}.{}", n / 200, n % 200)})).collect();
         let (cut, is_cut) = truncated(subsets(json!([{"addresses": many}])));
         assert!(is_cut);
         assert_eq!(count(&cut), CAPACITY);

@@ -3,7 +3,9 @@
 //! Models `staging/src/k8s.io/endpointslice/utils.go`.
 
 use podlab_model::core::{Node, ObjectReference, Service, ServicePort};
-use podlab_model::discovery::{Endpoint, EndpointConditions, EndpointHints, EndpointPort, ForNode, ForZone};
+use podlab_model::discovery::{
+    Endpoint, EndpointConditions, EndpointHints, EndpointPort, ForNode, ForZone,
+};
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, Pod};
 
@@ -11,8 +13,8 @@ use crate::selected_pods::PodChange;
 
 pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// Whether the Pod can be an endpoint: it has an address and has not terminated. A Pod that is being deleted can be
-/// one.
+/// Whether the Pod can be an endpoint: it has an address and has not terminated. A Pod that is
+/// being deleted can be one.
 #[must_use]
 pub fn is_eligible(pod: &Pod) -> bool {
     !pod.is_terminal() && !pod.ip().is_empty()
@@ -53,9 +55,8 @@ fn hints(service: &Service, node: Option<&str>, zone: Option<&str>) -> Option<En
     let preference = service.spec.as_ref()?.traffic_distribution.as_deref()?;
     let for_zones = zone.map(|zone| vec![ForZone { name: zone.to_owned() }]);
     match preference {
-        "PreferSameZone" | "PreferClose" => {
-            for_zones.map(|zones| EndpointHints { for_zones: Some(zones), ..EndpointHints::default() })
-        }
+        "PreferSameZone" | "PreferClose" => for_zones
+            .map(|zones| EndpointHints { for_zones: Some(zones), ..EndpointHints::default() }),
         "PreferSameNode" => {
             let for_nodes = node.map(|node| vec![ForNode { name: node.to_owned() }])?;
             Some(EndpointHints { for_zones, for_nodes: Some(for_nodes) })
@@ -76,8 +77,8 @@ fn hostname(pod: &Pod, service: &Service) -> Option<String> {
     (pod.spec.subdomain.as_deref() == Some(service.metadata.name())).then_some(hostname)
 }
 
-/// The ports of the Service for this Pod. A named target port can have another number in every Pod; ports that the
-/// Pod does not have are left out.
+/// The ports of the Service for this Pod. A named target port can have another number in every Pod;
+/// ports that the Pod does not have are left out.
 #[must_use]
 pub fn ports(service: &Service, pod: &Pod) -> Vec<EndpointPort> {
     let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
@@ -100,11 +101,14 @@ fn target(port: &ServicePort, pod: &Pod) -> Option<i32> {
         Some(IntOrString::Int(_)) => Some(port.port),
         Some(IntOrString::String(name)) => {
             let sidecars = pod.spec.init_containers.iter().flatten();
-            let sidecars = sidecars.filter(|container| container.restart_policy.as_deref() == Some("Always"));
+            let sidecars =
+                sidecars.filter(|container| container.restart_policy.as_deref() == Some("Always"));
             let containers = pod.spec.containers.iter().chain(sidecars);
             let mut open = containers.flat_map(|container| container.ports.iter().flatten());
             let same = |one: Option<&str>| protocol(one) == protocol(port.protocol.as_deref());
-            let found = open.find(|one| one.name.as_deref() == Some(name.as_str()) && same(one.protocol.as_deref()));
+            let found = open.find(|one| {
+                one.name.as_deref() == Some(name.as_str()) && same(one.protocol.as_deref())
+            });
             found.map(|found| found.container_port)
         }
     }
@@ -114,7 +118,8 @@ fn protocol(name: Option<&str>) -> &str {
     name.unwrap_or("TCP")
 }
 
-/// Whether a change of the Pod can change its endpoint. Source: `endpointslice/util`, `podEndpointsChanged`.
+/// Whether a change of the Pod can change its endpoint. Source: `endpointslice/util`,
+/// `podEndpointsChanged`.
 #[must_use]
 pub fn differs(old: &Pod, new: &Pod) -> bool {
     old.metadata.is_terminating() != new.metadata.is_terminating()

@@ -1,7 +1,7 @@
 //! The EndpointSlice controller: writes the Pods behind a Service, and their readiness, to slices.
 //!
-//! Models `pkg/controller/endpointslice` and `staging/src/k8s.io/endpointslice`. **Not modelled:** IPv6 and the hints of
-//! `service.kubernetes.io/topology-mode`.
+//! Models `pkg/controller/endpointslice` and `staging/src/k8s.io/endpointslice`. **Not modelled:**
+//! IPv6 and the hints of `service.kubernetes.io/topology-mode`.
 //!
 //! Reading order: [`endpoint`], [`wanted`], [`slices`], [`tracker`], [`trigger`], then this file.
 
@@ -15,8 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
-    Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
+    Reason, Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{Node, ObjectReference, Service};
@@ -34,7 +34,8 @@ use wanted::Wanted;
 /// `endpointSliceChangeMinSyncDelay`.
 const SLICE_DELAY: SimDuration = SimDuration::from_secs(1);
 /// The first and the longest back-off. Source: `defaultSyncBackOff`, `maxSyncBackOff`.
-const BACKOFF: (SimDuration, SimDuration) = (SimDuration::from_secs(1), SimDuration::from_secs(1000));
+const BACKOFF: (SimDuration, SimDuration) =
+    (SimDuration::from_secs(1), SimDuration::from_secs(1000));
 
 #[derive(Clone, Debug, Default)]
 pub struct EndpointSliceController {
@@ -42,7 +43,8 @@ pub struct EndpointSliceController {
     selected: SelectedPods<ServiceState>,
     /// Counts the changes of nodes that can change endpoints.
     node_changes: u64,
-    /// Whether the last sync left out Pods because their node is not in the cache; if so it is repeated.
+    /// Whether the last sync left out Pods because their node is not in the cache; if so it is
+    /// repeated.
     incomplete: BTreeMap<ObjectKey, bool>,
 }
 
@@ -80,15 +82,21 @@ impl Controller for EndpointSliceController {
             Kind::Pod => on_pod(delta, caches, enqueue),
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
             Kind::Node => {
-                let [old, new] =
-                    [&delta.old, &delta.new].map(|side| side.as_ref().map(|node| node.meta().label(endpoint::ZONE)));
+                let [old, new] = [&delta.old, &delta.new]
+                    .map(|side| side.as_ref().map(|node| node.meta().label(endpoint::ZONE)));
                 self.node_changes += u64::from(old != new);
             }
             _ => {}
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             // The garbage collector deletes the slices.
             self.tracker.forget(key);
@@ -96,19 +104,29 @@ impl Controller for EndpointSliceController {
             return Plan::none();
         };
         let Some(selector) = selector(service) else { return Plan::none() };
-        let existing: Vec<_> =
-            caches.list::<EndpointSlice>(&key.namespace).filter(|slice| is_of(slice, &key.name)).cloned().collect();
+        let existing: Vec<_> = caches
+            .list::<EndpointSlice>(&key.namespace)
+            .filter(|slice| is_of(slice, &key.name))
+            .cloned()
+            .collect();
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
-        let (selection, changed) = self.selected.sync(key, &Selector::from_labels(selector), caches);
+        let (selection, changed) =
+            self.selected.sync(key, &Selector::from_labels(selector), caches);
         let (pods, state) = (&selection.pods, &mut selection.derived);
         let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
         let node_changes = self.node_changes;
-        if state.node_changes == node_changes && state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service)) {
+        if state.node_changes == node_changes
+            && state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service))
+        {
             state.update(service, &changed, caches);
         } else {
-            *state = ServiceState { service: Some(Arc::clone(service)), node_changes, ..ServiceState::default() };
+            *state = ServiceState {
+                service: Some(Arc::clone(service)),
+                node_changes,
+                ..ServiceState::default()
+            };
             pods.values().for_each(|pod| state.add(service, pod, caches));
         }
         self.incomplete.insert(key.clone(), !state.without_node.is_empty());
@@ -132,32 +150,52 @@ impl Controller for EndpointSliceController {
                 let written = response.object().and_then(EndpointSlice::of);
                 match (call.request.verb, written, &call.request.body) {
                     (Verb::Delete, _, Body::Delete(options)) => {
-                        self.tracker.record_deletion(key, options.uid.as_deref().unwrap_or_default());
+                        self.tracker
+                            .record_deletion(key, options.uid.as_deref().unwrap_or_default());
                     }
                     (_, Some(slice), _) => self.tracker.record_write(key, slice),
                     _ => {}
                 }
                 Verdict::Continue
             }
-            Err(status) if call.request.verb == Verb::Delete && status.is(Reason::NotFound) => Verdict::Continue,
+            Err(status) if call.request.verb == Verb::Delete && status.is(Reason::NotFound) => {
+                Verdict::Continue
+            }
             Err(status) if is_namespace_terminating(status) => Verdict::Continue,
             Err(status) => {
                 let (service, slice) = (key.namespaced_name(), &call.request.name);
                 let what = match call.request.verb {
-                    Verb::Create => format!("failed to create EndpointSlice for Service {service}: {status}"),
+                    Verb::Create => {
+                        format!("failed to create EndpointSlice for Service {service}: {status}")
+                    }
                     verb => {
-                        format!("failed to {} {slice} EndpointSlice for Service {service}: {status}", verb.as_str())
+                        format!(
+                            "failed to {} {slice} EndpointSlice for Service {service}: {status}",
+                            verb.as_str()
+                        )
                     }
                 };
                 let text = format!("Error updating Endpoint Slices for Service {service}: {what}");
                 let about = reference_of(key);
-                recorder.event_about(ctx, about, EventType::Warning, "FailedToUpdateEndpointSlices", text);
+                recorder.event_about(
+                    ctx,
+                    about,
+                    EventType::Warning,
+                    "FailedToUpdateEndpointSlices",
+                    text,
+                );
                 Verdict::Retry
             }
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, _: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        _: &mut Ctx<'_>,
+    ) -> Plan {
         if self.incomplete.remove(key) == Some(true) { Plan::failed() } else { Plan::none() }
     }
 
@@ -208,10 +246,12 @@ impl ServiceState {
             return;
         }
         let node = caches.get::<Node>("", pod.node_name()).map(|node| &**node);
-        if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service) {
+        if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service)
+        {
             self.without_node.insert(pod.metadata.uid().to_owned());
         } else {
-            self.wanted.insert(endpoint::ports(service, pod), endpoint::endpoint(pod, node, service));
+            self.wanted
+                .insert(endpoint::ports(service, pod), endpoint::endpoint(pod, node, service));
         }
     }
 }
@@ -228,7 +268,8 @@ fn reference_of(key: &ObjectKey) -> ObjectReference {
 
 /// `None` for Services without slices: those without a selector and those of type ExternalName.
 pub(super) fn selector(service: &Service) -> Option<&Labels> {
-    let spec = service.spec.as_ref().filter(|spec| spec.type_.as_deref() != Some("ExternalName"))?;
+    let spec =
+        service.spec.as_ref().filter(|spec| spec.type_.as_deref() != Some("ExternalName"))?;
     spec.selector.as_ref()
 }
 
@@ -238,13 +279,16 @@ fn selects(selector: &Labels, labels: &Labels) -> bool {
 }
 
 fn is_of(slice: &EndpointSlice, service: &str) -> bool {
-    slice.metadata.label(SERVICE_NAME) == Some(service) && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
+    slice.metadata.label(SERVICE_NAME) == Some(service)
+        && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
 }
 
 /// Enqueues the Services whose selector matches the Pod before or after the change.
 pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-    let mut services =
-        caches.list::<Service>(delta.object().namespace()).filter(|it| selector(it).is_some()).peekable();
+    let mut services = caches
+        .list::<Service>(delta.object().namespace())
+        .filter(|it| selector(it).is_some())
+        .peekable();
     if services.peek().is_none() {
         return;
     }
@@ -257,9 +301,15 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     }
     for service in services {
         let Some(selector) = selector(service) else { continue };
-        let matches = |pod: Option<&Arc<Pod>>| pod.is_some_and(|pod| selects(selector, pod.metadata.label_map()));
+        let matches = |pod: Option<&Arc<Pod>>| {
+            pod.is_some_and(|pod| selects(selector, pod.metadata.label_map()))
+        };
         if matches(old) || matches(new) {
-            enqueue.add(ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name()));
+            enqueue.add(ObjectKey::new(
+                Kind::Service,
+                service.metadata.namespace(),
+                service.metadata.name(),
+            ));
         }
     }
 }
@@ -268,10 +318,13 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
     let stamped = |mut slice: EndpointSlice| {
         let mut annotations = slice.metadata.annotations.take().unwrap_or_default();
         match trigger {
-            Some(at) => drop(annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string())),
+            Some(at) => drop(
+                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string()),
+            ),
             None => drop(annotations.remove(trigger::ANNOTATION)),
         }
-        slice.metadata.annotations = Some(annotations).filter(|annotations| !annotations.is_empty());
+        slice.metadata.annotations =
+            Some(annotations).filter(|annotations| !annotations.is_empty());
         slice
     };
     let mut plan = Plan::none();
@@ -282,7 +335,8 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
         plan = plan.then(ctx.request_with(Verb::Update, stamped(slice)));
     }
     for slice in changes.delete {
-        let options = DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
+        let options =
+            DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
         let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
         plan = plan.then(request.named(slice.metadata.name()).body(Body::Delete(options)));
     }

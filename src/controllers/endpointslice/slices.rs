@@ -47,10 +47,14 @@ pub fn port_key(ports: &[EndpointPort]) -> PortKey {
 /// The writes that turn the existing slices into the wanted ones.
 #[must_use]
 pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut Wanted) -> Changes {
-    let (fitting, other): (Vec<_>, Vec<_>) = existing.iter().cloned().partition(|slice| slice.address_type == "IPv4");
+    let (fitting, other): (Vec<_>, Vec<_>) =
+        existing.iter().cloned().partition(|slice| slice.address_type == "IPv4");
     let mut by_ports: BTreeMap<PortKey, Vec<Arc<EndpointSlice>>> = BTreeMap::new();
     for slice in &fitting {
-        by_ports.entry(port_key(slice.ports.as_deref().unwrap_or_default())).or_default().push(Arc::clone(slice));
+        by_ports
+            .entry(port_key(slice.ports.as_deref().unwrap_or_default()))
+            .or_default()
+            .push(Arc::clone(slice));
     }
     let mut changes = Changes::default();
     for (key, group) in &mut wanted.0 {
@@ -104,7 +108,12 @@ fn recycle(service: &Service, changes: &mut Changes) {
 }
 
 /// Distributes the endpoints with the same ports to slices.
-fn fill(service: &Service, existing: &[Arc<EndpointSlice>], group: &mut PortGroup, changes: &mut Changes) {
+fn fill(
+    service: &Service,
+    existing: &[Arc<EndpointSlice>],
+    group: &mut PortGroup,
+    changes: &mut Changes,
+) {
     let mut changed: BTreeMap<String, EndpointSlice> = BTreeMap::new();
     let mut unchanged: BTreeSet<String> = BTreeSet::new();
     group.observe(existing);
@@ -117,14 +126,18 @@ fn fill(service: &Service, existing: &[Arc<EndpointSlice>], group: &mut PortGrou
         }
         let labels = labels(service, slice.metadata.labels.as_ref());
         let before = slice.endpoints.as_deref().unwrap_or_default();
-        let kept: Vec<Arc<Endpoint>> = before.iter().filter_map(|one| wanted.remove(identity(one))).collect();
+        let kept: Vec<Arc<Endpoint>> =
+            before.iter().filter_map(|one| wanted.remove(identity(one))).collect();
         if kept.is_empty() && !before.is_empty() {
             changes.delete.push(Arc::clone(slice));
-        } else if kept.iter().map(|one| &**one).ne(before) || slice.metadata.labels.as_ref() != Some(&labels) {
+        } else if kept.iter().map(|one| &**one).ne(before)
+            || slice.metadata.labels.as_ref() != Some(&labels)
+        {
             let slice = EndpointSlice {
                 metadata: ObjectMeta { labels: Some(labels), ..slice.metadata.clone() },
                 address_type: slice.address_type.clone(),
-                endpoints: (!kept.is_empty()).then(|| kept.into_iter().map(Arc::unwrap_or_clone).collect()),
+                endpoints: (!kept.is_empty())
+                    .then(|| kept.into_iter().map(Arc::unwrap_or_clone).collect()),
                 ports: slice.ports.clone(),
             };
             changed.insert(name, slice);
@@ -143,9 +156,13 @@ fn fill(service: &Service, existing: &[Arc<EndpointSlice>], group: &mut PortGrou
     while rest.len() > 0 {
         let roomy = existing
             .iter()
-            .filter(|slice| unchanged.contains(slice.metadata.name()) && len(slice) + rest.len() <= MAX_ENDPOINTS)
+            .filter(|slice| {
+                unchanged.contains(slice.metadata.name())
+                    && len(slice) + rest.len() <= MAX_ENDPOINTS
+            })
             .max_by_key(|slice| len(slice));
-        let mut slice = roomy.map_or_else(|| new_slice(service, &group.ports), |slice| (**slice).clone());
+        let mut slice =
+            roomy.map_or_else(|| new_slice(service, &group.ports), |slice| (**slice).clone());
         top_up(&mut slice, &mut rest);
         match slice.metadata.name.clone() {
             Some(name) => {
@@ -192,7 +209,10 @@ fn new_slice(service: &Service, ports: &[EndpointPort]) -> EndpointSlice {
 }
 
 /// The labels of the Service and those of this controller.
-fn labels(service: &Service, before: Option<&BTreeMap<String, String>>) -> BTreeMap<String, String> {
+fn labels(
+    service: &Service,
+    before: Option<&BTreeMap<String, String>>,
+) -> BTreeMap<String, String> {
     let reserved = |key: &str| [SERVICE_NAME, MANAGED_BY, HEADLESS].contains(&key);
     let own = service.metadata.label_map().iter().filter(|(key, _)| !reserved(key));
     let mut labels: BTreeMap<_, _> = own.map(|(key, value)| (key.clone(), value.clone())).collect();
@@ -221,7 +241,8 @@ mod tests {
 
     fn add(wanted: &mut Wanted, pod: usize) {
         let ports = vec![EndpointPort { port: Some(80), ..EndpointPort::default() }];
-        let target = ObjectReference { uid: Some(format!("{pod:04}")), ..ObjectReference::default() };
+        let target =
+            ObjectReference { uid: Some(format!("{pod:04}")), ..ObjectReference::default() };
         wanted.insert(ports, Endpoint { target_ref: Some(target), ..Endpoint::default() });
     }
 
@@ -241,7 +262,8 @@ mod tests {
             let place = slices.iter_mut().find(|one| one.metadata.name() == slice.metadata.name());
             *place.unwrap() = Arc::new(slice);
         }
-        let gone: Vec<_> = changes.delete.iter().map(|slice| slice.metadata.name().to_owned()).collect();
+        let gone: Vec<_> =
+            changes.delete.iter().map(|slice| slice.metadata.name().to_owned()).collect();
         slices.retain(|slice| !gone.contains(&slice.metadata.name().to_owned()));
     }
 
@@ -279,12 +301,17 @@ mod tests {
                 add(&mut kept, pod);
             }
             let writes = changes(&service(), &slices, &mut kept);
-            assert_eq!(writes, changes(&service(), &slices, &mut wanted(pods.clone())), "round {round}");
+            assert_eq!(
+                writes,
+                changes(&service(), &slices, &mut wanted(pods.clone())),
+                "round {round}"
+            );
             // Some writes fail, and somebody else copies endpoints between slices or deletes one.
             match round % 9 {
                 3 => {}
                 5 => {
-                    Arc::make_mut(&mut slices[0]).endpoints = slices[1].endpoints.as_ref().map(|all| all[..1].to_vec())
+                    Arc::make_mut(&mut slices[0]).endpoints =
+                        slices[1].endpoints.as_ref().map(|all| all[..1].to_vec())
                 }
                 8 => drop(slices.pop()),
                 _ => apply(&mut slices, writes),
@@ -298,7 +325,10 @@ mod tests {
         apply(&mut slices, changes(&service(), &[], &mut kept));
         assert_eq!(changes(&service(), &slices, &mut kept), Changes::default());
         kept.remove("0250");
-        assert_eq!(kept.0.values().map(|group| group.pending.len()).sum::<usize>(), MAX_ENDPOINTS - 1);
+        assert_eq!(
+            kept.0.values().map(|group| group.pending.len()).sum::<usize>(),
+            MAX_ENDPOINTS - 1
+        );
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Remembers the last write of each slice, to notice when the cache is older than that.
 //!
-//! Models `staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go`, by revisions instead of generations.
+//! Models `staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go`, by revisions instead of
+//! generations.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -51,7 +52,9 @@ impl Tracker {
         self.0.get(service).into_iter().flatten().any(|(uid, written)| {
             let slice = cached.iter().find(|slice| slice.metadata.uid() == uid);
             match written {
-                Written::At(revision) => slice.is_none_or(|slice| slice.metadata.revision() < *revision),
+                Written::At(revision) => {
+                    slice.is_none_or(|slice| slice.metadata.revision() < *revision)
+                }
                 Written::Gone => slice.is_some(),
             }
         })

@@ -11,12 +11,18 @@ use crate::selected_pods::PodChange;
 pub const ANNOTATION: &str = "endpoints.kubernetes.io/last-change-trigger-time";
 
 /// The earliest change since the last sync, which saw the Service as `before`.
-pub(crate) fn earliest(before: Option<&Service>, service: &Service, pods: &[PodChange]) -> Option<SimTime> {
+pub(crate) fn earliest(
+    before: Option<&Service>,
+    service: &Service,
+    pods: &[PodChange],
+) -> Option<SimTime> {
     let of_pod = |change: &PodChange| {
-        ready_transition(change.new.as_deref()).filter(|at| ready_transition(change.old.as_deref()) < Some(*at))
+        ready_transition(change.new.as_deref())
+            .filter(|at| ready_transition(change.old.as_deref()) < Some(*at))
     };
     let created = service.metadata.created_at();
-    let of_service = before.is_none_or(|before| before.metadata.created_at() < created).then_some(created);
+    let of_service =
+        before.is_none_or(|before| before.metadata.created_at() < created).then_some(created);
     pods.iter().filter_map(of_pod).chain(of_service).min()
 }
 

@@ -1,4 +1,5 @@
-//! The endpoints that a Service should have, kept between syncs so that only slices with a change are compared.
+//! The endpoints that a Service should have, kept between syncs so that only slices with a change
+//! are compared.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,7 +27,10 @@ impl Wanted {
     /// Replaces an earlier endpoint of the same Pod.
     pub fn insert(&mut self, ports: Vec<EndpointPort>, endpoint: Endpoint) {
         self.remove(identity(&endpoint));
-        let group = self.0.entry(port_key(&ports)).or_insert_with(|| PortGroup { ports, ..PortGroup::default() });
+        let group = self
+            .0
+            .entry(port_key(&ports))
+            .or_insert_with(|| PortGroup { ports, ..PortGroup::default() });
         group.pending.insert(identity(&endpoint).into(), Arc::new(endpoint));
     }
 
@@ -46,13 +50,15 @@ impl PortGroup {
 
     pub(super) fn mark_verified(&mut self, slice: &Arc<EndpointSlice>) {
         for uid in uids(slice) {
-            let (uid, endpoint) = self.pending.remove_entry(uid).expect("a correct slice has only wanted endpoints");
+            let (uid, endpoint) =
+                self.pending.remove_entry(uid).expect("a correct slice has only wanted endpoints");
             self.placed.insert(uid, (endpoint, Arc::clone(slice)));
         }
         self.verified.push(Arc::clone(slice));
     }
 
-    /// Invalidates the slices that were changed or deleted, and those with an endpoint that another slice has too.
+    /// Invalidates the slices that were changed or deleted, and those with an endpoint that another
+    /// slice has too.
     pub(super) fn observe(&mut self, existing: &[Arc<EndpointSlice>]) {
         for slice in self.verified.clone() {
             if !existing.iter().any(|other| Arc::ptr_eq(other, &slice)) {
@@ -75,7 +81,8 @@ impl PortGroup {
     fn invalidate(&mut self, slice: &Arc<EndpointSlice>) {
         self.verified.retain(|other| !Arc::ptr_eq(other, slice));
         for uid in uids(slice) {
-            let (uid, (endpoint, _)) = self.placed.remove_entry(uid).expect("a verified slice's endpoints are placed");
+            let (uid, (endpoint, _)) =
+                self.placed.remove_entry(uid).expect("a verified slice's endpoints are placed");
             self.pending.insert(uid, endpoint);
         }
     }

@@ -28,22 +28,33 @@ pub enum Action {
     Delete(Propagation),
 }
 
-/// Decides about `dependent`. `owners` are in the order of its references. `has_dependents`: it has dependents of its
-/// own; `in_cycle`: one of them waits for its dependents, too.
+/// Decides about `dependent`. `owners` are in the order of its references. `has_dependents`: it has
+/// dependents of its own; `in_cycle`: one of them waits for its dependents, too.
 #[must_use]
-pub fn choose_action(dependent: &ObjectMeta, owners: &[OwnerState], has_dependents: bool, in_cycle: bool) -> Action {
+pub fn choose_action(
+    dependent: &ObjectMeta,
+    owners: &[OwnerState],
+    has_dependents: bool,
+    in_cycle: bool,
+) -> Action {
     if owners.is_empty() {
         return Action::Keep;
     }
     let any = |kind: OwnerState| owners.contains(&kind);
     if any(OwnerState::Solid) {
         let found = dependent.owners().iter().zip(owners);
-        let gone: Vec<_> =
-            found.filter(|(_, owner)| **owner != OwnerState::Solid).map(|(owner, _)| owner.uid.clone()).collect();
+        let gone: Vec<_> = found
+            .filter(|(_, owner)| **owner != OwnerState::Solid)
+            .map(|(owner, _)| owner.uid.clone())
+            .collect();
         return if gone.is_empty() { Action::Keep } else { Action::RemoveOwners(gone) };
     }
     if any(OwnerState::WaitingForDependents) && has_dependents {
-        return if in_cycle { Action::UnblockAndDelete } else { Action::Delete(Propagation::Foreground) };
+        return if in_cycle {
+            Action::UnblockAndDelete
+        } else {
+            Action::Delete(Propagation::Foreground)
+        };
     }
     Action::Delete(if dependent.has_finalizer(ORPHAN) {
         Propagation::Orphan
@@ -60,8 +71,12 @@ mod tests {
     use podlab_model::metav1::OwnerReference;
 
     fn dependent(owners: &[&str]) -> ObjectMeta {
-        let owner = |uid: &&str| OwnerReference { uid: (*uid).to_owned(), ..OwnerReference::default() };
-        ObjectMeta { owner_references: Some(owners.iter().map(owner).collect()), ..ObjectMeta::default() }
+        let owner =
+            |uid: &&str| OwnerReference { uid: (*uid).to_owned(), ..OwnerReference::default() };
+        ObjectMeta {
+            owner_references: Some(owners.iter().map(owner).collect()),
+            ..ObjectMeta::default()
+        }
     }
 
     #[test]
@@ -69,8 +84,14 @@ mod tests {
         let meta = dependent(&["a", "b"]);
         let judged = |owners: &[OwnerState]| choose_action(&meta, owners, false, false);
         assert_eq!(judged(&[OwnerState::Solid, OwnerState::Solid]), Action::Keep);
-        assert_eq!(judged(&[OwnerState::Dangling, OwnerState::Solid]), Action::RemoveOwners(vec!["a".into()]));
-        assert_eq!(judged(&[OwnerState::Dangling, OwnerState::Dangling]), Action::Delete(Propagation::Background));
+        assert_eq!(
+            judged(&[OwnerState::Dangling, OwnerState::Solid]),
+            Action::RemoveOwners(vec!["a".into()])
+        );
+        assert_eq!(
+            judged(&[OwnerState::Dangling, OwnerState::Dangling]),
+            Action::Delete(Propagation::Background)
+        );
     }
 
     #[test]
@@ -84,6 +105,9 @@ mod tests {
             choose_action(&meta, &[OwnerState::WaitingForDependents], false, false),
             Action::Delete(Propagation::Background)
         );
-        assert_eq!(choose_action(&meta, &[OwnerState::WaitingForDependents], true, true), Action::UnblockAndDelete);
+        assert_eq!(
+            choose_action(&meta, &[OwnerState::WaitingForDependents], true, true),
+            Action::UnblockAndDelete
+        );
     }
 }

@@ -14,7 +14,8 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
 /// The number of remembered absent owners. Source: `garbagecollector.go`, `NewReferenceCache(500)`.
 const ABSENT_LIMIT: usize = 500;
-/// The finalizer of an owner that waits for the deletion of its dependents. Source: `meta/v1/types.go`.
+/// The finalizer of an owner that waits for the deletion of its dependents. Source:
+/// `meta/v1/types.go`.
 pub const FOREGROUND: &str = "foregroundDeletion";
 /// The finalizer of an owner whose dependents are to be orphaned.
 pub const ORPHAN: &str = "orphan";
@@ -43,8 +44,12 @@ impl Graph {
     /// The key of an owner of an object in `namespace`; `None` if the kind is not served.
     #[must_use]
     pub fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
-        let declared =
-            || self.declared.values().copied().find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind));
+        let declared = || {
+            self.declared
+                .values()
+                .copied()
+                .find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind))
+        };
         let kind = Kind::from_gvk(&owner.api_version, &owner.kind).or_else(declared)?;
         let namespace = if kind.is_namespaced() { namespace } else { "" };
         Some(ObjectKey::new(kind, namespace, owner.name.as_str()))
@@ -54,7 +59,8 @@ impl Graph {
         let key = self.key_of(object);
         self.absent.retain(|uid| **uid != *object.uid());
         for owner in object.owners() {
-            let dependents = Arc::make_mut(&mut self.dependents).entry(owner.uid.as_str().into()).or_default();
+            let dependents =
+                Arc::make_mut(&mut self.dependents).entry(owner.uid.as_str().into()).or_default();
             Arc::make_mut(dependents).insert(key.clone());
         }
         Arc::make_mut(&mut self.nodes).insert(object.shared_uid(), key);
@@ -63,7 +69,9 @@ impl Graph {
     /// Shares the text of the namespace with the previous object, which mostly has the same.
     fn key_of(&self, object: &Object) -> ObjectKey {
         match self.nodes.last().filter(|(_, last)| *last.namespace == *object.namespace()) {
-            Some((_, last)) => ObjectKey::new(object.kind(), Arc::clone(&last.namespace), object.shared_name()),
+            Some((_, last)) => {
+                ObjectKey::new(object.kind(), Arc::clone(&last.namespace), object.shared_name())
+            }
             None => object.key(),
         }
     }
@@ -124,9 +132,16 @@ impl Graph {
     }
 
     /// The dependents that block the foreground deletion of an owner, unsorted.
-    pub fn blockers<'a>(&'a self, uid: &'a str, caches: &'a Caches) -> impl Iterator<Item = &'a Object> {
+    pub fn blockers<'a>(
+        &'a self,
+        uid: &'a str,
+        caches: &'a Caches,
+    ) -> impl Iterator<Item = &'a Object> {
         let blocks = move |object: &&Object| {
-            object.owners().iter().any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
+            object
+                .owners()
+                .iter()
+                .any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
         };
         self.unsorted_dependents(uid).filter_map(|key| cached(key, caches)).filter(blocks)
     }
@@ -137,7 +152,8 @@ impl Graph {
         object.owners().iter().all(|owner| {
             let Some(key) = self.nodes.get(owner.uid.as_str()) else { return false };
             let in_reach = key.namespace.is_empty() || *key.namespace == *object.namespace();
-            in_reach && cached(key, caches).is_some_and(|owner| !is_deleting_dependents(owner.meta()))
+            in_reach
+                && cached(key, caches).is_some_and(|owner| !is_deleting_dependents(owner.meta()))
         })
     }
 }

@@ -1,6 +1,8 @@
-//! The garbage collector: deletes objects without owners, and implements foreground deletion and orphaning.
+//! The garbage collector: deletes objects without owners, and implements foreground deletion and
+//! orphaning.
 //!
-//! Models `pkg/controller/garbagecollector`. Objects of CustomResourceDefinitions take part as soon as their definition is served.
+//! Models `pkg/controller/garbagecollector`. Objects of CustomResourceDefinitions take part as soon
+//! as their definition is served.
 //!
 //! Reading order: [`graph`], [`action`], then this file.
 
@@ -13,8 +15,8 @@ use std::sync::LazyLock;
 use serde_json::json;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
-    Propagation, Reason, Recorder, Request, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome,
+    PatchType, Plan, Propagation, Reason, Recorder, Request, Verb, Verdict,
 };
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
@@ -28,7 +30,8 @@ const ACT: u64 = 2;
 const OWNER: u64 = 16;
 
 /// All kinds that can own objects or be owned.
-static OWNABLE: LazyLock<Vec<Kind>> = LazyLock::new(|| Kind::all().filter(|kind| *kind != Kind::Event).collect());
+static OWNABLE: LazyLock<Vec<Kind>> =
+    LazyLock::new(|| Kind::all().filter(|kind| *kind != Kind::Event).collect());
 
 #[derive(Clone, Debug, Default)]
 pub struct GarbageCollector {
@@ -99,7 +102,13 @@ impl Controller for GarbageCollector {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(object) = cached(key, caches) else { return Plan::none() };
         let meta = object.meta();
         let waits = is_deleting_dependents(meta) || is_orphaning(meta);
@@ -108,8 +117,10 @@ impl Controller for GarbageCollector {
         }
         self.report_unreachable_owners(object, recorder, ctx);
         let uid = meta.uid();
-        let dependents = || self.graph.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
-        let orphans = || self.graph.dependents(uid).filter_map(|key| cached(key, caches)).cloned().collect();
+        let dependents =
+            || self.graph.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
+        let orphans =
+            || self.graph.dependents(uid).filter_map(|key| cached(key, caches)).cloned().collect();
         let sync = Sync {
             uid: uid.to_owned(),
             phase: Phase::Item,
@@ -135,12 +146,16 @@ impl Controller for GarbageCollector {
     ) -> Verdict {
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match (call.tag, outcome) {
-            (ITEM, Ok(response)) => sync.item = response.object().filter(|item| item.uid() == sync.uid).cloned(),
+            (ITEM, Ok(response)) => {
+                sync.item = response.object().filter(|item| item.uid() == sync.uid).cloned()
+            }
             (ACT, Ok(_)) => {}
             (OWNER.., Ok(response)) => {
                 let (index, found) = (call.tag - OWNER, response.object());
-                let owner =
-                    sync.owner(index).zip(found).map_or(OwnerState::Dangling, |(owner, found)| classify(owner, found));
+                let owner = sync
+                    .owner(index)
+                    .zip(found)
+                    .map_or(OwnerState::Dangling, |(owner, found)| classify(owner, found));
                 sync.owners.insert(index, owner);
             }
             (OWNER.., Err(status)) if status.is(Reason::NotFound) => {
@@ -158,7 +173,13 @@ impl Controller for GarbageCollector {
         Verdict::Continue
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let graph = &self.graph;
         let plan = match self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) {
             Some(sync) => sync.next(graph, ctx),
@@ -205,7 +226,8 @@ impl GarbageCollector {
         }
     }
 
-    /// Enqueues an owner that is being deleted in the foreground when one of its dependents changes.
+    /// Enqueues an owner that is being deleted in the foreground when one of its dependents
+    /// changes.
     fn enqueue_waiting(&self, owner: &OwnerReference, caches: &Caches, enqueue: &mut Enqueue) {
         let Some(key) = self.graph.find(&owner.uid) else { return };
         if cached(key, caches).is_some_and(|owner| is_deleting_dependents(owner.meta())) {
@@ -213,7 +235,8 @@ impl GarbageCollector {
         }
     }
 
-    /// Enqueues an object, and if necessary its dependents, when its foreground deletion or orphaning begins.
+    /// Enqueues an object, and if necessary its dependents, when its foreground deletion or
+    /// orphaning begins.
     fn on_transition(&self, old: Option<&Object>, new: &Object, enqueue: &mut Enqueue) {
         let begins = |waits: fn(&podlab_model::metav1::ObjectMeta) -> bool| {
             waits(new.common()) && !old.is_some_and(|old| waits(old.common()))
@@ -229,7 +252,12 @@ impl GarbageCollector {
     }
 
     /// Reports owners in another namespace, which are invalid.
-    fn report_unreachable_owners(&self, object: &Object, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+    fn report_unreachable_owners(
+        &self,
+        object: &Object,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) {
         for owner in object.owners() {
             let Some(found) = self.graph.find(&owner.uid) else { continue };
             if found.namespace.is_empty() || *found.namespace == *object.namespace() {
@@ -286,14 +314,16 @@ impl Sync {
         }
     }
 
-    /// Reads the owners that are not known to be absent. An owner of a kind that is not served counts as existing.
+    /// Reads the owners that are not known to be absent. An owner of a kind that is not served
+    /// counts as existing.
     fn owner_calls(&mut self, item: &Object, graph: &Graph, ctx: &Ctx<'_>) -> Vec<Call> {
         let mut calls = Vec::new();
         for (index, owner) in (0..).zip(item.owners()) {
             if graph.is_absent(&owner.uid) {
                 self.owners.insert(index, OwnerState::Dangling);
             } else if let Some(key) = graph.owner_key(owner, item.namespace()) {
-                let request = ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
+                let request =
+                    ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
                 calls.push(Call { request, tag: OWNER + index });
             } else {
                 self.owners.insert(index, OwnerState::Solid);
@@ -311,9 +341,8 @@ impl Sync {
         match action {
             Action::Keep => Plan::none(),
             Action::RemoveOwners(uids) => single_call(remove_owners(item, &uids, ctx)),
-            Action::UnblockAndDelete => {
-                single_call(unblock(item, ctx)).stage(vec![action_call(delete(item, Propagation::Foreground, ctx))])
-            }
+            Action::UnblockAndDelete => single_call(unblock(item, ctx))
+                .stage(vec![action_call(delete(item, Propagation::Foreground, ctx))]),
             Action::Delete(propagation) => single_call(delete(item, propagation, ctx)),
         }
     }
@@ -322,7 +351,9 @@ impl Sync {
 fn describe(action: &Action) -> &'static str {
     match action {
         Action::Keep => "its owners are there",
-        Action::RemoveOwners(_) => "one of its owners is gone, another is not: the reference is dropped",
+        Action::RemoveOwners(_) => {
+            "one of its owners is gone, another is not: the reference is dropped"
+        }
         Action::UnblockAndDelete | Action::Delete(_) => "no owner is left: it goes too",
     }
 }
@@ -345,7 +376,12 @@ fn single_call(request: Request) -> Plan {
     Plan::none().stage(vec![action_call(request)])
 }
 
-fn patch(object: &Object, patch_type: PatchType, body: serde_json::Value, ctx: &Ctx<'_>) -> Request {
+fn patch(
+    object: &Object,
+    patch_type: PatchType,
+    body: serde_json::Value,
+    ctx: &Ctx<'_>,
+) -> Request {
     let request = ctx.request(Verb::Patch, object.kind(), object.namespace()).named(object.name());
     request.body(Body::Patch(patch_type, body))
 }
@@ -353,12 +389,14 @@ fn patch(object: &Object, patch_type: PatchType, body: serde_json::Value, ctx: &
 fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
     if matches!(object.kind(), Kind::Custom(_)) {
         // Custom objects do not support strategic merge patches.
-        let left: Vec<_> = object.owners().iter().filter(|owner| !uids.contains(&owner.uid)).collect();
+        let left: Vec<_> =
+            object.owners().iter().filter(|owner| !uids.contains(&owner.uid)).collect();
         let meta = object.meta();
         let body = json!({"metadata": {"ownerReferences": left, "resourceVersion": meta.resource_version}});
         return patch(object, PatchType::Merge, body, ctx);
     }
-    let references: Vec<_> = uids.iter().map(|uid| json!({"$patch": "delete", "uid": uid})).collect();
+    let references: Vec<_> =
+        uids.iter().map(|uid| json!({"$patch": "delete", "uid": uid})).collect();
     let body = json!({"metadata": {"ownerReferences": references, "uid": object.uid()}});
     patch(object, PatchType::Strategic, body, ctx)
 }
@@ -367,7 +405,8 @@ fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
     let mut owners = object.owners().to_vec();
     owners.iter_mut().for_each(|owner| owner.block_owner_deletion = Some(false));
     let meta = object.meta();
-    let body = json!({"metadata": {"ownerReferences": owners, "resourceVersion": meta.resource_version}});
+    let body =
+        json!({"metadata": {"ownerReferences": owners, "resourceVersion": meta.resource_version}});
     patch(object, PatchType::Merge, body, ctx)
 }
 

@@ -17,7 +17,8 @@ pub fn set(
     let conditions = status.conditions.get_or_insert_default();
     let value = if is_true { "True" } else { "False" };
     let index = conditions.iter().position(|one| one.type_ == kind).unwrap_or_else(|| {
-        conditions.push(HorizontalPodAutoscalerCondition { type_: kind.into(), ..Default::default() });
+        conditions
+            .push(HorizontalPodAutoscalerCondition { type_: kind.into(), ..Default::default() });
         conditions.len() - 1
     });
     let condition = &mut conditions[index];

@@ -1,13 +1,14 @@
 //! Evaluates the metrics of an autoscaler: the number of replicas that each asks for, or its error.
 //!
-//! Models `computeReplicasForMetric` of `pkg/controller/podautoscaler/horizontal.go` and `metrics/client.go`.
+//! Models `computeReplicasForMetric` of `pkg/controller/podautoscaler/horizontal.go` and
+//! `metrics/client.go`.
 
 use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
-    ContainerResourceMetricStatus, HorizontalPodAutoscalerBehavior, MetricIdentifier, MetricSpec, MetricStatus,
-    MetricTarget, MetricValueStatus, ResourceMetricStatus,
+    ContainerResourceMetricStatus, HorizontalPodAutoscalerBehavior, MetricIdentifier, MetricSpec,
+    MetricStatus, MetricTarget, MetricValueStatus, ResourceMetricStatus,
 };
 use podlab_model::metrics::PodMetrics;
 use podlab_model::quantity::Format;
@@ -51,22 +52,29 @@ impl Evaluation<'_> {
     pub fn evaluate(&self, spec: &MetricSpec) -> Result<MetricProposal, Failure> {
         match (spec.type_.as_str(), &spec.resource, &spec.container_resource) {
             ("Resource", Some(source), _) => {
-                let (proposal, current) = self.resource(&source.name, "", &source.target).map_err(|why| Failure {
-                    reason: "FailedGetResourceMetric",
-                    why,
-                    of: format!("failed to get {} resource metric value", source.name),
-                })?;
+                let (proposal, current) =
+                    self.resource(&source.name, "", &source.target).map_err(|why| Failure {
+                        reason: "FailedGetResourceMetric",
+                        why,
+                        of: format!("failed to get {} resource metric value", source.name),
+                    })?;
                 let resource = Some(ResourceMetricStatus { name: source.name.clone(), current });
-                let status = MetricStatus { type_: spec.type_.clone(), resource, ..MetricStatus::default() };
-                Ok(MetricProposal { replicas: proposal.replicas, name: name(&source.name, "", &source.target), status })
+                let status =
+                    MetricStatus { type_: spec.type_.clone(), resource, ..MetricStatus::default() };
+                Ok(MetricProposal {
+                    replicas: proposal.replicas,
+                    name: name(&source.name, "", &source.target),
+                    status,
+                })
             }
             ("ContainerResource", _, Some(source)) => {
                 let (name_of, container) = (&source.name, &source.container);
-                let (proposal, current) = self.resource(name_of, container, &source.target).map_err(|why| Failure {
-                    reason: "FailedGetContainerResourceMetric",
-                    why,
-                    of: format!("failed to get {container} container metric value"),
-                })?;
+                let (proposal, current) =
+                    self.resource(name_of, container, &source.target).map_err(|why| Failure {
+                        reason: "FailedGetContainerResourceMetric",
+                        why,
+                        of: format!("failed to get {container} container metric value"),
+                    })?;
                 let (name_of, container) = (name_of.clone(), container.clone());
                 let status = ContainerResourceMetricStatus { name: name_of, container, current };
                 let status = MetricStatus {
@@ -89,10 +97,12 @@ impl Evaluation<'_> {
     ) -> Result<(Proposal, MetricValueStatus), String> {
         let what = if target.average_value.is_some() { "usage" } else { "utilization" };
         let failed = |why: String| format!("failed to get {resource} {what}: {why}");
-        let missing = |why: &str| failed(format!("unable to get metrics for resource {resource}: {why}"));
+        let missing =
+            |why: &str| failed(format!("unable to get metrics for resource {resource}: {why}"));
         let podmetrics = self.podmetrics.as_ref();
-        let podmetrics =
-            podmetrics.map_err(|why| missing(&format!("unable to fetch metrics from resource metrics API: {why}")))?;
+        let podmetrics = podmetrics.map_err(|why| {
+            missing(&format!("unable to fetch metrics from resource metrics API: {why}"))
+        })?;
         if podmetrics.is_empty() {
             return Err(missing("no metrics returned from resource metrics API"));
         }
@@ -105,9 +115,14 @@ impl Evaluation<'_> {
             let format = if is_bytes { Format::BinarySi } else { Format::DecimalSi };
             Some(Quantity::from_milli(milli).with_format(format).into())
         };
-        if let Some(wanted) = target.average_value.as_ref().and_then(|value| Quantity::try_from(value).ok()) {
+        if let Some(wanted) =
+            target.average_value.as_ref().and_then(|value| Quantity::try_from(value).ok())
+        {
             let proposal = calculation.by_average(samples, wanted.milli_value()).map_err(failed)?;
-            let status = MetricValueStatus { average_value: average(proposal.average), ..MetricValueStatus::default() };
+            let status = MetricValueStatus {
+                average_value: average(proposal.average),
+                ..MetricValueStatus::default()
+            };
             return Ok((proposal, status));
         }
         let Some(percent) = target.average_utilization else {
@@ -138,15 +153,20 @@ fn failure(spec: &MetricSpec, namespace: &str) -> Failure {
         "Pods" => {
             let name = spec.pods.as_ref().map_or("", |it| it.metric.name.as_str());
             let of = "failed to get pods metric value".to_owned();
-            Failure { reason: "FailedGetPodsMetric", why: format!("unable to get metric {name}: {CUSTOM}"), of }
+            Failure {
+                reason: "FailedGetPodsMetric",
+                why: format!("unable to get metric {name}: {CUSTOM}"),
+                of,
+            }
         }
         "Object" => {
             let source = spec.object.as_ref();
             let name = source.map_or("", |it| it.metric.name.as_str());
             // The original has the values in this order, too. Source: `replica_calculator.go`,
             // `GetObjectMetricReplicas`.
-            let about =
-                source.map(|it| format!("{} on {namespace} {}", it.described_object.kind, it.described_object.name));
+            let about = source.map(|it| {
+                format!("{} on {namespace} {}", it.described_object.kind, it.described_object.name)
+            });
             let about = about.unwrap_or_default();
             let mut of = "failed to get object metric value".to_owned();
             if source.is_some_and(|it| it.target.type_ == "AverageValue") {
@@ -159,7 +179,11 @@ fn failure(spec: &MetricSpec, namespace: &str) -> Failure {
             let source = spec.external.as_ref();
             let name = source.map_or("", |it| it.metric.name.as_str());
             let is_average = source.is_some_and(|it| it.target.average_value.is_some());
-            let what = if is_average { format!("{name} external metric") } else { format!("external metric {name}") };
+            let what = if is_average {
+                format!("{name} external metric")
+            } else {
+                format!("external metric {name}")
+            };
             let of = format!("failed to get {name} external metric value: failed to get {what}");
             let why = source.map_or_else(String::new, |it| external(&it.metric, namespace));
             Failure { reason: "FailedGetExternalMetric", why, of }
@@ -168,8 +192,7 @@ fn failure(spec: &MetricSpec, namespace: &str) -> Failure {
 }
 
 /// The error of the client for custom metrics in a cluster without an adapter.
-const CUSTOM: &str =
-    "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered";
+const CUSTOM: &str = "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered";
 
 fn external(metric: &MetricIdentifier, namespace: &str) -> String {
     let name = &metric.name;
@@ -196,14 +219,22 @@ mod tests {
 
     fn evaluate(spec: serde_json::Value, podmetrics: &Result<Vec<PodMetrics>, String>) -> Failure {
         let spec: MetricSpec = podlab_model::from_value(spec).unwrap();
-        let evaluation =
-            Evaluation { namespace: "shop", pods: &[], podmetrics, current: 1, behavior: None, now: SimTime::ZERO };
+        let evaluation = Evaluation {
+            namespace: "shop",
+            pods: &[],
+            podmetrics,
+            current: 1,
+            behavior: None,
+            now: SimTime::ZERO,
+        };
         evaluation.evaluate(&spec).unwrap_err()
     }
 
     #[test]
     fn a_cluster_without_a_metrics_server_says_so() {
-        let missing = Err("the server could not find the requested resource (get pods.metrics.k8s.io)".to_owned());
+        let missing =
+            Err("the server could not find the requested resource (get pods.metrics.k8s.io)"
+                .to_owned());
         let spec = json!({"type": "Resource",
             "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 60}}});
         let failure = evaluate(spec.clone(), &missing);

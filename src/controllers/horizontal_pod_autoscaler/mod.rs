@@ -1,9 +1,11 @@
 //! The HorizontalPodAutoscaler controller: scales a workload by the resource usage of its Pods.
 //!
-//! Models `pkg/controller/podautoscaler/horizontal.go`. One list of PodMetrics serves all metrics of an autoscaler. **Not modelled:**
-//! adapters for custom and external metrics; such metrics fail in the words of a cluster without an adapter. Scaling to zero.
+//! Models `pkg/controller/podautoscaler/horizontal.go`. One list of PodMetrics serves all metrics
+//! of an autoscaler. **Not modelled:** adapters for custom and external metrics; such metrics fail
+//! in the words of a cluster without an adapter. Scaling to zero.
 //!
-//! Reading order: [`conditions`], [`ratio`], [`replica_calculator`], [`metrics`], [`normalize`], `sync`, then this file.
+//! Reading order: [`conditions`], [`ratio`], [`replica_calculator`], [`metrics`], [`normalize`],
+//! `sync`, then this file.
 
 pub mod conditions;
 pub mod metrics;
@@ -16,8 +18,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Payload, Plan, Recorder, Subresource, Verb,
-    Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Payload, Plan, Recorder,
+    Subresource, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::autoscaling::HorizontalPodAutoscaler;
@@ -75,8 +77,16 @@ impl Controller for HorizontalPodAutoscalerController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(hpa) = caches.get::<HorizontalPodAutoscaler>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(hpa) = caches.get::<HorizontalPodAutoscaler>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         let reference = &hpa.spec.scale_target_ref;
         let version = reference.api_version.clone().unwrap_or_default();
         let pods = caches.list::<Pod>(&key.namespace).cloned().collect();
@@ -94,7 +104,11 @@ impl Controller for HorizontalPodAutoscalerController {
         let again = Plan::after(PERIOD);
         let Some(target) = kind_of(&version, &reference.kind, caches) else {
             let group = version.split_once('/').map_or("", |(group, _)| group);
-            sync.no_scale(&format!("no matches for kind \"{}\" in group \"{group}\"", reference.kind), recorder, ctx);
+            sync.no_scale(
+                &format!("no matches for kind \"{}\" in group \"{group}\"", reference.kind),
+                recorder,
+                ctx,
+            );
             self.syncs.insert(key.clone(), sync);
             return again;
         };
@@ -116,7 +130,10 @@ impl Controller for HorizontalPodAutoscalerController {
         match (call.tag, outcome) {
             (GET, Ok(response)) => {
                 if let Payload::Scale(scale) = &response.payload {
-                    self.histories.entry(key.clone()).or_default().begin(scale.spec_replicas, ctx.now);
+                    self.histories
+                        .entry(key.clone())
+                        .or_default()
+                        .begin(scale.spec_replicas, ctx.now);
                     sync.on_scale(key, scale, &mut self.selectors, recorder, ctx);
                 }
             }
@@ -131,20 +148,35 @@ impl Controller for HorizontalPodAutoscalerController {
             }
             (RESCALE, Err(status)) => sync.not_rescaled(&status.to_string(), recorder, ctx),
             (STATUS, Err(status)) => {
-                recorder.event(ctx, &sync.object(), EventType::Warning, "FailedUpdateStatus", status.to_string());
+                recorder.event(
+                    ctx,
+                    &sync.object(),
+                    EventType::Warning,
+                    "FailedUpdateStatus",
+                    status.to_string(),
+                );
             }
             _ => {}
         }
         Verdict::Continue
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         let call = match std::mem::replace(&mut sync.next, Next::Nothing) {
             Next::Measure => Some(Call { request: sync.measure_request(ctx), tag: MEASURE }),
-            Next::Rescale => sync.rescale_request(ctx).map(|request| Call { request, tag: RESCALE }),
+            Next::Rescale => {
+                sync.rescale_request(ctx).map(|request| Call { request, tag: RESCALE })
+            }
             Next::Status if sync.hpa.status != sync.shared.status => {
-                let request = ctx.request_with(Verb::Update, sync.hpa.clone()).part(Subresource::Status);
+                let request =
+                    ctx.request_with(Verb::Update, sync.hpa.clone()).part(Subresource::Status);
                 Some(Call { request, tag: STATUS })
             }
             _ => None,
@@ -166,7 +198,9 @@ impl Controller for HorizontalPodAutoscalerController {
 /// The answer of the metrics API, or its error.
 fn podmetrics(outcome: &Outcome) -> Result<Vec<PodMetrics>, String> {
     match outcome.as_ref().map(|response| &response.payload) {
-        Ok(Payload::List(list)) => Ok(list.items.iter().filter_map(PodMetrics::from_object).collect()),
+        Ok(Payload::List(list)) => {
+            Ok(list.items.iter().filter_map(PodMetrics::from_object).collect())
+        }
         Ok(_) => Ok(Vec::new()),
         Err(status) => Err(status.to_string()),
     }

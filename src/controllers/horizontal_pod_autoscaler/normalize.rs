@@ -1,14 +1,16 @@
-//! Applies stabilization windows, rate limits and bounds to the number of replicas that the metrics ask for.
+//! Applies stabilization windows, rate limits and bounds to the number of replicas that the metrics
+//! ask for.
 //!
-//! Models `normalizeDesiredReplicas` and `normalizeDesiredReplicasWithBehaviors` of `pkg/controller/podautoscaler/horizontal.go`.
+//! Models `normalizeDesiredReplicas` and `normalizeDesiredReplicasWithBehaviors` of
+//! `pkg/controller/podautoscaler/horizontal.go`.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::autoscaling::{HPAScalingRules, HorizontalPodAutoscalerBehavior};
 
 /// `--horizontal-pod-autoscaler-downscale-stabilization`.
 const DOWNSCALE_STABILIZATION: i32 = 300;
-/// The limit without `spec.behavior`: twice the size, or at least this many. Source: `scaleUpLimitFactor`,
-/// `scaleUpLimitMinimum`.
+/// The limit without `spec.behavior`: twice the size, or at least this many. Source:
+/// `scaleUpLimitFactor`, `scaleUpLimitMinimum`.
 const SCALE_UP_FACTOR: i32 = 2;
 const SCALE_UP_MINIMUM: i32 = 4;
 
@@ -54,13 +56,18 @@ const UP_STABILIZED: ConditionText = (
     "ScaleUpStabilized",
     "recent recommendations were lower than current one, applying the lowest recent recommendation",
 );
-const WITHIN: (&str, &str) = ("DesiredWithinRange", "the desired count is within the acceptable range");
-const TOO_FEW: (&str, &str) = ("TooFewReplicas", "the desired replica count is less than the minimum replica count");
-const TOO_MANY: (&str, &str) = ("TooManyReplicas", "the desired replica count is more than the maximum replica count");
+const WITHIN: (&str, &str) =
+    ("DesiredWithinRange", "the desired count is within the acceptable range");
+const TOO_FEW: (&str, &str) =
+    ("TooFewReplicas", "the desired replica count is less than the minimum replica count");
+const TOO_MANY: (&str, &str) =
+    ("TooManyReplicas", "the desired replica count is more than the maximum replica count");
 const UP_LIMIT: (&str, &str) =
     ("ScaleUpLimit", "the desired replica count is increasing faster than the maximum scale rate");
-const DOWN_LIMIT: (&str, &str) =
-    ("ScaleDownLimit", "the desired replica count is decreasing faster than the maximum scale rate");
+const DOWN_LIMIT: (&str, &str) = (
+    "ScaleDownLimit",
+    "the desired replica count is decreasing faster than the maximum scale rate",
+);
 
 impl ScaleHistory {
     /// The first known size counts as a recommendation.
@@ -84,7 +91,8 @@ impl ScaleHistory {
                 (stabilized, DOWN_STABILIZED, limit(stabilized, bounds))
             }
             Some(behavior) => {
-                let (up, down) = (rules(behavior.scale_up.as_ref()), rules(behavior.scale_down.as_ref()));
+                let (up, down) =
+                    (rules(behavior.scale_up.as_ref()), rules(behavior.scale_down.as_ref()));
                 let stabilized = self.stabilize_with(desired, bounds.current, (&up, &down), now);
                 let able = if desired >= bounds.current { UP_STABILIZED } else { DOWN_STABILIZED };
                 (stabilized, able, self.limit_with(stabilized, bounds, (&up, &down), now))
@@ -103,8 +111,10 @@ impl ScaleHistory {
     ) {
         let Some(behavior) = behavior else { return };
         let is_up = after > before;
-        let rules = rules(if is_up { behavior.scale_up.as_ref() } else { behavior.scale_down.as_ref() });
-        let longest = rules.policies.iter().flatten().map(|policy| policy.period_seconds).max().unwrap_or(0);
+        let rules =
+            rules(if is_up { behavior.scale_up.as_ref() } else { behavior.scale_down.as_ref() });
+        let longest =
+            rules.policies.iter().flatten().map(|policy| policy.period_seconds).max().unwrap_or(0);
         let events = if is_up { &mut self.ups } else { &mut self.downs };
         events.retain(|(at, _)| *at >= ago(now, longest));
         events.push((now, (after - before).abs()));
@@ -128,9 +138,11 @@ impl ScaleHistory {
         now: SimTime,
     ) -> i32 {
         let up_cutoff = ago(now, up.stabilization_window_seconds.unwrap_or(0));
-        let down_cutoff = ago(now, down.stabilization_window_seconds.unwrap_or(DOWNSCALE_STABILIZATION));
-        let since =
-            |cutoff: SimTime| self.recommendations.iter().filter(move |(at, _)| *at > cutoff).map(|(_, size)| *size);
+        let down_cutoff =
+            ago(now, down.stabilization_window_seconds.unwrap_or(DOWNSCALE_STABILIZATION));
+        let since = |cutoff: SimTime| {
+            self.recommendations.iter().filter(move |(at, _)| *at > cutoff).map(|(_, size)| *size)
+        };
         let lowest = since(up_cutoff).fold(desired, i32::min);
         let highest = since(down_cutoff).fold(desired, i32::max);
         let stabilized = current.max(lowest).min(highest);
@@ -149,13 +161,21 @@ impl ScaleHistory {
         let current = bounds.current;
         if desired > current {
             let rate_limit = self.scale_limit(current, up, true, now).max(current);
-            let (most, why) = if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
+            let (most, why) = if bounds.max > rate_limit {
+                (rate_limit, UP_LIMIT)
+            } else {
+                (bounds.max, TOO_MANY)
+            };
             if desired > most {
                 return (most, why);
             }
         } else if desired < current {
             let rate_limit = self.scale_limit(current, down, false, now).min(current);
-            let (least, why) = if bounds.min < rate_limit { (rate_limit, DOWN_LIMIT) } else { (bounds.min, TOO_FEW) };
+            let (least, why) = if bounds.min < rate_limit {
+                (rate_limit, DOWN_LIMIT)
+            } else {
+                (bounds.min, TOO_FEW)
+            };
             if desired < least {
                 return (least, why);
             }
@@ -172,22 +192,33 @@ impl ScaleHistory {
         }
         let changed = |events: &[(SimTime, i32)], seconds: i32| -> i32 {
             let cutoff = ago(now, seconds);
-            events.iter().filter(|(at, _)| *at > cutoff).map(|(_, change)| *change).fold(0, i32::wrapping_add)
+            events
+                .iter()
+                .filter(|(at, _)| *at > cutoff)
+                .map(|(_, change)| *change)
+                .fold(0, i32::wrapping_add)
         };
         let limits = rules.policies.iter().flatten().map(|policy| {
             let seconds = policy.period_seconds;
-            let start = current.wrapping_sub(changed(&self.ups, seconds)).wrapping_add(changed(&self.downs, seconds));
+            let start = current
+                .wrapping_sub(changed(&self.ups, seconds))
+                .wrapping_add(changed(&self.downs, seconds));
             let (start, value) = (i64::from(start), i64::from(policy.value));
             let limit = match (policy.type_.as_str(), is_up) {
                 ("Pods", true) => start + value,
                 ("Pods", false) => start - value,
-                // Upwards the limit is rounded up, so that it allows a change; downwards it is truncated.
-                (_, true) => (start * (100 + value)).div_euclid(100) + i64::from(start * (100 + value) % 100 != 0),
+                // Upwards the limit is rounded up, so that it allows a change; downwards it is
+                // truncated.
+                (_, true) => {
+                    (start * (100 + value)).div_euclid(100)
+                        + i64::from(start * (100 + value) % 100 != 0)
+                }
                 (_, false) => start * (100 - value) / 100,
             };
             i32::try_from(limit).unwrap_or(i32::MAX)
         });
-        // The policy with the largest change has the highest limit upwards and the lowest downwards.
+        // The policy with the largest change has the highest limit upwards and the lowest
+        // downwards.
         let picked = if (select == "Min") == is_up { limits.min() } else { limits.max() };
         picked.unwrap_or(current)
     }
@@ -196,7 +227,8 @@ impl ScaleHistory {
 /// The limits without `spec.behavior`. Source: `convertDesiredReplicasWithRules`.
 fn limit(desired: i32, bounds: Bounds) -> (i32, (&'static str, &'static str)) {
     let rate_limit = bounds.current.saturating_mul(SCALE_UP_FACTOR).max(SCALE_UP_MINIMUM);
-    let (most, why) = if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
+    let (most, why) =
+        if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
     if desired < bounds.min {
         (bounds.min, TOO_FEW)
     } else if desired > most {
@@ -236,12 +268,18 @@ mod tests {
         let mut history = ScaleHistory::default();
         history.begin(3, at(0));
         let up = history.normalize(11, BOUNDS, None, at(0));
-        assert_eq!((up.size, up.able.1, up.limited.0, up.limited.1), (6, "ReadyForNewScale", true, "ScaleUpLimit"));
+        assert_eq!(
+            (up.size, up.able.1, up.limited.0, up.limited.1),
+            (6, "ReadyForNewScale", true, "ScaleUpLimit")
+        );
         let six = Bounds { current: 6, ..BOUNDS };
         let kept = history.normalize(1, six, None, at(300));
         assert_eq!((kept.size, kept.able.1), (11, "ScaleDownStabilized"));
         let down = history.normalize(1, six, None, at(301));
-        assert_eq!((down.size, down.able.1, down.limited.1), (1, "ReadyForNewScale", "DesiredWithinRange"));
+        assert_eq!(
+            (down.size, down.able.1, down.limited.1),
+            (1, "ReadyForNewScale", "DesiredWithinRange")
+        );
         let few = history.normalize(0, six, None, at(700));
         assert_eq!((few.size, few.limited.0, few.limited.1), (1, true, "TooFewReplicas"));
         let many = history.normalize(30, Bounds { current: 15, ..BOUNDS }, None, at(701));
@@ -263,15 +301,17 @@ mod tests {
         assert_eq!(history.normalize(10, five, Some(&behavior_spec), at(59)).size, 5);
         assert_eq!(history.normalize(10, five, Some(&behavior_spec), at(60)).size, 7);
         // 10 % of 20 Pods are fewer than 4 Pods, and `Min` selects the smaller change.
-        let down = history.normalize(1, Bounds { current: 20, ..BOUNDS }, Some(&behavior_spec), at(200));
+        let down =
+            history.normalize(1, Bounds { current: 20, ..BOUNDS }, Some(&behavior_spec), at(200));
         assert_eq!((down.size, down.limited.1), (18, "ScaleDownLimit"));
     }
 
     #[test]
     fn scaling_down_can_be_disabled() {
-        let behavior_spec =
-            behavior(json!({"scaleUp": {"policies": [{"type": "Percent", "value": 100, "periodSeconds": 15}]},
-            "scaleDown": {"selectPolicy": "Disabled", "stabilizationWindowSeconds": 0}}));
+        let behavior_spec = behavior(
+            json!({"scaleUp": {"policies": [{"type": "Percent", "value": 100, "periodSeconds": 15}]},
+            "scaleDown": {"selectPolicy": "Disabled", "stabilizationWindowSeconds": 0}}),
+        );
         let mut history = ScaleHistory::default();
         let down = history.normalize(1, BOUNDS, Some(&behavior_spec), at(0));
         assert_eq!((down.size, down.limited.1), (3, "ScaleDownLimit"));

@@ -1,7 +1,7 @@
 //! Usage divided by its target, as an exact fraction.
 //!
-//! The original computes with floating point; here nothing is rounded but the result, so the two may differ where a product such as
-//! 0.07 × 100 is not exact there.
+//! The original computes with floating point; here nothing is rounded but the result, so the two
+//! may differ where a product such as 0.07 × 100 is not exact there.
 
 use podlab_model::Quantity;
 use podlab_model::autoscaling::{HPAScalingRules, HorizontalPodAutoscalerBehavior};
@@ -55,7 +55,9 @@ impl Tolerances {
     pub fn of(behavior: Option<&HorizontalPodAutoscalerBehavior>) -> Self {
         let own = |rules: Option<&HPAScalingRules>| {
             let tolerance = rules.and_then(|rules| rules.tolerance.as_ref());
-            tolerance.and_then(|tolerance| Quantity::try_from(tolerance).ok()).map_or(TOLERANCE, Quantity::milli_value)
+            tolerance
+                .and_then(|tolerance| Quantity::try_from(tolerance).ok())
+                .map_or(TOLERANCE, Quantity::milli_value)
         };
         Self {
             up: own(behavior.and_then(|behavior| behavior.scale_up.as_ref())),

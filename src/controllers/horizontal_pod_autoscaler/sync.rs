@@ -1,4 +1,5 @@
-//! The state of one sync of one autoscaler: from the scale of its target to the new size and status.
+//! The state of one sync of one autoscaler: from the scale of its target to the new size and
+//! status.
 //!
 //! Models `reconcileAutoscaler` of `pkg/controller/podautoscaler/horizontal.go`.
 
@@ -7,7 +8,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Body, Ctx, EventType, Recorder, Request, Scale, Subresource, Verb};
-use podlab_model::autoscaling::{HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus, MetricStatus};
+use podlab_model::autoscaling::{
+    HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus, MetricStatus,
+};
 use podlab_model::metrics::{PodMetrics, pod_metrics};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
 
@@ -53,7 +56,8 @@ impl Sync {
     /// The scale of the target cannot be read.
     pub(super) fn no_scale(&mut self, why: &str, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         recorder.event(ctx, &self.object(), EventType::Warning, "FailedGetScale", why);
-        let message = format!("the HPA controller was unable to get the target's current scale: {why}");
+        let message =
+            format!("the HPA controller was unable to get the target's current scale: {why}");
         self.condition("AbleToScale", false, "FailedGetScale", &message, ctx);
     }
 
@@ -75,8 +79,12 @@ impl Sync {
                 self.condition("ScalingActive", false, "ScalingDisabled", message, ctx);
                 self.set_status(0);
             }
-            current if current > max => self.plan_rescale(max, "Current number of replicas above Spec.MaxReplicas"),
-            current if current < min => self.plan_rescale(min, "Current number of replicas below Spec.MinReplicas"),
+            current if current > max => {
+                self.plan_rescale(max, "Current number of replicas above Spec.MaxReplicas")
+            }
+            current if current < min => {
+                self.plan_rescale(min, "Current number of replicas below Spec.MinReplicas")
+            }
             _ => self.select(key, scale, selectors, recorder, ctx),
         }
     }
@@ -136,9 +144,17 @@ impl Sync {
         let mut failures: Vec<&Failure> = Vec::new();
         for outcome in &outcomes {
             match outcome {
-                Ok(one) => best = Some(best.filter(|best| best.replicas >= one.replicas).unwrap_or(one)),
+                Ok(one) => {
+                    best = Some(best.filter(|best| best.replicas >= one.replicas).unwrap_or(one))
+                }
                 Err(failure) => {
-                    recorder.event(ctx, &self.object(), EventType::Warning, failure.reason, failure.why.clone());
+                    recorder.event(
+                        ctx,
+                        &self.object(),
+                        EventType::Warning,
+                        failure.reason,
+                        failure.why.clone(),
+                    );
                     failures.push(failure);
                 }
             }
@@ -154,12 +170,17 @@ impl Sync {
             let message = format!("the HPA was unable to compute the replica count: {}", first.why);
             self.condition("ScalingActive", false, first.reason, &message, ctx);
             let (failed, all) = (failures.len(), specs.len());
-            let why =
-                format!("invalid metrics ({failed} invalid out of {all}), first error is: {}: {}", first.of, first.why);
+            let why = format!(
+                "invalid metrics ({failed} invalid out of {all}), first error is: {}: {}",
+                first.of, first.why
+            );
             return self.fail(&why, recorder, ctx);
         }
         let Some(best) = best else { return self.set_status(self.current) };
-        let message = format!("the HPA was able to successfully calculate a replica count from {}", best.name);
+        let message = format!(
+            "the HPA was able to successfully calculate a replica count from {}",
+            best.name
+        );
         self.condition("ScalingActive", true, "ValidMetricFound", &message, ctx);
         self.normalize(desired, &best.name, history, ctx);
     }
@@ -172,7 +193,8 @@ impl Sync {
             current: self.current,
         };
         let behavior = self.hpa.spec.behavior.clone();
-        let Normalized { size, able, limited } = history.normalize(desired, bounds, behavior.as_ref(), ctx.now);
+        let Normalized { size, able, limited } =
+            history.normalize(desired, bounds, behavior.as_ref(), ctx.now);
         self.condition("AbleToScale", able.0, able.1, able.2, ctx);
         self.condition("ScalingLimited", limited.0, limited.1, limited.2, ctx);
         if size == self.current {
@@ -191,11 +213,17 @@ impl Sync {
     fn fail(&mut self, why: &str, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         let desired = self.hpa.status.as_ref().map_or(0, |status| status.desired_replicas);
         self.set_status(desired);
-        recorder.event(ctx, &self.object(), EventType::Warning, "FailedComputeMetricsReplicas", why);
+        recorder.event(
+            ctx,
+            &self.object(),
+            EventType::Warning,
+            "FailedComputeMetricsReplicas",
+            why,
+        );
     }
 
-    /// Parses the selector of the target. An error consists of the reason of the event, the reason and message of the
-    /// condition, and the error text. Source: `validateAndParseSelector`.
+    /// Parses the selector of the target. An error consists of the reason of the event, the reason
+    /// and message of the condition, and the error text. Source: `validateAndParseSelector`.
     fn selector(
         &mut self,
         key: &ObjectKey,
@@ -204,19 +232,34 @@ impl Sync {
     ) -> Result<(), (&'static str, &'static str, String, String)> {
         if text.is_empty() {
             let message = "the HPA target's scale is missing a selector".to_owned();
-            return Err(("SelectorRequired", "InvalidSelector", message, "selector is required".to_owned()));
+            return Err((
+                "SelectorRequired",
+                "InvalidSelector",
+                message,
+                "selector is required".to_owned(),
+            ));
         }
         let selector = Selector::parse(text).map_err(|error| {
-            let why = format!("couldn't convert selector into a corresponding internal selector object: {error}");
+            let why = format!(
+                "couldn't convert selector into a corresponding internal selector object: {error}"
+            );
             ("InvalidSelector", "InvalidSelector", why.clone(), why)
         })?;
         self.pods.retain(|pod| selector.matches(pod.metadata.label_map()));
         selectors.insert(key.clone(), selector);
-        let selects = |selector: &Selector| self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()));
-        let rivals = selectors.iter().filter(|(one, selector)| one.namespace == key.namespace && selects(selector));
-        let rivals: Vec<String> = rivals.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
+        let selects = |selector: &Selector| {
+            self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
+        };
+        let rivals = selectors
+            .iter()
+            .filter(|(one, selector)| one.namespace == key.namespace && selects(selector));
+        let rivals: Vec<String> =
+            rivals.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
         if rivals.len() > 1 {
-            let why = format!("pods by selector {text} are controlled by multiple HPAs: [{}]", rivals.join(" "));
+            let why = format!(
+                "pods by selector {text} are controlled by multiple HPAs: [{}]",
+                rivals.join(" ")
+            );
             return Err(("AmbiguousSelector", "AmbiguousSelector", why.clone(), why));
         }
         Ok(())
@@ -225,11 +268,17 @@ impl Sync {
     pub(super) fn rescale_request(&self, ctx: &Ctx<'_>) -> Option<Request> {
         let size = self.rescale.as_ref()?.0;
         let name = self.hpa.spec.scale_target_ref.name.as_str();
-        let request = ctx.request(Verb::Update, self.target, self.hpa.metadata.namespace()).named(name);
+        let request =
+            ctx.request(Verb::Update, self.target, self.hpa.metadata.namespace()).named(name);
         Some(request.part(Subresource::Scale).body(Body::Scale(size)))
     }
 
-    pub(super) fn rescaled(&mut self, history: &mut ScaleHistory, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+    pub(super) fn rescaled(
+        &mut self,
+        history: &mut ScaleHistory,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some((size, reason)) = self.rescale.take() else { return };
         let message = format!("the HPA controller was able to update the target scale to {size}");
         self.condition("AbleToScale", true, "SucceededRescale", &message, ctx);

@@ -11,12 +11,14 @@ use podlab_model::{Meta, Pod, PodPhase, time};
 const INITIAL: SimDuration = SimDuration::from_secs(10);
 const MOST: SimDuration = SimDuration::from_secs(600);
 
-/// The earliest time for the next Pod: the back-off after the last failure, which doubles with each failure since the
-/// last success.
+/// The earliest time for the next Pod: the back-off after the last failure, which doubles with each
+/// failure since the last success.
 #[must_use]
 pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
-    let mut ends: Vec<(SimTime, bool)> =
-        finished.iter().filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded)))).collect();
+    let mut ends: Vec<(SimTime, bool)> = finished
+        .iter()
+        .filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded))))
+        .collect();
     ends.sort_unstable();
     let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();
     let last = ends.last().filter(|_| failures > 0)?.0;
@@ -58,7 +60,8 @@ mod tests {
         let state = ContainerState { terminated: Some(terminated), ..ContainerState::default() };
         let status = pod.status_mut();
         status.phase = Some(phase.into());
-        status.container_statuses = Some(vec![ContainerStatus { state: Some(state), ..ContainerStatus::default() }]);
+        status.container_statuses =
+            Some(vec![ContainerStatus { state: Some(state), ..ContainerStatus::default() }]);
         Arc::new(pod)
     }
 

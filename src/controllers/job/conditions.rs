@@ -1,7 +1,8 @@
-//! The conditions of a Job, and whether it has succeeded or failed. A first condition announces the end; the final
-//! one follows when the last Pod has terminated.
+//! The conditions of a Job, and whether it has succeeded or failed. A first condition announces the
+//! end; the final one follows when the last Pod has terminated.
 //!
-//! Models `pkg/controller/job/job_controller.go`, `syncJob`, and `pkg/controller/job/util/utils.go`.
+//! Models `pkg/controller/job/job_controller.go`, `syncJob`, and
+//! `pkg/controller/job/util/utils.go`.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::{Job, JobCondition};
@@ -43,7 +44,13 @@ impl Ending {
 
 /// A new condition with both times set to `now`.
 #[must_use]
-pub fn condition(type_: &str, status: &str, reason: &str, message: &str, now: SimTime) -> JobCondition {
+pub fn condition(
+    type_: &str,
+    status: &str,
+    reason: &str,
+    message: &str,
+    now: SimTime,
+) -> JobCondition {
     JobCondition {
         type_: type_.into(),
         status: status.into(),
@@ -78,7 +85,11 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     for (type_, succeeded) in [("FailureTarget", false), ("SuccessCriteriaMet", true)] {
         if let Some(known) = holding(job, type_) {
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            return Some(Ending { succeeded, reason: text(&known.reason), message: text(&known.message) });
+            return Some(Ending {
+                succeeded,
+                reason: text(&known.reason),
+                message: text(&known.message),
+            });
         }
     }
     if let Some(why) = &counts.job_failure {
@@ -86,10 +97,18 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     }
     let limit = spec.backoff_limit.unwrap_or(6);
     if counts.failed() > limit || is_past_limit_on_failure(job, counts, limit) {
-        return Some(Ending::new(false, "BackoffLimitExceeded", "Job has reached the specified backoff limit"));
+        return Some(Ending::new(
+            false,
+            "BackoffLimitExceeded",
+            "Job has reached the specified backoff limit",
+        ));
     }
     if deadline_in(job, counts.now).is_some_and(|left| left == SimDuration::ZERO) {
-        return Some(Ending::new(false, "DeadlineExceeded", "Job was active longer than specified deadline"));
+        return Some(Ending::new(
+            false,
+            "DeadlineExceeded",
+            "Job was active longer than specified deadline",
+        ));
     }
     let succeeded = counts.succeeded(job);
     let given_up = counts.index_failures.failed.len();
@@ -104,22 +123,31 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
         return Some(Ending::new(true, "SuccessPolicy", &message));
     }
     let is_complete = match spec.completions {
-        // A Job without `completions` is complete when one Pod has succeeded and no other is active.
+        // A Job without `completions` is complete when one Pod has succeeded and no other is
+        // active.
         None => succeeded > 0 && counts.active.is_empty(),
         Some(wanted) => succeeded >= wanted && (wanted != 0 || counts.active.is_empty()),
     };
-    is_complete.then(|| Ending::new(true, "CompletionsReached", "Reached expected number of succeeded pods"))
+    is_complete.then(|| {
+        Ending::new(true, "CompletionsReached", "Reached expected number of succeeded pods")
+    })
 }
 
-/// With `restartPolicy: OnFailure`, restarts of containers count as failures. Source: `pastBackoffLimitOnFailure`.
+/// With `restartPolicy: OnFailure`, restarts of containers count as failures. Source:
+/// `pastBackoffLimitOnFailure`.
 fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
-    let policy = job.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()?.restart_policy.as_deref());
+    let policy =
+        job.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()?.restart_policy.as_deref());
     if policy != Some("OnFailure") {
         return false;
     }
     let restarts = |pod: &std::sync::Arc<podlab_model::Pod>| -> i32 {
         let init = pod.status.init_container_statuses.iter().flatten();
-        pod.container_statuses().iter().chain(init).map(|status| status.restart_count).fold(0, i32::wrapping_add)
+        pod.container_statuses()
+            .iter()
+            .chain(init)
+            .map(|status| status.restart_count)
+            .fold(0, i32::wrapping_add)
     };
     let total = counts.active.iter().map(restarts).fold(0, i32::wrapping_add);
     if limit == 0 { total > 0 } else { total >= limit }

@@ -9,7 +9,8 @@ use std::sync::Arc;
 use podlab_model::batch::Job;
 use podlab_model::{Meta, Pod};
 
-/// The label and annotation with the completion index. Source: `batch.JobCompletionIndexAnnotation`.
+/// The label and annotation with the completion index. Source:
+/// `batch.JobCompletionIndexAnnotation`.
 pub const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -82,7 +83,8 @@ impl Indexes {
     pub fn intersection_len(&self, other: &Self) -> i32 {
         let mut count = 0_i32;
         for (&first, &last) in &self.0 {
-            for (&start, &end) in other.0.range(..=last).rev().take_while(|(_, end)| **end >= first) {
+            for (&start, &end) in other.0.range(..=last).rev().take_while(|(_, end)| **end >= first)
+            {
                 count = count.saturating_add(range_len(first.max(start), last.min(end)));
             }
         }
@@ -126,7 +128,8 @@ impl fmt::Display for Indexes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = |(first, last): (&i32, &i32)| match last - first {
             0 => first.to_string(),
-            // Two consecutive indexes are not written as a range. Source: `(orderedIntervals).String`.
+            // Two consecutive indexes are not written as a range. Source:
+            // `(orderedIntervals).String`.
             1 => format!("{first},{last}"),
             _ => format!("{first}-{last}"),
         };

@@ -1,12 +1,14 @@
 //! The Job controller: runs Pods until enough of them have succeeded.
 //!
-//! Models `pkg/controller/job/job_controller.go`. A Pod that has ended is first written down as not counted yet, then loses
-//! the finalizer that kept it, then is counted: so that none is counted twice or not at all.
+//! Models `pkg/controller/job/job_controller.go`. A Pod that has ended is first written down as not
+//! counted yet, then loses the finalizer that kept it, then is counted: so that none is counted
+//! twice or not at all.
 //!
 //! **Not modelled:** a Pod that failed gives up its finalizer before its index is tried again.
 //!
-//! Reading order: [`pod_counts`] (how the Pods are), [`backoff`], [`conditions`] (how a Job ends), [`indexes`], [`policies`], [`pods`] (those it makes),
-//! `sync` (one look at one Job), then this file.
+//! Reading order: [`pod_counts`] (how the Pods are), [`backoff`], [`conditions`] (how a Job ends),
+//! [`indexes`], [`policies`], [`pods`] (those it makes), `sync` (one look at one Job), then this
+//! file.
 
 pub mod backoff;
 pub mod conditions;
@@ -23,7 +25,8 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason, Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason,
+    Recorder, Verb, Verdict,
 };
 use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
@@ -65,7 +68,9 @@ impl Controller for JobController {
                 if delta.is_removal() {
                     self.expectations.forget(&job.key());
                     // The finalizers of its Pods must be removed.
-                    for pod in caches.controlled_by::<Pod>(job.meta().uid()).filter(|pod| is_tracked(pod)) {
+                    for pod in
+                        caches.controlled_by::<Pod>(job.meta().uid()).filter(|pod| is_tracked(pod))
+                    {
                         enqueue.add(Object::from(Arc::clone(pod)).key());
                     }
                 }
@@ -74,19 +79,32 @@ impl Controller for JobController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         if key.kind == Kind::Pod {
             return sync_orphan_pod(key, caches, ctx);
         }
         let Some(job) = caches.get::<Job>(&key.namespace, &key.name) else { return Plan::none() };
-        if conditions::is_finished(job) || job.metadata.is_terminating() || is_managed_elsewhere(job) {
+        if conditions::is_finished(job)
+            || job.metadata.is_terminating()
+            || is_managed_elsewhere(job)
+        {
             return Plan::none();
         }
         let selector = job.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let Ok(selector) = Selector::from_typed(selector) else { return Plan::none() };
         let owned = caches.controlled_by::<Pod>(job.metadata.uid());
-        let pods =
-            claim_objects(&job.metadata, &selector, owned, self.orphans.in_namespace::<Pod>(&key.namespace, caches));
+        let pods = claim_objects(
+            &job.metadata,
+            &selector,
+            owned,
+            self.orphans.in_namespace::<Pod>(&key.namespace, caches),
+        );
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
         let may_manage = self.expectations.satisfied(key, ctx.now);
         let plan = claim_plan(&pods, job, ctx);
@@ -109,7 +127,13 @@ impl Controller for JobController {
             CHECK => owner_check_verdict(sync.job().metadata.uid(), outcome),
             ADOPT => patch_verdict(outcome),
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
-            DELETE => sync.pods.on_deleted(&call.request.name, outcome, &mut self.expectations, recorder, ctx),
+            DELETE => sync.pods.on_deleted(
+                &call.request.name,
+                outcome,
+                &mut self.expectations,
+                recorder,
+                ctx,
+            ),
             UNTRACK => {
                 if verdict(outcome) == Verdict::Continue {
                     sync.on_finalizer_removed(&call.request.name);
@@ -130,7 +154,13 @@ impl Controller for JobController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
         if let Some(plan) = sync.next(verdict, recorder, ctx) {
@@ -147,12 +177,18 @@ impl Controller for JobController {
 }
 
 impl JobController {
-    /// A Pod without a controller loses the finalizer, and the Jobs whose selector matches it are enqueued.
+    /// A Pod without a controller loses the finalizer, and the Jobs whose selector matches it are
+    /// enqueued.
     fn on_orphan(&self, object: &Object, pod: &Pod, caches: &Caches, enqueue: &mut Enqueue) {
         if is_tracked(pod) {
             enqueue.add(object.key());
         }
-        enqueue_adopters::<Job>(object, |job| job.spec.as_ref()?.selector.as_ref(), caches, enqueue);
+        enqueue_adopters::<Job>(
+            object,
+            |job| job.spec.as_ref()?.selector.as_ref(),
+            caches,
+            enqueue,
+        );
     }
 
     fn on_pod(&mut self, delta: &Delta, pod: &Arc<Pod>, caches: &Caches, enqueue: &mut Enqueue) {
@@ -160,10 +196,16 @@ impl JobController {
         if pod.metadata.controller().is_none() && !delta.is_removal() {
             self.on_orphan(delta.object(), pod, caches, enqueue);
         }
-        let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == Kind::Job.name()) else { return };
+        let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == Kind::Job.name())
+        else {
+            return;
+        };
         let key = ObjectKey::new(Kind::Job, pod.metadata.namespace(), owner.name.as_str());
-        let job = caches.get::<Job>(&key.namespace, &key.name).filter(|job| job.metadata.uid() == owner.uid);
-        let is_over = job.is_none_or(|job| conditions::is_finished(job) || job.metadata.is_terminating());
+        let job = caches
+            .get::<Job>(&key.namespace, &key.name)
+            .filter(|job| job.metadata.uid() == owner.uid);
+        let is_over =
+            job.is_none_or(|job| conditions::is_finished(job) || job.metadata.is_terminating());
         if is_over && is_tracked(pod) && !delta.is_removal() {
             enqueue.add(Object::from(Arc::clone(pod)).key());
         }
@@ -174,7 +216,11 @@ impl JobController {
             self.expectations.creation_observed(&key);
         }
         let begins_to_end = pod.metadata.is_terminating()
-            && delta.old.as_ref().and_then(Pod::of).is_none_or(|old| old.metadata.deletion_timestamp.is_none());
+            && delta
+                .old
+                .as_ref()
+                .and_then(Pod::of)
+                .is_none_or(|old| old.metadata.deletion_timestamp.is_none());
         if delta.is_removal() || begins_to_end {
             self.expectations.deletion_observed(&key, pod.metadata.uid());
         }
@@ -185,7 +231,8 @@ impl JobController {
 /// Adopts matching orphans and releases Pods that no longer match.
 fn claim_plan(pods: &ClaimedObjects<Pod>, job: &Job, ctx: &Ctx<'_>) -> Plan {
     let tagged = |tag| move |request| Call { request, tag };
-    let check = pods.owner_check(Kind::Job, &job.metadata, ctx).into_iter().map(tagged(CHECK)).collect();
+    let check =
+        pods.owner_check(Kind::Job, &job.metadata, ctx).into_iter().map(tagged(CHECK)).collect();
     let patches = pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx);
     Plan::none().stage(check).stage(patches.into_iter().map(tagged(ADOPT)).collect())
 }
@@ -205,17 +252,24 @@ pub fn is_tracked(pod: &Pod) -> bool {
 /// Removes the finalizer.
 fn untrack(pod: &Pod, ctx: &Ctx<'_>) -> Call {
     let body = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [FINALIZER], "uid": pod.metadata.uid()}});
-    let request = ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+    let request =
+        ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
     Call { request: request.body(Body::Patch(PatchType::Strategic, body)), tag: UNTRACK }
 }
 
 /// Removes the finalizer of a Pod whose Job is finished or deleted. Source: `syncOrphanPod`.
 fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
-    let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name).filter(|pod| is_tracked(pod)) else {
+    let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name).filter(|pod| is_tracked(pod))
+    else {
         return Plan::none();
     };
-    let owner = pod.metadata.controller().map(|owner| (owner.name.clone(), owner.uid.clone())).unwrap_or_default();
-    let job = caches.get::<Job>(&key.namespace, &owner.0).filter(|job| job.metadata.uid() == owner.1);
+    let owner = pod
+        .metadata
+        .controller()
+        .map(|owner| (owner.name.clone(), owner.uid.clone()))
+        .unwrap_or_default();
+    let job =
+        caches.get::<Job>(&key.namespace, &owner.0).filter(|job| job.metadata.uid() == owner.1);
     if job.is_some_and(|job| !conditions::is_finished(job) && !job.metadata.is_terminating()) {
         return Plan::none();
     }
@@ -226,7 +280,9 @@ fn verdict(outcome: &Outcome) -> Verdict {
     match outcome {
         Ok(_) => Verdict::Continue,
         // The Pod was deleted or replaced.
-        Err(status) if status.is(Reason::NotFound) || status.is(Reason::Invalid) => Verdict::Continue,
+        Err(status) if status.is(Reason::NotFound) || status.is(Reason::Invalid) => {
+            Verdict::Continue
+        }
         Err(_) => Verdict::Retry,
     }
 }

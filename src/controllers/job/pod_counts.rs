@@ -1,6 +1,8 @@
-//! Counts the Pods of a Job: active, terminating, finished, and finished but not yet counted in the status.
+//! Counts the Pods of a Job: active, terminating, finished, and finished but not yet counted in the
+//! status.
 //!
-//! Models `pkg/controller/job/job_controller.go`, `getNewFinishedPods`, `cleanUncountedPodsWithoutFinalizers`.
+//! Models `pkg/controller/job/job_controller.go`, `getNewFinishedPods`,
+//! `cleanUncountedPodsWithoutFinalizers`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -51,8 +53,11 @@ impl PodCounts {
             now,
             counted_succeeded: status.succeeded.unwrap_or(0),
             counted_failed: status.failed.unwrap_or(0),
-            completed: Indexes::parse(status.completed_indexes.as_deref().unwrap_or_default()).below(completions(job)),
-            index_failures: IndexFailures::from_status(status.failed_indexes.as_deref().unwrap_or_default()),
+            completed: Indexes::parse(status.completed_indexes.as_deref().unwrap_or_default())
+                .below(completions(job)),
+            index_failures: IndexFailures::from_status(
+                status.failed_indexes.as_deref().unwrap_or_default(),
+            ),
             ..Self::default()
         };
         counts.count_untracked(pods, &known);
@@ -64,13 +69,16 @@ impl PodCounts {
         counts.has_changed = counts.uncounted() != known
             || (indexes::is_indexed(job)
                 && (counts.completed.to_string() != text_of(&status.completed_indexes)
-                    || counts.index_failures.failed.to_string() != text_of(&status.failed_indexes)));
+                    || counts.index_failures.failed.to_string()
+                        != text_of(&status.failed_indexes)));
         counts
     }
 
     /// Pods listed as uncounted in the status that have lost their finalizer are counted.
     fn count_untracked(&mut self, pods: &[Arc<Pod>], known: &UncountedTerminatedPods) {
-        let still = |uid: &&String| pods.iter().any(|pod| pod.metadata.uid() == uid.as_str() && is_tracked(pod));
+        let still = |uid: &&String| {
+            pods.iter().any(|pod| pod.metadata.uid() == uid.as_str() && is_tracked(pod))
+        };
         for uid in known.succeeded.iter().flatten() {
             if still(&uid) {
                 self.uncounted_succeeded.insert(uid.clone());
@@ -91,7 +99,8 @@ impl PodCounts {
         let is_ending = pod.metadata.is_terminating();
         let succeeded = pod.has_phase(PodPhase::Succeeded);
         // A Pod that is being deleted counts as failed, unless `podReplacementPolicy` is Failed.
-        let failed = pod.has_phase(PodPhase::Failed) || (is_ending && !succeeded && !replaces_only_failed(job));
+        let failed = pod.has_phase(PodPhase::Failed)
+            || (is_ending && !succeeded && !replaces_only_failed(job));
         if is_ending && !pod.is_terminal() {
             self.terminating += 1;
         }
@@ -103,7 +112,11 @@ impl PodCounts {
             return;
         }
         self.finished.push(Arc::clone(pod));
-        let action = if succeeded { FailureAction::Count } else { policies::match_pod_failure_policy(job, pod) };
+        let action = if succeeded {
+            FailureAction::Count
+        } else {
+            policies::match_pod_failure_policy(job, pod)
+        };
         if let (false, Some(index)) = (succeeded, indexes::of_pod(pod)) {
             self.index_failures.add(job, index, pod);
         }
@@ -141,9 +154,13 @@ impl PodCounts {
     /// The uncounted Pods in the format of the status.
     #[must_use]
     pub fn uncounted(&self) -> UncountedTerminatedPods {
-        let list =
-            |uids: &BTreeSet<String>| Some(uids.iter().cloned().collect::<Vec<_>>()).filter(|all| !all.is_empty());
-        UncountedTerminatedPods { succeeded: list(&self.uncounted_succeeded), failed: list(&self.uncounted_failed) }
+        let list = |uids: &BTreeSet<String>| {
+            Some(uids.iter().cloned().collect::<Vec<_>>()).filter(|all| !all.is_empty())
+        };
+        UncountedTerminatedPods {
+            succeeded: list(&self.uncounted_succeeded),
+            failed: list(&self.uncounted_failed),
+        }
     }
 }
 

@@ -13,9 +13,14 @@ use super::indexes::INDEX;
 /// The environment variable with the completion index. Source: `completionIndexEnvName`.
 const INDEX_VARIABLE: &str = "JOB_COMPLETION_INDEX";
 
-/// A new Pod of the Job. `index` is its completion index; `carried` are annotations with the earlier failures of that
-/// index.
-pub(super) fn pod(job: &Job, template: &PodTemplate, index: Option<i32>, carried: Vec<(&'static str, String)>) -> Pod {
+/// A new Pod of the Job. `index` is its completion index; `carried` are annotations with the
+/// earlier failures of that index.
+pub(super) fn pod(
+    job: &Job,
+    template: &PodTemplate,
+    index: Option<i32>,
+    carried: Vec<(&'static str, String)>,
+) -> Pod {
     let mut pod = template.pod();
     pod.metadata.finalizers.get_or_insert_default().push(FINALIZER.to_owned());
     if let Some(index) = index {

@@ -1,6 +1,7 @@
 //! The pod failure policy, the success policy and the back-off limit per index of a Job.
 //!
-//! Models `pkg/controller/job/{pod_failure_policy,success_policy,backoff_utils,indexed_job_utils}.go`.
+//! Models
+//! `pkg/controller/job/{pod_failure_policy,success_policy,backoff_utils,indexed_job_utils}.go`.
 
 use std::collections::BTreeMap;
 
@@ -12,9 +13,11 @@ use podlab_model::{Meta, Pod};
 use super::backoff;
 use super::indexes::{self, Indexes};
 
-/// The annotation with the number of failures of an index. Source: `batch.JobIndexFailureCountAnnotation`.
+/// The annotation with the number of failures of an index. Source:
+/// `batch.JobIndexFailureCountAnnotation`.
 pub const FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
-/// The annotation with the number of ignored failures. Source: `jobIndexIgnoredFailureCountAnnotation`.
+/// The annotation with the number of ignored failures. Source:
+/// `jobIndexIgnoredFailureCountAnnotation`.
 pub const IGNORED: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
 
 /// What the failure of a Pod means for its Job.
@@ -49,9 +52,13 @@ pub fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
                     (Some((container, code)), _) => {
                         format!("Container {container} for pod {name} failed with exit code {code}")
                     }
-                    (None, condition) => format!("Pod {name} has condition {}", condition.unwrap_or_default()),
+                    (None, condition) => {
+                        format!("Pod {name} has condition {}", condition.unwrap_or_default())
+                    }
                 };
-                return FailureAction::FailJob(format!("{what} matching FailJob rule at index {index}"));
+                return FailureAction::FailJob(format!(
+                    "{what} matching FailJob rule at index {index}"
+                ));
             }
             _ => return FailureAction::Count,
         }
@@ -60,7 +67,10 @@ pub fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
 }
 
 /// The first container whose exit code matches.
-fn by_exit_code<'p>(pod: &'p Pod, wanted: &PodFailurePolicyOnExitCodesRequirement) -> Option<(&'p str, i32)> {
+fn by_exit_code<'p>(
+    pod: &'p Pod,
+    wanted: &PodFailurePolicyOnExitCodesRequirement,
+) -> Option<(&'p str, i32)> {
     let matching = |status: &'p ContainerStatus| {
         let code = status.state.as_ref()?.terminated.as_ref()?.exit_code;
         let is_meant = wanted.container_name.as_ref().is_none_or(|name| *name == status.name);
@@ -85,7 +95,10 @@ fn by_condition(pod: &Pod, rule: &PodFailurePolicyRule) -> Option<String> {
 /// `backoffLimitPerIndex` of an Indexed Job.
 #[must_use]
 pub fn limit_per_index(job: &Job) -> Option<i32> {
-    job.spec.as_ref().and_then(|spec| spec.backoff_limit_per_index).filter(|_| indexes::is_indexed(job))
+    job.spec
+        .as_ref()
+        .and_then(|spec| spec.backoff_limit_per_index)
+        .filter(|_| indexes::is_indexed(job))
 }
 
 /// Why the Job has succeeded before all completions. Source: `matchSuccessPolicy`.
@@ -122,7 +135,9 @@ impl IndexFailures {
     /// Adds a failed Pod of this index.
     pub fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
         let Some(limit) = limit_per_index(job) else { return };
-        let carried = |key: &str| pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0);
+        let carried = |key: &str| {
+            pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0)
+        };
         let action = match_pod_failure_policy(job, pod);
         let ignored = i32::from(action == FailureAction::Ignore);
         let failures = carried(FAILURES).wrapping_add(1 - ignored);
@@ -174,7 +189,8 @@ mod tests {
     use super::*;
 
     fn job(spec: serde_json::Value) -> Job {
-        podlab_model::from_value(json!({"metadata": {"name": "j", "namespace": "n"}, "spec": spec})).unwrap()
+        podlab_model::from_value(json!({"metadata": {"name": "j", "namespace": "n"}, "spec": spec}))
+            .unwrap()
     }
 
     fn failed(code: i32) -> Pod {
@@ -195,8 +211,12 @@ mod tests {
             {"action": "FailJob", "onExitCodes": {"containerName": "c", "operator": "NotIn", "values": [1, 2]}}]}}));
         assert_eq!(match_pod_failure_policy(&job, &failed(7)), FailureAction::Ignore);
         assert_eq!(match_pod_failure_policy(&job, &failed(1)), FailureAction::Count);
-        let text = "Container c for pod n/p failed with exit code 42 matching FailJob rule at index 1";
-        assert_eq!(match_pod_failure_policy(&job, &failed(42)), FailureAction::FailJob(text.into()));
+        let text =
+            "Container c for pod n/p failed with exit code 42 matching FailJob rule at index 1";
+        assert_eq!(
+            match_pod_failure_policy(&job, &failed(42)),
+            FailureAction::FailJob(text.into())
+        );
     }
 
     #[test]
@@ -215,11 +235,18 @@ mod tests {
 
     #[test]
     fn a_rule_of_the_success_policy_may_be_enough() {
-        let job =
-            job(json!({"template": {}, "completionMode": "Indexed", "completions": 5, "successPolicy": {"rules": [
-            {"succeededIndexes": "0,2-3"}, {"succeededCount": 4}]}}));
+        let job = job(
+            json!({"template": {}, "completionMode": "Indexed", "completions": 5, "successPolicy": {"rules": [
+            {"succeededIndexes": "0,2-3"}, {"succeededCount": 4}]}}),
+        );
         assert_eq!(success(&job, &Indexes::parse("0,2")), None);
-        assert_eq!(success(&job, &Indexes::parse("0,2-3")).as_deref(), Some("Matched rules at index 0"));
-        assert_eq!(success(&job, &Indexes::parse("0-1,3-4")).as_deref(), Some("Matched rules at index 1"));
+        assert_eq!(
+            success(&job, &Indexes::parse("0,2-3")).as_deref(),
+            Some("Matched rules at index 0")
+        );
+        assert_eq!(
+            success(&job, &Indexes::parse("0-1,3-4")).as_deref(),
+            Some("Matched rules at index 1")
+        );
     }
 }

@@ -24,13 +24,17 @@ pub fn rollout_status(job: &Arc<Job>, caches: &Caches, now: SimTime) -> RolloutS
         return RolloutStatus::Paused;
     }
     let pods: Vec<Arc<Pod>> = caches.controlled_by::<Pod>(job.metadata.uid()).cloned().collect();
-    if let Some(waits) = pods.iter().find(|pod| pod.is_active() && pod.has_phase(PodPhase::Pending)) {
+    if let Some(waits) = pods.iter().find(|pod| pod.is_active() && pod.has_phase(PodPhase::Pending))
+    {
         return RolloutStatus::WaitsForPod(BlockingPod::of(waits));
     }
     let finished: Vec<Arc<Pod>> = pods.iter().filter(|pod| pod.is_terminal()).cloned().collect();
     let is_working = pods.iter().any(|pod| pod.is_active());
     match backoff::next_try(&finished).filter(|at| *at > now && !is_working) {
-        Some(at) => RolloutStatus::BacksOff(job.status.as_ref().and_then(|status| status.failed).unwrap_or(0), at),
+        Some(at) => RolloutStatus::BacksOff(
+            job.status.as_ref().and_then(|status| status.failed).unwrap_or(0),
+            at,
+        ),
         None => RolloutStatus::Progressing,
     }
 }

@@ -56,7 +56,8 @@ impl Sync {
             status_written: false,
             has_ended: false,
             suspension: None,
-            requeue_after: conditions::deadline_in(job, ctx.now).filter(|left| *left > SimDuration::ZERO),
+            requeue_after: conditions::deadline_in(job, ctx.now)
+                .filter(|left| *left > SimDuration::ZERO),
         };
         if may_manage {
             plan = sync.manage(plan, expectations, ctx);
@@ -88,31 +89,48 @@ impl Sync {
             // Without `completions`, no Pods are added after the first success.
             None if succeeded > 0 => active.min(parallelism),
             None => parallelism,
-            Some(completions) => parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0)),
+            Some(completions) => {
+                parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0))
+            }
         };
         let redundant = self.redundant().len();
         if active > wanted || redundant > 0 {
-            return self.delete_active_pods((active.saturating_sub(wanted)).max(redundant), plan, expectations, ctx);
+            return self.delete_active_pods(
+                (active.saturating_sub(wanted)).max(redundant),
+                plan,
+                expectations,
+                ctx,
+            );
         }
-        let ending = if replaces_only_failed(&job) { usize::try_from(self.counts.terminating).unwrap_or(0) } else { 0 };
+        let ending = if replaces_only_failed(&job) {
+            usize::try_from(self.counts.terminating).unwrap_or(0)
+        } else {
+            0
+        };
         let missing = wanted.saturating_sub(active + ending).min(BURST);
         if missing == 0 {
             return plan;
         }
         let has_limits = policies::limit_per_index(&job).is_some();
-        let next_try = backoff::next_try(&self.counts.finished).filter(|at| *at > ctx.now && !has_limits);
+        let next_try =
+            backoff::next_try(&self.counts.finished).filter(|at| *at > ctx.now && !has_limits);
         if let Some(at) = next_try {
             self.requeue_within(at.since(ctx.now));
             return plan;
         }
         let Some(template) = pods::template(&job) else { return plan };
         let numbers: Vec<Option<i32>> = if indexes::is_indexed(&job) {
-            self.next_indexes(spec.completions.unwrap_or(0), missing, ctx.now).into_iter().map(Some).collect()
+            self.next_indexes(spec.completions.unwrap_or(0), missing, ctx.now)
+                .into_iter()
+                .map(Some)
+                .collect()
         } else {
             vec![None; missing]
         };
         let failures = &self.counts.index_failures;
-        let carried = |index: Option<i32>| index.filter(|_| has_limits).map(|index| failures.annotations(index));
+        let carried = |index: Option<i32>| {
+            index.filter(|_| has_limits).map(|index| failures.annotations(index))
+        };
         let pods: Vec<_> = numbers
             .into_iter()
             .map(|index| pods::pod(&job, &template, index, carried(index).unwrap_or_default()))
@@ -125,8 +143,10 @@ impl Sync {
         let failures = &self.counts.index_failures;
         let finished = self.counts.completed.union(&failures.failed);
 
-        // Not all that are missing, which may be billions: enough for `count` besides those that may have to wait.
-        let mut indexes = finished.missing(completions, &self.counts.active, count + failures.retried_len());
+        // Not all that are missing, which may be billions: enough for `count` besides those that
+        // may have to wait.
+        let mut indexes =
+            finished.missing(completions, &self.counts.active, count + failures.retried_len());
         let wait = failures.shortest_wait(&indexes, now);
         indexes.retain(|index| failures.next_try(*index).is_none_or(|at| at <= now));
         indexes.truncate(count);
@@ -136,8 +156,8 @@ impl Sync {
         indexes
     }
 
-    /// Deletes surplus Pods. The finalizer is removed first, so that they do not count as failed. Source:
-    /// `deleteJobPods`.
+    /// Deletes surplus Pods. The finalizer is removed first, so that they do not count as failed.
+    /// Source: `deleteJobPods`.
     fn delete_active_pods(
         &mut self,
         count: usize,
@@ -151,22 +171,31 @@ impl Sync {
     }
 
     /// Deletes the Pods of a finished Job; they are counted. Source: `deleteActivePods`.
-    fn delete(&mut self, count: usize, plan: Plan, expectations: &mut Expectations, ctx: &mut Ctx<'_>) -> Plan {
+    fn delete(
+        &mut self,
+        count: usize,
+        plan: Plan,
+        expectations: &mut Expectations,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let victims = self.victims(count, ctx.now);
         plan.stage(self.pods.delete(&victims, DELETE, expectations, ctx))
     }
 
     fn victims(&self, count: usize, now: SimTime) -> Vec<Arc<Pod>> {
-        // Pods with a wrong index first, then in the order of a ReplicaSet. Source: `activePodsForRemoval`.
+        // Pods with a wrong index first, then in the order of a ReplicaSet. Source:
+        // `activePodsForRemoval`.
         let mut victims = self.redundant();
-        let is_left = |pod: &&Arc<Pod>| !victims.iter().any(|one| one.metadata.uid() == pod.metadata.uid());
+        let is_left =
+            |pod: &&Arc<Pod>| !victims.iter().any(|one| one.metadata.uid() == pod.metadata.uid());
         let left: Vec<_> = self.counts.active.iter().filter(is_left).cloned().collect();
         victims.extend(pods_to_delete(&left, &[], count.saturating_sub(victims.len()), now));
         victims.truncate(count.min(BURST));
         victims
     }
 
-    /// Pods of an Indexed Job with an invalid or duplicate index. Source: `appendDuplicatedIndexPodsForRemoval`.
+    /// Pods of an Indexed Job with an invalid or duplicate index. Source:
+    /// `appendDuplicatedIndexPodsForRemoval`.
     fn redundant(&self) -> Vec<Arc<Pod>> {
         if !indexes::is_indexed(&self.job) {
             return Vec::new();
@@ -178,7 +207,8 @@ impl Sync {
         }
         let mut redundant = Vec::new();
         for (index, pods) in by_index {
-            let surplus = if (0..completions).contains(&index) { pods.len() - 1 } else { pods.len() };
+            let surplus =
+                if (0..completions).contains(&index) { pods.len() - 1 } else { pods.len() };
             redundant.extend(pods_to_delete(&pods, &[], surplus, self.counts.now));
         }
         redundant
@@ -186,18 +216,28 @@ impl Sync {
 
     /// Warns when a finished Job has more Pods than completions.
     pub(super) fn report_surplus(&self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
-        let Some(completions) = self.job.spec.as_ref().and_then(|spec| spec.completions) else { return };
-        let ends_now = self.ending.as_ref().is_some_and(|ending| ending.reason == "CompletionsReached")
-            && conditions::holding(&self.job, "SuccessCriteriaMet").is_none();
+        let Some(completions) = self.job.spec.as_ref().and_then(|spec| spec.completions) else {
+            return;
+        };
+        let ends_now =
+            self.ending.as_ref().is_some_and(|ending| ending.reason == "CompletionsReached")
+                && conditions::holding(&self.job, "SuccessCriteriaMet").is_none();
         if !ends_now {
             return;
         }
-        let mut tell = |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
+        let mut tell =
+            |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
         if !self.counts.active.is_empty() {
-            tell("TooManyActivePods", "Too many active pods running after completion count reached");
+            tell(
+                "TooManyActivePods",
+                "Too many active pods running after completion count reached",
+            );
         }
         if self.counts.succeeded(&self.job) > completions {
-            tell("TooManySucceededPods", "Too many succeeded pods running after completion count reached");
+            tell(
+                "TooManySucceededPods",
+                "Too many succeeded pods running after completion count reached",
+            );
         }
     }
 
@@ -206,7 +246,12 @@ impl Sync {
     }
 
     /// The update of the status, once the other stages are done.
-    pub(super) fn next(&mut self, verdict: Verdict, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Option<Plan> {
+    pub(super) fn next(
+        &mut self,
+        verdict: Verdict,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Option<Plan> {
         if self.status_written {
             self.record_events(verdict, recorder, ctx);
             return None;
@@ -233,7 +278,13 @@ impl Sync {
         if ending.succeeded {
             recorder.event(ctx, self.pods.owner(), EventType::Normal, "Completed", "Job completed");
         } else {
-            recorder.event(ctx, self.pods.owner(), EventType::Warning, &ending.reason, ending.message.clone());
+            recorder.event(
+                ctx,
+                self.pods.owner(),
+                EventType::Warning,
+                &ending.reason,
+                ending.message.clone(),
+            );
         }
     }
 
@@ -257,9 +308,12 @@ impl Sync {
     fn set_succeeded(&self, status: &mut JobStatus) {
         let (job, counts) = (&self.job, &self.counts);
         let is_indexed = indexes::is_indexed(job);
-        status.succeeded = omit_zero(if is_indexed { counts.completed.len() } else { counts.counted_succeeded });
-        status.completed_indexes = Some(counts.completed.to_string()).filter(|text| is_indexed && !text.is_empty());
-        status.failed_indexes = policies::limit_per_index(job).map(|_| counts.index_failures.failed.to_string());
+        status.succeeded =
+            omit_zero(if is_indexed { counts.completed.len() } else { counts.counted_succeeded });
+        status.completed_indexes =
+            Some(counts.completed.to_string()).filter(|text| is_indexed && !text.is_empty());
+        status.failed_indexes =
+            policies::limit_per_index(job).map(|_| counts.index_failures.failed.to_string());
         status.uncounted_terminated_pods = Some(counts.uncounted());
     }
 
@@ -277,7 +331,8 @@ impl Sync {
             None => self.resume(&mut status, now),
             Some(_) => {}
         }
-        let active = (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
+        let active =
+            (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
         status.active = omit_zero(number(active));
         status.ready = Some(if active == 0 { 0 } else { self.counts.ready });
         status.terminating = Some(self.counts.terminating);
@@ -293,7 +348,8 @@ impl Sync {
         if conditions.iter().all(|one| one.type_ != ending.verdict_type()) {
             conditions.push(ending.condition(ending.verdict_type(), now));
         }
-        let all_counted = self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
+        let all_counted =
+            self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
         if self.counts.active.is_empty() && self.counts.terminating == 0 && all_counted {
             conditions.push(ending.condition(ending.final_type(), now));
             self.has_ended = true;
@@ -304,20 +360,29 @@ impl Sync {
     }
 
     fn suspend(&mut self, status: &mut JobStatus, now: SimTime) {
-        // A resumed Job gets a new deadline. Source: `syncJob`, `MutableSchedulingDirectivesForSuspendedJobs`.
+        // A resumed Job gets a new deadline. Source: `syncJob`,
+        // `MutableSchedulingDirectivesForSuspendedJobs`.
         status.start_time = None;
         let conditions = status.conditions.get_or_insert_default();
         if conditions.iter().any(|one| one.type_ == "Suspended" && one.status == "True") {
             return;
         }
         conditions.retain(|one| one.type_ != "Suspended");
-        conditions.push(conditions::condition("Suspended", "True", "JobSuspended", "Job suspended", now));
+        conditions.push(conditions::condition(
+            "Suspended",
+            "True",
+            "JobSuspended",
+            "Job suspended",
+            now,
+        ));
         self.suspension = Some("Suspended");
     }
 
     fn resume(&mut self, status: &mut JobStatus, now: SimTime) {
         let Some(conditions) = &mut status.conditions else { return };
-        if let Some(held) = conditions.iter_mut().find(|one| one.type_ == "Suspended" && one.status == "True") {
+        if let Some(held) =
+            conditions.iter_mut().find(|one| one.type_ == "Suspended" && one.status == "True")
+        {
             *held = conditions::condition("Suspended", "False", "JobResumed", "Job resumed", now);
             status.start_time = Some(time::time(now));
             self.suspension = Some("Resumed");
@@ -335,12 +400,15 @@ impl Sync {
 
     /// The finalizer of a Pod was removed, so it is counted.
     pub(super) fn on_finalizer_removed(&mut self, name: &str) {
-        let Some(pod) = self.counts.tracked.iter().find(|pod| pod.metadata.name() == name) else { return };
+        let Some(pod) = self.counts.tracked.iter().find(|pod| pod.metadata.name() == name) else {
+            return;
+        };
         let uid = pod.metadata.uid();
         let take = |uids: &mut BTreeSet<String>| i32::from(uids.remove(uid));
         self.counts.counted_succeeded =
             self.counts.counted_succeeded.wrapping_add(take(&mut self.counts.uncounted_succeeded));
-        self.counts.counted_failed = self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
+        self.counts.counted_failed =
+            self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
     }
 }
 

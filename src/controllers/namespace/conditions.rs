@@ -21,17 +21,30 @@ pub struct RemainingContent {
     pub estimate: u64,
 }
 
-/// The five conditions in the order in which they are written, with reason and message when there is no problem.
+/// The five conditions in the order in which they are written, with reason and message when there
+/// is no problem.
 const CONDITIONS: [(&str, &str, &str); 5] = [
-    ("NamespaceDeletionDiscoveryFailure", "ResourcesDiscovered", "All resources successfully discovered"),
-    ("NamespaceDeletionGroupVersionParsingFailure", "ParsedGroupVersions", "All legacy kube types successfully parsed"),
+    (
+        "NamespaceDeletionDiscoveryFailure",
+        "ResourcesDiscovered",
+        "All resources successfully discovered",
+    ),
+    (
+        "NamespaceDeletionGroupVersionParsingFailure",
+        "ParsedGroupVersions",
+        "All legacy kube types successfully parsed",
+    ),
     (
         "NamespaceDeletionContentFailure",
         "ContentDeleted",
         "All content successfully deleted, may be waiting on finalization",
     ),
     ("NamespaceContentRemaining", "ContentRemoved", "All content successfully removed"),
-    ("NamespaceFinalizersRemaining", "ContentHasNoFinalizers", "All content-preserving finalizers finished"),
+    (
+        "NamespaceFinalizersRemaining",
+        "ContentHasNoFinalizers",
+        "All content-preserving finalizers finished",
+    ),
 ];
 
 impl RemainingContent {
@@ -44,7 +57,8 @@ impl RemainingContent {
     fn problem(&self, kind: &str) -> Option<(&'static str, String)> {
         match kind {
             "NamespaceDeletionDiscoveryFailure" if !self.unserved.is_empty() => {
-                let failed = |group: &String| format!("{group}: stale GroupVersion discovery: {group}");
+                let failed =
+                    |group: &String| format!("{group}: stale GroupVersion discovery: {group}");
                 let groups = self.unserved.iter().map(failed).collect::<Vec<_>>().join(", ");
                 let count = self.unserved.len();
                 let text = format!(
@@ -56,20 +70,32 @@ impl RemainingContent {
             "NamespaceDeletionContentFailure" if !self.errors.is_empty() => {
                 let (count, errors) = (self.errors.len(), self.errors.join(", "));
                 let errors = if count == 1 { errors } else { format!("[{errors}]") };
-                let text = format!("Failed to delete all resource types, {count} remaining: {errors}");
+                let text =
+                    format!("Failed to delete all resource types, {count} remaining: {errors}");
                 Some(("ContentDeletionFailed", text))
             }
             "NamespaceContentRemaining" if !self.objects.is_empty() => {
-                let mut parts: Vec<_> = self.objects.iter().map(|(kind, count)| (resource(*kind), *count)).collect();
+                let mut parts: Vec<_> =
+                    self.objects.iter().map(|(kind, count)| (resource(*kind), *count)).collect();
                 parts.sort();
-                let parts: Vec<_> =
-                    parts.iter().map(|(name, count)| format!("{name} has {count} resource instances")).collect();
-                Some(("SomeResourcesRemain", format!("Some resources are remaining: {}", parts.join(", "))))
+                let parts: Vec<_> = parts
+                    .iter()
+                    .map(|(name, count)| format!("{name} has {count} resource instances"))
+                    .collect();
+                Some((
+                    "SomeResourcesRemain",
+                    format!("Some resources are remaining: {}", parts.join(", ")),
+                ))
             }
             "NamespaceFinalizersRemaining" if !self.finalizers.is_empty() => {
-                let part = |(name, count): (&String, &usize)| format!("{name} in {count} resource instances");
+                let part = |(name, count): (&String, &usize)| {
+                    format!("{name} in {count} resource instances")
+                };
                 let parts: Vec<_> = self.finalizers.iter().map(part).collect();
-                let text = format!("Some content in the namespace has finalizers remaining: {}", parts.join(", "));
+                let text = format!(
+                    "Some content in the namespace has finalizers remaining: {}",
+                    parts.join(", ")
+                );
                 Some(("SomeFinalizersRemain", text))
             }
             _ => None,
@@ -84,8 +110,13 @@ fn resource(kind: Kind) -> String {
 
 /// The namespace with conditions about the remaining content; `None` when they are right.
 #[must_use]
-pub fn with_conditions(namespace: &Namespace, remaining: &RemainingContent, now: SimTime) -> Option<Namespace> {
-    let mut conditions = namespace.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
+pub fn with_conditions(
+    namespace: &Namespace,
+    remaining: &RemainingContent,
+    now: SimTime,
+) -> Option<Namespace> {
+    let mut conditions =
+        namespace.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
     let mut changed = false;
     for (kind, reason, message) in CONDITIONS {
         let (status, reason, message) = match remaining.problem(kind) {
@@ -101,12 +132,19 @@ pub fn with_conditions(namespace: &Namespace, remaining: &RemainingContent, now:
         };
         match conditions.iter_mut().find(|old| old.type_ == kind) {
             None => conditions.push(new),
-            Some(old) if (&old.status, &old.reason, &old.message) == (&new.status, &new.reason, &new.message) => {
+            Some(old)
+                if (&old.status, &old.reason, &old.message)
+                    == (&new.status, &new.reason, &new.message) =>
+            {
                 continue;
             }
             Some(old) => {
-                let since = if old.status == new.status { old.last_transition_time.clone() } else { None };
-                *old = NamespaceCondition { last_transition_time: since.or(new.last_transition_time), ..new };
+                let since =
+                    if old.status == new.status { old.last_transition_time.clone() } else { None };
+                *old = NamespaceCondition {
+                    last_transition_time: since.or(new.last_transition_time),
+                    ..new
+                };
             }
         }
         changed = true;
@@ -133,8 +171,10 @@ mod tests {
         };
         let namespace = with_conditions(&Namespace::default(), &remaining, SimTime::ZERO).unwrap();
         let conditions = namespace.status.clone().unwrap().conditions.unwrap();
-        let texts: Vec<_> =
-            conditions.iter().map(|one| format!("{} {}", one.status, one.message.clone().unwrap())).collect();
+        let texts: Vec<_> = conditions
+            .iter()
+            .map(|one| format!("{} {}", one.status, one.message.clone().unwrap()))
+            .collect();
         assert_eq!(
             texts,
             [

@@ -1,5 +1,5 @@
-//! The namespace controller: deletes the contents of a terminating namespace, Pods first, and then removes its
-//! finalizer.
+//! The namespace controller: deletes the contents of a terminating namespace, Pods first, and then
+//! removes its finalizer.
 //!
 //! Models `pkg/controller/namespace/deletion/namespaced_resources_deleter.go`.
 
@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Payload, Plan, Propagation, Reason,
-    Recorder, Request, Subresource, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Payload, Plan,
+    Propagation, Reason, Recorder, Request, Subresource, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::apiextensions::CustomResourceDefinition;
@@ -75,7 +75,13 @@ impl Controller for NamespaceController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(namespace) = caches.get::<Namespace>("", &key.name) else { return Plan::none() };
         if !namespace.metadata.is_terminating() || is_finalized(namespace) {
             return Plan::none();
@@ -85,15 +91,24 @@ impl Controller for NamespaceController {
         }
         let grace_of = |pod: &Arc<Pod>| if pod.is_terminal() { 0 } else { grace_seconds(pod) };
         let grace = caches.list::<Pod>(&key.name).map(grace_of).max().unwrap_or(0);
-        let asked_at = namespace.metadata.deletion_timestamp.as_ref().map_or(ctx.now, |at| time::sim_time(at.0));
+        let asked_at = namespace
+            .metadata
+            .deletion_timestamp
+            .as_ref()
+            .map_or(ctx.now, |at| time::sim_time(at.0));
         // Pods whose grace period is over are reported as an error.
-        let grace = if ctx.now.since(asked_at) >= SimDuration::from_secs(grace) { 0 } else { grace };
-        let remaining = RemainingContent { unserved: unserved(caches), ..RemainingContent::default() };
+        let grace =
+            if ctx.now.since(asked_at) >= SimDuration::from_secs(grace) { 0 } else { grace };
+        let remaining =
+            RemainingContent { unserved: unserved(caches), ..RemainingContent::default() };
         let namespace = Arc::clone(namespace);
-        let definitions = caches.all::<CustomResourceDefinition>().filter(|definition| is_established(definition));
+        let definitions = caches
+            .all::<CustomResourceDefinition>()
+            .filter(|definition| is_established(definition));
         let custom = definitions.filter_map(|definition| kinds_of(definition).into_iter().next());
         let custom = custom.filter(|kind| kind.is_namespaced()).collect();
-        self.syncs.insert(key.clone(), Sync { namespace, phase: Phase::Pods, remaining, custom, grace });
+        self.syncs
+            .insert(key.clone(), Sync { namespace, phase: Phase::Pods, remaining, custom, grace });
         delete_all(&[Kind::Pod], &key.name, ctx)
     }
 
@@ -123,7 +138,13 @@ impl Controller for NamespaceController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) else {
             self.syncs.remove(key);
             return Plan::none();
@@ -131,7 +152,8 @@ impl Controller for NamespaceController {
         match sync.phase {
             Phase::Pods if sync.remaining.is_empty() => {
                 sync.phase = Phase::Content;
-                let built_in = Kind::all().filter(|kind| kind.is_namespaced() && *kind != Kind::Pod);
+                let built_in =
+                    Kind::all().filter(|kind| kind.is_namespaced() && *kind != Kind::Pod);
                 let kinds: Vec<Kind> = built_in.chain(std::mem::take(&mut sync.custom)).collect();
                 delete_all(&kinds, &key.name, ctx)
             }
@@ -150,8 +172,8 @@ impl Controller for NamespaceController {
         10
     }
 
-    /// A failing namespace is tried again at least once a minute. Source: `namespace_controller.go`,
-    /// `nsControllerRateLimiter`.
+    /// A failing namespace is tried again at least once a minute. Source:
+    /// `namespace_controller.go`, `nsControllerRateLimiter`.
     fn backoff(&self) -> Option<(SimDuration, SimDuration)> {
         Some((SimDuration::from_millis(5), SimDuration::from_secs(60)))
     }
@@ -212,12 +234,20 @@ impl Sync {
         let waits_for_pods = self.remaining.objects.contains_key(&Kind::Pod);
         let (errors, unserved) = (self.remaining.errors.clone(), self.remaining.unserved.clone());
         let errors = RemainingContent { errors, unserved, ..RemainingContent::default() };
-        let updated = with_conditions(&self.namespace, if waits_for_pods { &errors } else { &self.remaining }, ctx.now);
+        let updated = with_conditions(
+            &self.namespace,
+            if waits_for_pods { &errors } else { &self.remaining },
+            ctx.now,
+        );
         if !self.remaining.is_empty() || !self.remaining.unserved.is_empty() {
-            return Some((ctx.request_with(Verb::Update, updated?).part(Subresource::Status), STATUS));
+            return Some((
+                ctx.request_with(Verb::Update, updated?).part(Subresource::Status),
+                STATUS,
+            ));
         }
         let mut namespace = updated.unwrap_or_else(|| (*self.namespace).clone());
-        if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut()) {
+        if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut())
+        {
             finalizers.retain(|finalizer| finalizer != FINALIZER);
         }
         Some((ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize), FINALIZE))
@@ -226,24 +256,36 @@ impl Sync {
 
 /// Deletes all objects of these kinds, then lists what is left.
 fn delete_all(kinds: &[Kind], namespace: &str, ctx: &Ctx<'_>) -> Plan {
-    let options = DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
+    let options =
+        DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
     let delete = |kind: &Kind| {
-        let request = ctx.request(Verb::DeleteCollection, *kind, namespace).body(Body::Delete(options.clone()));
+        let request = ctx
+            .request(Verb::DeleteCollection, *kind, namespace)
+            .body(Body::Delete(options.clone()));
         Call { request, tag: DELETE }
     };
     let list = |kind: &Kind| Call { request: ctx.request(Verb::List, *kind, namespace), tag: LIST };
     Plan::none().stage(kinds.iter().map(delete).collect()).stage(kinds.iter().map(list).collect())
 }
 
-/// Groups of aggregated API servers that are not available, so that their objects in the namespace are unknown.
-/// Source: `discovery.ErrGroupDiscoveryFailed`, which does not stop the deletion but keeps the namespace.
+/// Groups of aggregated API servers that are not available, so that their objects in the namespace
+/// are unknown.
+/// Source: `discovery.ErrGroupDiscoveryFailed`, which does not stop the deletion but keeps the
+/// namespace.
 fn unserved(caches: &Caches) -> Vec<String> {
-    let is_remote = |service: &&Arc<APIService>| service.spec.as_ref().is_some_and(|spec| spec.service.is_some());
+    let is_remote = |service: &&Arc<APIService>| {
+        service.spec.as_ref().is_some_and(|spec| spec.service.is_some())
+    };
     let is_available = |service: &Arc<APIService>| {
-        let conditions = service.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
+        let conditions = service
+            .status
+            .as_ref()
+            .and_then(|status| status.conditions.as_deref())
+            .unwrap_or_default();
         conditions.iter().any(|one| one.type_ == "Available" && one.status == "True")
     };
-    let lost = caches.all::<APIService>().filter(is_remote).filter(|service| !is_available(service));
+    let lost =
+        caches.all::<APIService>().filter(is_remote).filter(|service| !is_available(service));
     let mut names: Vec<String> = lost
         .filter_map(|service| {
             let spec = service.spec.as_ref()?;
@@ -259,6 +301,10 @@ fn is_finalized(namespace: &Namespace) -> bool {
 }
 
 fn grace_seconds(pod: &Pod) -> u64 {
-    let asked = pod.metadata.common().deletion_grace_period_seconds.or(pod.spec.termination_grace_period_seconds);
+    let asked = pod
+        .metadata
+        .common()
+        .deletion_grace_period_seconds
+        .or(pod.spec.termination_grace_period_seconds);
     asked.and_then(|seconds| u64::try_from(seconds).ok()).unwrap_or(0)
 }

@@ -9,7 +9,8 @@ use podlab_model::metav1::{MicroTime, Time};
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, time};
 
-/// How long a node may stay silent. Source: `cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`.
+/// How long a node may stay silent. Source:
+/// `cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`.
 pub const MONITOR_GRACE: SimDuration = SimDuration::from_secs(50);
 /// The same for a node that has never reported.
 pub const STARTUP_GRACE: SimDuration = SimDuration::from_secs(60);
@@ -50,7 +51,12 @@ pub fn renew_time(lease: &Lease) -> Option<&MicroTime> {
 impl Health {
     /// Compares a node and its lease with the last observation.
     #[must_use]
-    pub fn observed(before: Option<&Self>, node: &Node, lease: Option<&Lease>, now: SimTime) -> Self {
+    pub fn observed(
+        before: Option<&Self>,
+        node: &Node,
+        lease: Option<&Lease>,
+        now: SimTime,
+    ) -> Self {
         let condition = node.condition("Ready");
         let heartbeat = condition.and_then(|condition| condition.last_heartbeat_time.clone());
         let has_condition = condition.is_some();
@@ -85,7 +91,8 @@ impl Health {
     }
 }
 
-/// The node with the status Unknown in its conditions; `None` when its Ready condition is Unknown already.
+/// The node with the status Unknown in its conditions; `None` when its Ready condition is Unknown
+/// already.
 #[must_use]
 pub fn with_unknown_conditions(node: &Node, now: SimTime) -> Option<Node> {
     if node.condition("Ready").is_some_and(|condition| condition.status == "Unknown") {
@@ -133,8 +140,10 @@ mod tests {
     }
 
     fn lease(renewed: u64) -> Lease {
-        let spec =
-            LeaseSpec { renew_time: Some(time::micro_time(SimTime::from_secs(renewed))), ..LeaseSpec::default() };
+        let spec = LeaseSpec {
+            renew_time: Some(time::micro_time(SimTime::from_secs(renewed))),
+            ..LeaseSpec::default()
+        };
         Lease { spec: Some(spec), ..Lease::default() }
     }
 
@@ -158,8 +167,14 @@ mod tests {
         assert!(!health.is_overdue(SimTime::from_secs(60)));
         assert!(health.is_overdue(SimTime::from_secs(61)));
         let changed = with_unknown_conditions(&Node::default(), SimTime::from_secs(61)).unwrap();
-        let reasons: Vec<_> =
-            changed.status.unwrap().conditions.unwrap().into_iter().filter_map(|condition| condition.reason).collect();
+        let reasons: Vec<_> = changed
+            .status
+            .unwrap()
+            .conditions
+            .unwrap()
+            .into_iter()
+            .filter_map(|condition| condition.reason)
+            .collect();
         assert_eq!(reasons, ["NodeStatusNeverUpdated"; 4]);
     }
 }

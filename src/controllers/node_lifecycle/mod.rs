@@ -1,8 +1,9 @@
-//! The node lifecycle controller: detects silent nodes, and sets their conditions and taints. NoExecute taints are
-//! set one node at a time.
+//! The node lifecycle controller: detects silent nodes, and sets their conditions and taints.
+//! NoExecute taints are set one node at a time.
 //!
-//! Models `pkg/controller/nodelifecycle`. The real one looks at nodes every five seconds and at its taint queue every tenth of
-//! a second; here a node that waits for its taint comes back when its turn can have come.
+//! Models `pkg/controller/nodelifecycle`. The real one looks at nodes every five seconds and at its
+//! taint queue every tenth of a second; here a node that waits for its taint comes back when its
+//! turn can have come.
 //!
 //! Reading order: [`health`], [`taints`], [`zones`], then this file.
 
@@ -16,8 +17,8 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan, Reason, Recorder,
-    Subresource, Verb, Verdict, reference,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
+    Reason, Recorder, Subresource, Verb, Verdict, reference,
 };
 use podlab_engine::{FastMap, SimDuration, SimTime};
 use podlab_model::coordination::Lease;
@@ -46,8 +47,8 @@ const POD: u64 = 3;
 #[derive(Clone, Debug, Default)]
 pub struct NodeLifecycleController {
     nodes: FastMap<Arc<str>, NodeState>,
-    /// The nodes that the next check must read: changed ones, and those that were not ready or had a taint to lose.
-    /// For all others the lease is enough.
+    /// The nodes that the next check must read: changed ones, and those that were not ready or had
+    /// a taint to lose. For all others the lease is enough.
     unsettled: BTreeSet<Arc<str>>,
     zones: BTreeMap<String, Zone>,
     started: bool,
@@ -122,13 +123,24 @@ impl Controller for NodeLifecycleController {
         self.monitor(caches, enqueue);
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(state) = self.nodes.get_mut(&key.name) else {
-            // The next periodic check adds the node. If it has no Ready condition, its taints are corrected at once.
-            let node = caches.get::<Node>("", &key.name).filter(|node| node.condition("Ready").is_none());
-            let taints = node.and_then(|node| Some((node, taints::wanted(node, NoExecuteTaint::Unchanged, ctx.now)?)));
-            return taints
-                .map_or_else(Plan::none, |(node, taints)| Plan::none().stage(vec![taint_call(node, taints, ctx)]));
+            // The next periodic check adds the node. If it has no Ready condition, its taints are
+            // corrected at once.
+            let node =
+                caches.get::<Node>("", &key.name).filter(|node| node.condition("Ready").is_none());
+            let taints = node.and_then(|node| {
+                Some((node, taints::wanted(node, NoExecuteTaint::Unchanged, ctx.now)?))
+            });
+            return taints.map_or_else(Plan::none, |(node, taints)| {
+                Plan::none().stage(vec![taint_call(node, taints, ctx)])
+            });
         };
         if let Some(reason) = state.event.take() {
             let what = if reason == "RegisteredNode" { "Registered Node" } else { "Removing Node" };
@@ -148,7 +160,8 @@ impl Controller for NodeLifecycleController {
                 ctx.record("give up", key.path(), format!("no sign of life for {silence}"));
             }
             state.was_ready = readiness(node) == Readiness::True;
-            let request = ctx.request_with(Verb::Update, with_unknown_conditions).part(Subresource::Status);
+            let request =
+                ctx.request_with(Verb::Update, with_unknown_conditions).part(Subresource::Status);
             return Plan::none().stage(vec![Call { request, tag: STATUS }]);
         }
         let plan = mark_pods(state, key, caches, ctx);
@@ -169,7 +182,13 @@ impl Controller for NodeLifecycleController {
                 state.overdue = false;
                 if state.was_ready {
                     let text = format!("Node {} status is now: NodeNotReady", key.name);
-                    recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, "NodeNotReady", text);
+                    recorder.event_about(
+                        ctx,
+                        (*state.reference).clone(),
+                        EventType::Normal,
+                        "NodeNotReady",
+                        text,
+                    );
                     state.mark_pods = true;
                 }
                 Verdict::Continue
@@ -181,7 +200,13 @@ impl Controller for NodeLifecycleController {
             (POD, Ok(response)) => {
                 if let Some(pod) = response.object() {
                     let about = ObjectReference { resource_version: None, ..reference(pod) };
-                    recorder.event_about(ctx, about, EventType::Warning, "NodeNotReady", "Node is not ready");
+                    recorder.event_about(
+                        ctx,
+                        about,
+                        EventType::Warning,
+                        "NodeNotReady",
+                        "Node is not ready",
+                    );
                 }
                 Verdict::Continue
             }
@@ -233,7 +258,9 @@ impl NodeLifecycleController {
                     self.untaint(node, enqueue);
                 }
             }
-            Disruption::Ends => self.nodes.values_mut().for_each(|state| state.health.probed_at = enqueue.now),
+            Disruption::Ends => {
+                self.nodes.values_mut().for_each(|state| state.health.probed_at = enqueue.now)
+            }
         }
     }
 
@@ -282,7 +309,8 @@ impl NodeLifecycleController {
         state.zone = zone_of(node);
         state.is_excluded = node.metadata.label(EXCLUDED).is_some();
         state.renew_time = lease.and_then(renew_time).cloned();
-        state.overdue = state.health.is_overdue(now) && health::with_unknown_conditions(node, now).is_some();
+        state.overdue =
+            state.health.is_overdue(now) && health::with_unknown_conditions(node, now).is_some();
         let current = if state.overdue { Readiness::Unknown } else { readiness(node) };
         if is_new || state.overdue || state.mark_pods {
             enqueue.add(node_key(&name));
@@ -307,7 +335,8 @@ impl NodeLifecycleController {
         }
     }
 
-    /// Sets the NoExecute taint of this key: at once if the node has the other one, otherwise in its turn.
+    /// Sets the NoExecute taint of this key: at once if the node has the other one, otherwise in
+    /// its turn.
     fn queue_taint(&mut self, node: &Node, key: &'static str, enqueue: &mut Enqueue) {
         let name: Arc<str> = node.metadata.name().into();
         let Some(state) = self.nodes.get_mut(&name) else { return };
@@ -326,7 +355,8 @@ impl NodeLifecycleController {
         let Some(state) = self.nodes.get_mut(name) else { return plan };
         let mut plan = plan;
         if let Some(key) = no_execute_key(readiness(node))
-            && let Some(turn) = self.zones.get_mut(&state.zone).and_then(|zone| zone.turn(name, ctx.now))
+            && let Some(turn) =
+                self.zones.get_mut(&state.zone).and_then(|zone| zone.turn(name, ctx.now))
         {
             match turn {
                 Turn::Now => state.no_execute = NoExecuteTaint::Set(key),
@@ -339,7 +369,8 @@ impl NodeLifecycleController {
             return plan;
         };
         if ctx.trace.is_recording() {
-            let shown: Vec<_> = taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();
+            let shown: Vec<_> =
+                taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();
             ctx.record("taint", node_key(&name.into()).path(), shown.join(", "));
         }
         plan.stage(vec![taint_call(node, taints, ctx)])
@@ -368,7 +399,10 @@ fn mark_pods(state: &mut NodeState, key: &ObjectKey, caches: &Caches, ctx: &Ctx<
         return Plan::none();
     }
     let pods = caches.pods_on(&key.name).filter_map(|pod| not_ready(pod, ctx.now));
-    let call = |pod: Pod| Call { request: ctx.request_with(Verb::Update, pod).part(Subresource::Status), tag: POD };
+    let call = |pod: Pod| Call {
+        request: ctx.request_with(Verb::Update, pod).part(Subresource::Status),
+        tag: POD,
+    };
     Plan::none().stage(pods.map(call).collect())
 }
 

@@ -57,7 +57,8 @@ pub fn has_no_execute(node: &Node, key: &str) -> bool {
 pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
     let ours = |key: &str| {
-        [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key) || PRESSURES.iter().any(|(_, taint)| *taint == key)
+        [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key)
+            || PRESSURES.iter().any(|(_, taint)| *taint == key)
     };
     let stays = |taint: &&Taint| match taint.effect.as_str() {
         "NoSchedule" if ours(&taint.key) => no_schedule_keys.contains(&taint.key.as_str()),
@@ -90,7 +91,8 @@ fn no_schedule_keys(node: &Node) -> Vec<&'static str> {
         Some(Readiness::Unknown) => keys.push(UNREACHABLE),
         _ => {}
     }
-    let is_true = |type_: &str| node.condition(type_).is_some_and(|condition| condition.status == "True");
+    let is_true =
+        |type_: &str| node.condition(type_).is_some_and(|condition| condition.status == "True");
     keys.extend(PRESSURES.iter().filter(|(type_, _)| is_true(type_)).map(|(_, taint)| *taint));
     if node.is_unschedulable() {
         keys.push(UNSCHEDULABLE);
@@ -109,7 +111,8 @@ mod tests {
             status: status.into(),
             ..NodeCondition::default()
         };
-        let conditions = Some(vec![condition("Ready", ready), condition("MemoryPressure", pressure)]);
+        let conditions =
+            Some(vec![condition("Ready", ready), condition("MemoryPressure", pressure)]);
         Node {
             spec: Some(NodeSpec { unschedulable: Some(unschedulable), ..NodeSpec::default() }),
             status: Some(NodeStatus { conditions, ..NodeStatus::default() }),
@@ -123,7 +126,10 @@ mod tests {
 
     #[test]
     fn taints_follow_the_conditions_of_a_node() {
-        assert_eq!(wanted(&node("True", "False", false), NoExecuteTaint::Unchanged, SimTime::ZERO), None);
+        assert_eq!(
+            wanted(&node("True", "False", false), NoExecuteTaint::Unchanged, SimTime::ZERO),
+            None
+        );
         let mut lost = node("Unknown", "Unknown", true);
         let taints = wanted(&lost, NoExecuteTaint::Set(UNREACHABLE), SimTime::ZERO);
         assert_eq!(

@@ -1,6 +1,7 @@
 //! The states of zones. The more nodes of a zone are lost, the slower they get NoExecute taints.
 //!
-//! Models `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, `handleDisruption`, and `scheduler/rate_limited_queue.go`.
+//! Models
+//! `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, `handleDisruption`, and `scheduler/rate_limited_queue.go`.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -35,7 +36,9 @@ impl ZoneState {
     pub fn of(ready: usize, not_ready: usize) -> Self {
         match (ready, not_ready) {
             (0, 1..) => Self::FullDisruption,
-            _ if not_ready > 2 && not_ready * 100 >= UNHEALTHY_PERCENT * (ready + not_ready) => Self::PartialDisruption,
+            _ if not_ready > 2 && not_ready * 100 >= UNHEALTHY_PERCENT * (ready + not_ready) => {
+                Self::PartialDisruption
+            }
             _ => Self::Normal,
         }
     }
@@ -155,7 +158,8 @@ pub fn count_node(counts: &mut BTreeMap<String, (usize, usize)>, zone: &str, is_
     if is_ready { *ready += 1 } else { *not_ready += 1 }
 }
 
-/// Updates the states of all zones from the numbers of ready and not ready nodes. Source: `handleDisruption`.
+/// Updates the states of all zones from the numbers of ready and not ready nodes. Source:
+/// `handleDisruption`.
 pub fn handle_disruption(
     zones: &mut BTreeMap<String, Zone>,
     counts: &BTreeMap<String, (usize, usize)>,
@@ -166,7 +170,9 @@ pub fn handle_disruption(
         zones.entry(name.clone()).or_default();
     }
     let all_were = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
-    let state = |name: &String| counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not));
+    let state = |name: &String| {
+        counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not))
+    };
     let all_are = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
     if all_are && all_were {
         return Disruption::None;
@@ -191,7 +197,8 @@ pub fn handle_disruption(
 #[must_use]
 pub fn zone_of(node: &Node) -> String {
     let label = |key: &str| node.metadata.label(key).unwrap_or_default();
-    let (region, zone) = (label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"));
+    let (region, zone) =
+        (label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"));
     if region.is_empty() && zone.is_empty() { String::new() } else { format!("{region}:{zone}") }
 }
 
@@ -242,10 +249,19 @@ mod tests {
     fn no_evictions_when_all_zones_are_disrupted() {
         let mut known = BTreeMap::new();
         handle_disruption(&mut known, &zones(&[("a", 3, 0)]), SimTime::ZERO);
-        assert_eq!(handle_disruption(&mut known, &zones(&[("a", 0, 3)]), SimTime::ZERO), Disruption::Begins);
+        assert_eq!(
+            handle_disruption(&mut known, &zones(&[("a", 0, 3)]), SimTime::ZERO),
+            Disruption::Begins
+        );
         assert_eq!(known["a"].interval, None);
-        assert_eq!(handle_disruption(&mut known, &zones(&[("a", 0, 3)]), SimTime::ZERO), Disruption::None);
-        assert_eq!(handle_disruption(&mut known, &zones(&[("a", 1, 2)]), SimTime::ZERO), Disruption::Ends);
+        assert_eq!(
+            handle_disruption(&mut known, &zones(&[("a", 0, 3)]), SimTime::ZERO),
+            Disruption::None
+        );
+        assert_eq!(
+            handle_disruption(&mut known, &zones(&[("a", 1, 2)]), SimTime::ZERO),
+            Disruption::Ends
+        );
         assert_eq!(known["a"].interval, Some(NORMAL));
     }
 }

@@ -1,12 +1,15 @@
 //! The two kinds that the ReplicaSet controller manages: ReplicaSets and ReplicationControllers.
 //!
-//! Models `pkg/controller/replication/conversion.go`: a ReplicationController is looked at as a ReplicaSet.
+//! Models `pkg/controller/replication/conversion.go`: a ReplicationController is looked at as a
+//! ReplicaSet.
 
 use std::sync::Arc;
 
 use podlab_client::Caches;
 use podlab_model::apps::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
-use podlab_model::core::{ReplicationController, ReplicationControllerCondition, ReplicationControllerStatus};
+use podlab_model::core::{
+    ReplicationController, ReplicationControllerCondition, ReplicationControllerStatus,
+};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Object};
 
@@ -48,7 +51,9 @@ impl Flavor {
     pub fn get(self, caches: &Caches, namespace: &str, name: &str) -> Option<Arc<ReplicaSet>> {
         match self {
             Self::ReplicaSet => caches.get::<ReplicaSet>(namespace, name).cloned(),
-            Self::ReplicationController => caches.get::<ReplicationController>(namespace, name).map(|rc| converted(rc)),
+            Self::ReplicationController => {
+                caches.get::<ReplicationController>(namespace, name).map(|rc| converted(rc))
+            }
         }
     }
 
@@ -68,9 +73,11 @@ impl Flavor {
     pub fn object(self, rs: &Arc<ReplicaSet>) -> Object {
         match self {
             Self::ReplicaSet => Object::from(Arc::clone(rs)),
-            Self::ReplicationController => {
-                ReplicationController { metadata: rs.metadata.clone(), ..ReplicationController::default() }.into()
+            Self::ReplicationController => ReplicationController {
+                metadata: rs.metadata.clone(),
+                ..ReplicationController::default()
             }
+            .into(),
         }
     }
 
@@ -79,7 +86,9 @@ impl Flavor {
     pub fn supported_status(self, status: ReplicaSetStatus) -> ReplicaSetStatus {
         match self {
             Self::ReplicaSet => status,
-            Self::ReplicationController => ReplicaSetStatus { terminating_replicas: None, ..status },
+            Self::ReplicationController => {
+                ReplicaSetStatus { terminating_replicas: None, ..status }
+            }
         }
     }
 
@@ -109,13 +118,14 @@ fn converted(rc: &ReplicationController) -> Arc<ReplicaSet> {
         available_replicas: status.available_replicas,
         observed_generation: status.observed_generation,
         conditions: status.conditions.map(|all| {
-            let condition = |one: ReplicationControllerCondition| podlab_model::apps::ReplicaSetCondition {
-                type_: one.type_,
-                status: one.status,
-                reason: one.reason,
-                message: one.message,
-                last_transition_time: one.last_transition_time,
-            };
+            let condition =
+                |one: ReplicationControllerCondition| podlab_model::apps::ReplicaSetCondition {
+                    type_: one.type_,
+                    status: one.status,
+                    reason: one.reason,
+                    message: one.message,
+                    last_transition_time: one.last_transition_time,
+                };
             all.into_iter().map(condition).collect()
         }),
         terminating_replicas: None,
@@ -137,13 +147,14 @@ fn old_status(status: ReplicaSetStatus) -> ReplicationControllerStatus {
         available_replicas: status.available_replicas,
         observed_generation: status.observed_generation,
         conditions: status.conditions.map(|all| {
-            let condition = |one: podlab_model::apps::ReplicaSetCondition| ReplicationControllerCondition {
-                type_: one.type_,
-                status: one.status,
-                reason: one.reason,
-                message: one.message,
-                last_transition_time: one.last_transition_time,
-            };
+            let condition =
+                |one: podlab_model::apps::ReplicaSetCondition| ReplicationControllerCondition {
+                    type_: one.type_,
+                    status: one.status,
+                    reason: one.reason,
+                    message: one.message,
+                    last_transition_time: one.last_transition_time,
+                };
             all.into_iter().map(condition).collect()
         }),
     }

@@ -2,7 +2,8 @@
 //!
 //! Models `pkg/controller/replicaset/replica_set.go`.
 //!
-//! Reading order: [`flavor`] (ReplicaSets and ReplicationControllers), [`ranking`] (which Pods are deleted first), [`status`], [`pod_counts`], then this file.
+//! Reading order: [`flavor`] (ReplicaSets and ReplicationControllers), [`ranking`] (which Pods are
+//! deleted first), [`status`], [`pod_counts`], then this file.
 
 pub mod flavor;
 pub mod pod_counts;
@@ -13,7 +14,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb,
+    Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apps::ReplicaSet;
@@ -80,24 +82,46 @@ impl Controller for ReplicaSetController {
         enqueue.add(delta.object().key());
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(rs) = self.flavor.get(caches, &key.namespace, &key.name) else {
             self.expectations.forget(key);
             return Plan::none();
         };
-        let Some((pod_counts, selector)) = self.pod_counters.count(&rs, caches) else { return Plan::none() };
+        let Some((pod_counts, selector)) = self.pod_counters.count(&rs, caches) else {
+            return Plan::none();
+        };
         let mut counts = pod_counts.counts;
         let mut ours = ClaimedObjects::default();
         if self.needs_pods(&rs, &selector, &pod_counts, caches) {
-            let active = caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.is_active());
-            let orphans = self.orphans.in_namespace::<Pod>(&key.namespace, caches).filter(|pod| pod.is_active());
+            let active =
+                caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.is_active());
+            let orphans = self
+                .orphans
+                .in_namespace::<Pod>(&key.namespace, caches)
+                .filter(|pod| pod.is_active());
             ours = claim_objects(&rs.metadata, &selector, active, orphans);
             counts = Counts::of(&rs, &ours.claimed, counts.terminating, ctx.now);
         }
         let tagged = |tag| move |request| Call { request, tag };
         let mut plan = Plan::none()
-            .stage(ours.owner_check(self.flavor.kind(), &rs.metadata, ctx).into_iter().map(tagged(CHECK)).collect())
-            .stage(ours.patches(self.flavor.kind(), &rs.metadata, ctx).into_iter().map(tagged(CLAIM)).collect());
+            .stage(
+                ours.owner_check(self.flavor.kind(), &rs.metadata, ctx)
+                    .into_iter()
+                    .map(tagged(CHECK))
+                    .collect(),
+            )
+            .stage(
+                ours.patches(self.flavor.kind(), &rs.metadata, ctx)
+                    .into_iter()
+                    .map(tagged(CLAIM))
+                    .collect(),
+            );
         let pods = PodControl::of(self.flavor.object(&rs));
         let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
         if self.expectations.satisfied(key, ctx.now) && !sync.rs.metadata.is_terminating() {
@@ -118,14 +142,26 @@ impl Controller for ReplicaSetController {
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match call.tag {
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
-            DELETE => sync.pods.on_deleted(&call.request.name, outcome, &mut self.expectations, recorder, ctx),
+            DELETE => sync.pods.on_deleted(
+                &call.request.name,
+                outcome,
+                &mut self.expectations,
+                recorder,
+                ctx,
+            ),
             CHECK => owner_check_verdict(sync.rs.metadata.uid(), outcome),
             CLAIM => patch_verdict(outcome),
             _ => Verdict::from_outcome(outcome, Verdict::Drop),
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
         if !sync.status_written {
@@ -134,7 +170,9 @@ impl Controller for ReplicaSetController {
             let wanted = sync.flavor.supported_status(wanted);
             if !status::same(sync.rs.status.as_ref(), &wanted) {
                 let object = sync.flavor.with_status(&sync.rs, wanted);
-                return Plan::call(ctx.request_with(Verb::Update, object).part(Subresource::Status));
+                return Plan::call(
+                    ctx.request_with(Verb::Update, object).part(Subresource::Status),
+                );
             }
         }
         let next_check = sync.counts.next_check;
@@ -153,9 +191,15 @@ impl ReplicaSetController {
         Self { flavor, ..Self::default() }
     }
 
-    /// Whether the counts are not enough, because Pods must be adopted, released, chosen for deletion, or become
-    /// available later.
-    fn needs_pods(&self, rs: &ReplicaSet, selector: &Selector, pod_counts: &PodCounts, caches: &Caches) -> bool {
+    /// Whether the counts are not enough, because Pods must be adopted, released, chosen for
+    /// deletion, or become available later.
+    fn needs_pods(
+        &self,
+        rs: &ReplicaSet,
+        selector: &Selector,
+        pod_counts: &PodCounts,
+        caches: &Caches,
+    ) -> bool {
         let spec = rs.spec.as_ref();
         let mut orphans = self.orphans.in_namespace::<Pod>(rs.metadata.namespace(), caches);
         pod_counts.mismatched > 0
@@ -165,7 +209,8 @@ impl ReplicaSetController {
     }
 
     fn on_pod(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        let (old, new) = (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
+        let (old, new) =
+            (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
         let flavor = self.flavor;
         let owner_of = |pod: &Pod| owner_key(flavor, pod, caches);
         match (old, new) {
@@ -173,7 +218,9 @@ impl ReplicaSetController {
                 let Some(pod) = old else { return };
                 self.on_pod_gone(pod, caches, enqueue);
             }
-            (_, Some(pod)) if pod.metadata.is_terminating() => self.on_pod_gone(pod, caches, enqueue),
+            (_, Some(pod)) if pod.metadata.is_terminating() => {
+                self.on_pod_gone(pod, caches, enqueue)
+            }
             (None, Some(pod)) => match owner_of(pod) {
                 Some(key) => {
                     self.expectations.creation_observed(&key);
@@ -189,7 +236,9 @@ impl ReplicaSetController {
                 }
                 match owner(flavor, pod, caches) {
                     Some(rs) => enqueue_owner(flavor, old, pod, &rs, enqueue),
-                    None if controller.is_none() && (moved || !old.metadata.has_same_labels(&pod.metadata)) => {
+                    None if controller.is_none()
+                        && (moved || !old.metadata.has_same_labels(&pod.metadata)) =>
+                    {
                         enqueue_matching(flavor, pod, caches, enqueue);
                     }
                     None => {}
@@ -238,7 +287,8 @@ fn enqueue_matching(flavor: Flavor, pod: &Pod, caches: &Caches, enqueue: &mut En
         return;
     }
     for rs in flavor.list(caches, pod.metadata.namespace()) {
-        let selector = Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)).unwrap_or(Selector::nothing());
+        let selector = Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector))
+            .unwrap_or(Selector::nothing());
         if !selector.is_empty() && selector.matches(pod.metadata.label_map()) {
             enqueue.add(key_of(flavor, &rs));
         }
@@ -263,7 +313,11 @@ fn manage(
         let Some(template) = spec.and_then(|spec| spec.template.as_ref()) else { return plan };
         let count = missing.min(BURST);
         if ctx.trace.is_recording() {
-            ctx.record("replicate", key.path(), format!("{present} of {wanted} Pods: creating {count}"));
+            ctx.record(
+                "replicate",
+                key.path(),
+                format!("{present} of {wanted} Pods: creating {count}"),
+            );
         }
         let template = PodTemplate::new(template, sync.flavor.kind(), &rs.metadata);
         let pods = (0..count).map(|_| template.pod());
@@ -276,16 +330,28 @@ fn manage(
     let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
         let who = ranking.describe();
-        ctx.record("replicate", key.path(), format!("{present} Pods, {wanted} wanted: deleting {who}"));
+        ctx.record(
+            "replicate",
+            key.path(),
+            format!("{present} Pods, {wanted} wanted: deleting {who}"),
+        );
     }
     plan.stage(sync.pods.delete(&ranking.victims(), DELETE, expectations, ctx))
 }
 
-/// The Pods of a ReplicaSet in the order in which they would be deleted, each with the criterion that puts it before
-/// the next one.
+/// The Pods of a ReplicaSet in the order in which they would be deleted, each with the criterion
+/// that puts it before the next one.
 #[must_use]
-pub fn deletion_order(rs: &ReplicaSet, caches: &Caches, now: SimTime) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
-    let pods: Vec<_> = caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.is_active()).cloned().collect();
+pub fn deletion_order(
+    rs: &ReplicaSet,
+    caches: &Caches,
+    now: SimTime,
+) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
+    let pods: Vec<_> = caches
+        .controlled_by::<Pod>(rs.metadata.uid())
+        .filter(|pod| pod.is_active())
+        .cloned()
+        .collect();
     ranking::order(&pods, &related(rs, caches), now)
 }
 

@@ -1,5 +1,5 @@
-//! Counts the Pods of each ReplicaSet incrementally. With thousands of Pods, a full count after every change would
-//! take most of the run time. The result is the same.
+//! Counts the Pods of each ReplicaSet incrementally. With thousands of Pods, a full count after
+//! every change would take most of the run time. The result is the same.
 
 use std::sync::Arc;
 
@@ -19,7 +19,8 @@ pub struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
 #[derive(Clone, Debug)]
 struct PodCounter {
     namespace: Arc<str>,
-    /// The spec of the ReplicaSet that was used; another one may have another selector or other labels in its template.
+    /// The spec of the ReplicaSet that was used; another one may have another selector or other
+    /// labels in its template.
     spec: Option<Arc<ReplicaSetSpec>>,
     selector: Arc<Selector>,
     /// By the name of the Pod.
@@ -73,8 +74,13 @@ impl PodCounters {
     }
 
     /// The counts of a ReplicaSet with its selector; `None` if that is invalid.
-    pub fn count(&mut self, rs: &ReplicaSet, caches: &Caches) -> Option<(PodCounts, Arc<Selector>)> {
-        let counter = match self.0.get(rs.metadata.uid()).filter(|counter| counter.is_valid_for(rs)) {
+    pub fn count(
+        &mut self,
+        rs: &ReplicaSet,
+        caches: &Caches,
+    ) -> Option<(PodCounts, Arc<Selector>)> {
+        let counter = match self.0.get(rs.metadata.uid()).filter(|counter| counter.is_valid_for(rs))
+        {
             Some(counter) => Arc::clone(counter),
             None => {
                 let counter = Arc::new(PodCounter::new(rs, caches)?);
@@ -108,11 +114,16 @@ impl PodCounter {
         let mut counter = Self {
             namespace: namespace.into(),
             spec: rs.spec.clone(),
-            selector: Arc::new(Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)).ok()?),
+            selector: Arc::new(
+                Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)).ok()?,
+            ),
             entries: FastMap::default(),
             count: PodCounts::default(),
         };
-        for pod in caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.metadata.namespace() == namespace) {
+        for pod in caches
+            .controlled_by::<Pod>(rs.metadata.uid())
+            .filter(|pod| pod.metadata.namespace() == namespace)
+        {
             counter.set(pod);
         }
         Some(counter)
@@ -120,7 +131,8 @@ impl PodCounter {
 
     fn is_valid_for(&self, rs: &ReplicaSet) -> bool {
         self.spec.as_ref().zip(rs.spec.as_ref()).is_some_and(|(own, other)| {
-            Arc::ptr_eq(own, other) || own.selector == other.selector && template_labels(own) == template_labels(other)
+            Arc::ptr_eq(own, other)
+                || own.selector == other.selector && template_labels(own) == template_labels(other)
         })
     }
 
@@ -147,7 +159,9 @@ impl Entry {
         let mut labels = spec.and_then(template_labels).into_iter().flatten();
         Self {
             active: active && selected,
-            labeled: active && selected && labels.all(|(key, value)| pod.metadata.label(key) == Some(value)),
+            labeled: active
+                && selected
+                && labels.all(|(key, value)| pod.metadata.label(key) == Some(value)),
             ready: active && selected && pod.is_ready(),
             terminating: selected && pod.metadata.is_terminating() && !pod.is_terminal(),
             mismatched: active && !selected,

@@ -15,7 +15,8 @@ const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 const TOLD_MAX: usize = 3;
 const INSERTION_SORT_MAX: usize = 20;
 
-/// Why one Pod is deleted before another, in the order of comparison. The trace shows the names of the variants.
+/// Why one Pod is deleted before another, in the order of comparison. The trace shows the names of
+/// the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DeletionCriterion {
     NoNode,
@@ -57,8 +58,8 @@ struct Rank<'a> {
 }
 
 impl<'a> Ranking<'a> {
-    /// For the deletion of `count` Pods. `related` are the Pods of all ReplicaSets with the same owner; they show which nodes have
-    /// several. If all Pods go, they keep their order.
+    /// For the deletion of `count` Pods. `related` are the Pods of all ReplicaSets with the same
+    /// owner; they show which nodes have several. If all Pods go, they keep their order.
     #[must_use]
     pub fn new(pods: &'a [Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> Self {
         let mut pods_per_node: FastMap<&str, usize> = FastMap::default();
@@ -77,12 +78,15 @@ impl<'a> Ranking<'a> {
         self.ranks[..self.count].iter().map(|rank| Arc::clone(rank.pod)).collect()
     }
 
-    /// The victims, each with the criterion that puts it before the first Pod that stays: `web-x (NotReady)`.
+    /// The victims, each with the criterion that puts it before the first Pod that stays:
+    /// `web-x (NotReady)`.
     #[must_use]
     pub fn describe(&self) -> String {
         let (going, staying) = self.ranks.split_at(self.count);
         let name = |rank: &Rank<'_>| match staying.first() {
-            Some(stays) => format!("{} ({:?})", rank.pod.metadata.name(), compare(rank, stays, self.now).1),
+            Some(stays) => {
+                format!("{} ({:?})", rank.pod.metadata.name(), compare(rank, stays, self.now).1)
+            }
             None => rank.pod.metadata.name().to_owned(),
         };
         let named = going.iter().take(TOLD_MAX).map(name).collect::<Vec<_>>().join(", ");
@@ -111,13 +115,22 @@ impl<'a> Rank<'a> {
 
 /// See [`Ranking::new`].
 #[must_use]
-pub fn pods_to_delete(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> Vec<Arc<Pod>> {
+pub fn pods_to_delete(
+    pods: &[Arc<Pod>],
+    related: &[Arc<Pod>],
+    count: usize,
+    now: SimTime,
+) -> Vec<Arc<Pod>> {
     Ranking::new(pods, related, count, now).victims()
 }
 
 /// All Pods in the order of deletion, each with the criterion that puts it before the next one.
 #[must_use]
-pub fn order(pods: &[Arc<Pod>], related: &[Arc<Pod>], now: SimTime) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
+pub fn order(
+    pods: &[Arc<Pod>],
+    related: &[Arc<Pod>],
+    now: SimTime,
+) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
     let ranks = Ranking::new(pods, related, 0, now).ranks;
     let next = ranks.iter().skip(1).map(Some).chain([None]);
     let with_criterion = |(rank, next): (&Rank<'_>, Option<&Rank<'_>>)| {
@@ -126,12 +139,13 @@ pub fn order(pods: &[Arc<Pod>], related: &[Arc<Pod>], now: SimTime) -> Vec<(Arc<
     ranks.iter().zip(next).map(with_criterion).collect()
 }
 
-/// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next criterion, but similar ones go by
-/// UID. Go's sort accepts that, and `slice::sort_by` may panic.
+/// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next
+/// criterion, but similar ones go by UID. Go's sort accepts that, and `slice::sort_by` may panic.
 fn sort<T>(pods: &mut Vec<T>, is_before: &impl Fn(&T, &T) -> bool) {
     if pods.len() <= INSERTION_SORT_MAX {
         for end in 1..pods.len() {
-            let passed = pods[..end].iter().rev().take_while(|other| is_before(&pods[end], other)).count();
+            let passed =
+                pods[..end].iter().rev().take_while(|other| is_before(&pods[end], other)).count();
             pods[end - passed..=end].rotate_right(1);
         }
         return;
@@ -149,7 +163,9 @@ fn sort<T>(pods: &mut Vec<T>, is_before: &impl Fn(&T, &T) -> bool) {
 
 /// `Less` when the first Pod is deleted before the second, with the criterion.
 fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> (Ordering, DeletionCriterion) {
-    let by = |criterion: DeletionCriterion, order: Ordering| (order != Ordering::Equal).then_some((order, criterion));
+    let by = |criterion: DeletionCriterion, order: Ordering| {
+        (order != Ordering::Equal).then_some((order, criterion))
+    };
     let both_ready = one.is_ready && two.is_ready;
     by(DeletionCriterion::NoNode, one.has_node.cmp(&two.has_node))
         .or_else(|| by(DeletionCriterion::NotRunning, one.phase.cmp(&two.phase)))
@@ -157,10 +173,14 @@ fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> (Ordering, DeletionC
         .or_else(|| by(DeletionCriterion::DeletionCost, one.cost.cmp(&two.cost)))
         .or_else(|| by(DeletionCriterion::SameNode, two.neighbours.cmp(&one.neighbours)))
         .or_else(|| {
-            both_ready.then(|| younger_first(one, two, |rank| rank.ready_since, DeletionCriterion::ReadyLater, now))?
+            both_ready.then(|| {
+                younger_first(one, two, |rank| rank.ready_since, DeletionCriterion::ReadyLater, now)
+            })?
         })
         .or_else(|| by(DeletionCriterion::Restarts, two.restarts.cmp(&one.restarts)))
-        .or_else(|| younger_first(one, two, |rank| Some(rank.created_at), DeletionCriterion::Younger, now))
+        .or_else(|| {
+            younger_first(one, two, |rank| Some(rank.created_at), DeletionCriterion::Younger, now)
+        })
         .unwrap_or((Ordering::Equal, DeletionCriterion::Chance))
 }
 
@@ -189,7 +209,8 @@ fn ready_since(pod: &Pod) -> Option<SimTime> {
     Some(time::sim_time(pod.status.condition_state("Ready")?.since?.0))
 }
 
-/// The younger one first. Ages are compared by powers of two; if they are equal, the smaller UID decides.
+/// The younger one first. Ages are compared by powers of two; if they are equal, the smaller UID
+/// decides.
 fn younger_first(
     one: &Rank<'_>,
     two: &Rank<'_>,
@@ -204,9 +225,12 @@ fn younger_first(
     let (Some(first), Some(second)) = (first, second) else {
         return Some((first.is_none().cmp(&second.is_none()).reverse(), criterion));
     };
-    let bucket = |at: SimTime| (now.since(at).as_micros() * 1_000).checked_ilog2().map_or(-1, i64::from);
+    let bucket =
+        |at: SimTime| (now.since(at).as_micros() * 1_000).checked_ilog2().map_or(-1, i64::from);
     match bucket(first).cmp(&bucket(second)) {
-        Ordering::Equal => Some((one.pod.metadata.uid().cmp(two.pod.metadata.uid()), DeletionCriterion::Chance)),
+        Ordering::Equal => {
+            Some((one.pod.metadata.uid().cmp(two.pod.metadata.uid()), DeletionCriterion::Chance))
+        }
         order => Some((order, criterion)),
     }
 }
@@ -239,8 +263,10 @@ mod tests {
         let mut random = podlab_engine::Seed(1).stream("ranking");
         for _ in 0..10 {
             let similar = |index: usize| {
-                let mut pod = pod(&random.uuid(), "node-1", (index % 10 != 9).then(|| 10 + random.below(2)));
-                pod.metadata.creation_timestamp = Some(time::time(SimTime::from_secs(random.below(2))));
+                let mut pod =
+                    pod(&random.uuid(), "node-1", (index % 10 != 9).then(|| 10 + random.below(2)));
+                pod.metadata.creation_timestamp =
+                    Some(time::time(SimTime::from_secs(random.below(2))));
                 Arc::new(pod)
             };
             let pods: Vec<_> = (0..110).map(similar).collect();
@@ -263,7 +289,12 @@ mod tests {
     fn unassigned_pending_and_unready_pods_are_deleted_first() {
         let mut pending = pod("pending", "n2", None);
         pending.status_mut().phase = Some("Pending".into());
-        let pods = vec![pod("ready", "n1", Some(10)), pod("unready", "n3", None), pending, pod("unassigned", "", None)];
+        let pods = vec![
+            pod("ready", "n1", Some(10)),
+            pod("unready", "n3", None),
+            pending,
+            pod("unassigned", "", None),
+        ];
         assert_eq!(order(pods), ["unassigned", "pending", "unready"]);
     }
 
@@ -274,8 +305,13 @@ mod tests {
         let mut restarted = pod("restarted", "n3", Some(10));
         let status = ContainerStatus { restart_count: 3, ..ContainerStatus::default() };
         restarted.status_mut().container_statuses = Some(vec![status]);
-        let pods =
-            vec![pod("a", "n1", Some(10)), pod("b", "n1", Some(9_990)), restarted, pod("old", "n4", Some(10)), cheap];
+        let pods = vec![
+            pod("a", "n1", Some(10)),
+            pod("b", "n1", Some(9_990)),
+            restarted,
+            pod("old", "n4", Some(10)),
+            cheap,
+        ];
         assert_eq!(order(pods), ["cheap", "b", "a", "restarted"]);
     }
 
@@ -283,17 +319,36 @@ mod tests {
     fn each_pod_has_the_criterion_that_ranked_it() {
         let mut dear = pod("dear", "n4", Some(10));
         dear.metadata.annotations = Some([(DELETION_COST.to_owned(), "7".to_owned())].into());
-        let pods = [pod("fresh", "n1", Some(9_990)), dear, pod("unready", "n3", None), pod("old", "n2", Some(10))];
+        let pods = [
+            pod("fresh", "n1", Some(9_990)),
+            dear,
+            pod("unready", "n3", None),
+            pod("old", "n2", Some(10)),
+        ];
         let order = super::order(&pods.map(Arc::new), &[], SimTime::from_secs(10_000));
-        let describe: Vec<_> = order.iter().map(|(pod, criterion)| (pod.metadata.name(), *criterion)).collect();
-        let criteria =
-            [DeletionCriterion::NotReady, DeletionCriterion::ReadyLater, DeletionCriterion::DeletionCost].map(Some);
-        assert_eq!(describe, [("unready", criteria[0]), ("fresh", criteria[1]), ("old", criteria[2]), ("dear", None)]);
+        let describe: Vec<_> =
+            order.iter().map(|(pod, criterion)| (pod.metadata.name(), *criterion)).collect();
+        let criteria = [
+            DeletionCriterion::NotReady,
+            DeletionCriterion::ReadyLater,
+            DeletionCriterion::DeletionCost,
+        ]
+        .map(Some);
+        assert_eq!(
+            describe,
+            [
+                ("unready", criteria[0]),
+                ("fresh", criteria[1]),
+                ("old", criteria[2]),
+                ("dear", None)
+            ]
+        );
     }
 
     #[test]
     fn pods_of_similar_age_are_ordered_by_uid() {
-        let pods = vec![pod("z", "n1", Some(20)), pod("y", "n2", Some(10)), pod("x", "n3", Some(30))];
+        let pods =
+            vec![pod("z", "n1", Some(20)), pod("y", "n2", Some(10)), pod("x", "n3", Some(30))];
         assert_eq!(order(pods), ["x", "y"]);
     }
 }

@@ -28,7 +28,8 @@ pub struct Counts {
 /// The time until a Pod has been ready for `min_ready` seconds; `None` if it is not ready.
 #[must_use]
 pub fn until_available(pod: &Pod, min_ready: i32, now: SimTime) -> Option<SimDuration> {
-    let condition = pod.status.condition_state("Ready").filter(|condition| condition.status == "True")?;
+    let condition =
+        pod.status.condition_state("Ready").filter(|condition| condition.status == "True")?;
     if min_ready <= 0 {
         return Some(SimDuration::ZERO);
     }
@@ -40,12 +41,14 @@ impl Counts {
     #[must_use]
     pub fn of(rs: &ReplicaSet, active: &[Arc<Pod>], terminating: i32, now: SimTime) -> Self {
         let spec = rs.spec.as_ref();
-        let labels = spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref()?.labels.as_ref());
+        let labels =
+            spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref()?.labels.as_ref());
         let min_ready = spec.and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
         let mut counts = Self { active: number(active.len()), terminating, ..Self::default() };
         for pod in active {
             let carries = |(key, value): (&String, &String)| pod.metadata.label(key) == Some(value);
-            counts.fully_labeled += i32::from(labels.is_none_or(|labels| labels.iter().all(carries)));
+            counts.fully_labeled +=
+                i32::from(labels.is_none_or(|labels| labels.iter().all(carries)));
             let Some(wait) = until_available(pod, min_ready, now) else { continue };
             counts.ready += 1;
             if wait == SimDuration::ZERO {
@@ -64,7 +67,12 @@ fn number(count: usize) -> i32 {
 
 /// The status that `rs` should have; `failure` is the error of a creation or deletion.
 #[must_use]
-pub fn status(rs: &ReplicaSet, counts: &Counts, failure: Option<&str>, now: SimTime) -> ReplicaSetStatus {
+pub fn status(
+    rs: &ReplicaSet,
+    counts: &Counts,
+    failure: Option<&str>,
+    now: SimTime,
+) -> ReplicaSetStatus {
     let old = rs.status.clone().unwrap_or_default();
     let mut conditions = old.conditions.clone().unwrap_or_default();
     let failed = conditions.iter().position(|condition| condition.type_ == "ReplicaFailure");

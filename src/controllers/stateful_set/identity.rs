@@ -5,7 +5,9 @@
 use crate::controller_history::REVISION_LABEL;
 use crate::pod_template::PodTemplate;
 use podlab_model::apps::StatefulSet;
-use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimVolumeSource, PodTemplateSpec, Volume};
+use podlab_model::core::{
+    PersistentVolumeClaim, PersistentVolumeClaimVolumeSource, PodTemplateSpec, Volume,
+};
 use podlab_model::{Kind, Meta, Pod};
 
 /// Source: `apps.StatefulSetPodNameLabel`, `apps.PodIndexLabel`.
@@ -51,8 +53,10 @@ fn mount(volumes: &mut Vec<Volume>, set: &StatefulSet, claims: &[PersistentVolum
     let templates = set.spec.iter().flat_map(|spec| spec.volume_claim_templates.iter().flatten());
     for (template, claim) in templates.zip(claims) {
         volumes.retain(|volume| volume.name != template.metadata.name());
-        let source =
-            PersistentVolumeClaimVolumeSource { claim_name: claim.metadata.name().to_owned(), read_only: None };
+        let source = PersistentVolumeClaimVolumeSource {
+            claim_name: claim.metadata.name().to_owned(),
+            read_only: None,
+        };
         volumes.push(Volume {
             name: template.metadata.name().to_owned(),
             persistent_volume_claim: Some(source),
@@ -67,7 +71,8 @@ pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let claim = |template: &PersistentVolumeClaim| {
         let mut claim = template.clone();
         claim.status = None;
-        claim.metadata.name = Some(format!("{}-{}", template.metadata.name(), pod_name(set, ordinal)));
+        claim.metadata.name =
+            Some(format!("{}-{}", template.metadata.name(), pod_name(set, ordinal)));
         claim.metadata.namespace = Some(set.metadata.namespace().to_owned());
         let labels = claim.metadata.labels.get_or_insert_default();
         labels.extend(spec.selector.match_labels.clone().unwrap_or_default());

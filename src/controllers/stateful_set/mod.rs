@@ -2,7 +2,8 @@
 //!
 //! Models `pkg/controller/statefulset`.
 //!
-//! Reading order: [`identity`] (what a Pod of the set is), [`state`] (what is done next), [`retention`], [`status`], then this file.
+//! Reading order: [`identity`] (what a Pod of the set is), [`state`] (what is done next),
+//! [`retention`], [`status`], then this file.
 
 pub mod identity;
 pub mod retention;
@@ -14,8 +15,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder, Subresource, Verb,
-    Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
+    Subresource, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::apps::{ControllerRevision, StatefulSet};
@@ -23,7 +24,9 @@ use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, Resource, Selector};
 
 use super::controller_history::History;
-use super::controller_ref::{Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict};
+use super::controller_ref::{
+    Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict,
+};
 pub use rollout_status::rollout_status;
 use state::{StatefulSetState, Step};
 
@@ -67,20 +70,35 @@ impl Controller for StatefulSetController {
             Kind::StatefulSet => enqueue.add(object.key()),
             Kind::PersistentVolumeClaim => {}
             _ => {
-                let orphans = if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
+                let orphans = if object.kind() == Kind::Pod {
+                    &mut self.orphans
+                } else {
+                    &mut self.orphan_revisions
+                };
                 orphans.observe(delta);
                 if !delta.is_removal() {
-                    enqueue_adopters::<StatefulSet>(object, |set| Some(&set.spec.as_ref()?.selector), caches, enqueue);
+                    enqueue_adopters::<StatefulSet>(
+                        object,
+                        |set| Some(&set.spec.as_ref()?.selector),
+                        caches,
+                        enqueue,
+                    );
                 }
-                let owner = object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
+                let owner =
+                    object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
                 let Some(owner) = owner else { return };
-                let key = ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
+                let key =
+                    ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
                 let set = caches.get::<StatefulSet>(&key.namespace, &key.name);
                 if let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) {
-                    let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
+                    let min_ready =
+                        set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
                     if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
                         // One more second, since timestamps are cut to whole ones.
-                        enqueue.add_after(key.clone(), SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1));
+                        enqueue.add_after(
+                            key.clone(),
+                            SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1),
+                        );
                     }
                     enqueue.add(key);
                 }
@@ -88,15 +106,28 @@ impl Controller for StatefulSetController {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(set) = caches.get::<StatefulSet>(&key.namespace, &key.name) else { return Plan::none() };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(set) = caches.get::<StatefulSet>(&key.namespace, &key.name) else {
+            return Plan::none();
+        };
         let Some(spec) = &set.spec else { return Plan::none() };
         let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
-        let (history, revisions) = History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
+        let (history, revisions) =
+            History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
         let owned = caches.controlled_by::<Pod>(set.metadata.uid());
         let orphans = self.orphans.in_namespace::<Pod>(&key.namespace, caches);
-        let pods =
-            claim_objects(&set.metadata, &selector, owned, orphans.filter(|pod| identity::ordinal(set, pod).is_some()));
+        let pods = claim_objects(
+            &set.metadata,
+            &selector,
+            owned,
+            orphans.filter(|pod| identity::ordinal(set, pod).is_some()),
+        );
         let check = pods.owner_check(Kind::StatefulSet, &set.metadata, ctx);
         let check = check.or_else(|| revisions.owner_check(Kind::StatefulSet, &set.metadata, ctx));
         let mut patches = revisions.patches(Kind::StatefulSet, &set.metadata, ctx);
@@ -106,18 +137,27 @@ impl Controller for StatefulSetController {
             .stage(check.into_iter().map(tagged(CHECK)).collect())
             .stage(patches.into_iter().map(tagged(ADOPT)).collect());
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
-        let template_revision = history.template_revision(Kind::StatefulSet, &set.metadata, &spec.template, collisions);
+        let template_revision =
+            history.template_revision(Kind::StatefulSet, &set.metadata, &spec.template, collisions);
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
-            set.status.get_or_insert_default().collision_count = Some(collisions.unwrap_or(0).saturating_add(1));
+            set.status.get_or_insert_default().collision_count =
+                Some(collisions.unwrap_or(0).saturating_add(1));
             return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
         }
         if let Some(request) = template_revision.request(ctx) {
             // The watch event of the new revision triggers the next sync.
             return plan.stage(vec![Call { request, tag: REVISION }]);
         }
-        let state = StatefulSetState::new(set, &history, template_revision.name(), pods.claimed.into_iter(), ctx.now);
-        let mut sync = Sync { set: Arc::clone(set), state, status_written: false, claims: BTreeMap::new() };
+        let state = StatefulSetState::new(
+            set,
+            &history,
+            template_revision.name(),
+            pods.claimed.into_iter(),
+            ctx.now,
+        );
+        let mut sync =
+            Sync { set: Arc::clone(set), state, status_written: false, claims: BTreeMap::new() };
         let mut plan = plan.stage(sync.claim_owner_updates(caches, ctx));
         if !set.metadata.is_terminating() {
             plan = plan.stage(sync.recreated_claims(caches, ctx));
@@ -150,7 +190,13 @@ impl Controller for StatefulSetController {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, _: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        _: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         if !sync.status_written {
             sync.status_written = true;
@@ -183,9 +229,11 @@ impl Sync {
         match step {
             Step::Create(ordinal) => {
                 if let Some(claim) = self.terminating_claim(*ordinal, caches) {
-                    let (pod, set) = (identity::pod_name(&self.set, *ordinal), self.set.metadata.name());
-                    let text =
-                        format!("Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being deleted");
+                    let (pod, set) =
+                        (identity::pod_name(&self.set, *ordinal), self.set.metadata.name());
+                    let text = format!(
+                        "Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being deleted"
+                    );
                     recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
                     return Plan { failed: true, ..plan };
                 }
@@ -194,9 +242,8 @@ impl Sync {
                 let call = Call { request: ctx.request_with(Verb::Create, pod), tag: CREATE };
                 plan.stage(claims).stage(vec![call])
             }
-            Step::Delete(pod) => {
-                plan.stage(vec![Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag: DELETE }])
-            }
+            Step::Delete(pod) => plan
+                .stage(vec![Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag: DELETE }]),
         }
     }
 
@@ -205,10 +252,17 @@ impl Sync {
         let mut calls = Vec::new();
         for (ordinal, pod) in &self.state.pods {
             for claim in identity::claims(&self.set, *ordinal) {
-                let present = caches.get::<PersistentVolumeClaim>(claim.metadata.namespace(), claim.metadata.name());
+                let present = caches.get::<PersistentVolumeClaim>(
+                    claim.metadata.namespace(),
+                    claim.metadata.name(),
+                );
                 let is_surplus = self.state.is_surplus(*ordinal);
-                let claim = present.and_then(|claim| retention::with_owners(claim, &self.set, pod, is_surplus));
-                calls.extend(claim.map(|claim| Call { request: ctx.request_with(Verb::Update, claim), tag: OWNER }));
+                let claim = present
+                    .and_then(|claim| retention::with_owners(claim, &self.set, pod, is_surplus));
+                calls.extend(claim.map(|claim| Call {
+                    request: ctx.request_with(Verb::Update, claim),
+                    tag: OWNER,
+                }));
             }
         }
         calls
@@ -217,18 +271,24 @@ impl Sync {
     /// A claim of this Pod that is being deleted. It must be gone before the Pod is created.
     fn terminating_claim(&self, ordinal: i32, caches: &Caches) -> Option<String> {
         let claims = identity::claims(&self.set, ordinal);
-        let mut present = claims
-            .iter()
-            .filter_map(|claim| caches.get::<PersistentVolumeClaim>(claim.metadata.namespace(), claim.metadata.name()));
-        present.find(|claim| claim.metadata.is_terminating()).map(|claim| claim.metadata.name().to_owned())
+        let mut present = claims.iter().filter_map(|claim| {
+            caches.get::<PersistentVolumeClaim>(claim.metadata.namespace(), claim.metadata.name())
+        });
+        present
+            .find(|claim| claim.metadata.is_terminating())
+            .map(|claim| claim.metadata.name().to_owned())
     }
 
     /// Creates claims that were deleted while their Pod is still pending. Source: `processReplica`.
     fn recreated_claims(&mut self, caches: &Caches, ctx: &Ctx<'_>) -> Vec<Call> {
-        let is_pending = |pod: &Pod| pod.has_phase(PodPhase::Pending) && !pod.metadata.is_terminating();
+        let is_pending =
+            |pod: &Pod| pod.has_phase(PodPhase::Pending) && !pod.metadata.is_terminating();
         let waiting = self.state.pods.iter().filter(|(_, pod)| is_pending(pod));
         let ordinals: Vec<i32> = waiting.map(|(ordinal, _)| *ordinal).collect();
-        let ordinals = ordinals.into_iter().filter(|ordinal| !self.state.is_surplus(*ordinal)).collect::<Vec<_>>();
+        let ordinals = ordinals
+            .into_iter()
+            .filter(|ordinal| !self.state.is_surplus(*ordinal))
+            .collect::<Vec<_>>();
         ordinals.into_iter().flat_map(|ordinal| self.missing_claims(ordinal, caches, ctx)).collect()
     }
 
@@ -249,7 +309,13 @@ impl Sync {
         Object::from(Arc::clone(&self.set))
     }
 
-    fn on_claim(&self, call: &Call, outcome: &Outcome, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Verdict {
+    fn on_claim(
+        &self,
+        call: &Call,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
         let claim = &call.request.name;
         let pod = self.claims.get(&**claim).cloned().unwrap_or_default();
         let set = self.set.metadata.name();
@@ -261,27 +327,50 @@ impl Sync {
             }
             Err(status) if status.is(Reason::AlreadyExists) => Verdict::Continue,
             Err(status) => {
-                let text = format!("Create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {status}");
+                let text = format!(
+                    "Create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {status}"
+                );
                 recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
                 Verdict::Retry
             }
         }
     }
 
-    fn on_pod(&self, call: &Call, outcome: &Outcome, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Verdict {
-        let (verb, name) = (if call.tag == CREATE { "Create" } else { "Delete" }, &call.request.name);
+    fn on_pod(
+        &self,
+        call: &Call,
+        outcome: &Outcome,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Verdict {
+        let (verb, name) =
+            (if call.tag == CREATE { "Create" } else { "Delete" }, &call.request.name);
         let set = self.set.metadata.name();
         match outcome {
             Ok(_) => {
                 let text = format!("{verb} Pod {name} in StatefulSet {set} successful");
-                recorder.event(ctx, &self.object(), EventType::Normal, &format!("Successful{verb}"), text);
+                recorder.event(
+                    ctx,
+                    &self.object(),
+                    EventType::Normal,
+                    &format!("Successful{verb}"),
+                    text,
+                );
                 Verdict::Continue
             }
             // The cache was out of date.
-            Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => Verdict::Continue,
+            Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => {
+                Verdict::Continue
+            }
             Err(status) => {
                 let text = format!("{verb} Pod {name} in StatefulSet {set} failed error: {status}");
-                recorder.event(ctx, &self.object(), EventType::Warning, &format!("Failed{verb}"), text);
+                recorder.event(
+                    ctx,
+                    &self.object(),
+                    EventType::Warning,
+                    &format!("Failed{verb}"),
+                    text,
+                );
                 Verdict::Retry
             }
         }
@@ -291,7 +380,8 @@ impl Sync {
 /// Deletes unused revisions beyond the limit.
 fn prune(sync: &Sync, history: &History, ctx: &Ctx<'_>) -> Vec<Call> {
     let limit = sync.set.spec.as_ref().and_then(|spec| spec.revision_history_limit).unwrap_or(10);
-    let surplus = history.surplus(usize::try_from(limit).unwrap_or(0), |name| sync.state.uses(name));
+    let surplus =
+        history.surplus(usize::try_from(limit).unwrap_or(0), |name| sync.state.uses(name));
     let call = |one: &Arc<ControllerRevision>| {
         let request = ctx.deletion(Kind::ControllerRevision, &one.metadata);
         Call { request, tag: PRUNE }

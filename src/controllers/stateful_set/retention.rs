@@ -8,8 +8,8 @@ use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Pod};
 
-/// The claim of `pod` with the right owners; `None` when it has them. `is_surplus`: the Pod is beyond
-/// `spec.replicas`.
+/// The claim of `pod` with the right owners; `None` when it has them. `is_surplus`: the Pod is
+/// beyond `spec.replicas`.
 #[must_use]
 pub fn with_owners(
     claim: &PersistentVolumeClaim,
@@ -17,18 +17,21 @@ pub fn with_owners(
     pod: &Pod,
     is_surplus: bool,
 ) -> Option<PersistentVolumeClaim> {
-    let policy = set.spec.as_ref().and_then(|spec| spec.persistent_volume_claim_retention_policy.as_ref());
+    let policy =
+        set.spec.as_ref().and_then(|spec| spec.persistent_volume_claim_retention_policy.as_ref());
     let deletes = |choice: Option<&String>| choice.is_some_and(|choice| choice == "Delete");
     let when_scaled = deletes(policy.and_then(|policy| policy.when_scaled.as_ref()));
     let when_deleted = deletes(policy.and_then(|policy| policy.when_deleted.as_ref()));
     let is_ours = |owner: &OwnerReference| {
-        is_about(owner, Kind::StatefulSet, &set.metadata) || is_about(owner, Kind::Pod, &pod.metadata)
+        is_about(owner, Kind::StatefulSet, &set.metadata)
+            || is_about(owner, Kind::Pod, &pod.metadata)
     };
     let has_another = claim
         .metadata
         .controller()
         .is_some_and(|owner| owner.uid != set.metadata.uid() && owner.uid != pod.metadata.uid());
-    let mut owners: Vec<OwnerReference> = claim.metadata.owners().iter().filter(|one| !is_ours(one)).cloned().collect();
+    let mut owners: Vec<OwnerReference> =
+        claim.metadata.owners().iter().filter(|one| !is_ours(one)).cloned().collect();
     if !has_another {
         if when_scaled && is_surplus {
             owners.push(controller_reference(Kind::Pod, &pod.metadata));
@@ -64,16 +67,30 @@ mod tests {
         pod.metadata.uid = Some("p".into());
         let claim = PersistentVolumeClaim::default();
         let claim = with_owners(&claim, &set, &pod, is_surplus).unwrap_or(claim);
-        claim.metadata.owners().iter().map(|owner| format!("{}/{}", owner.kind, owner.name)).collect()
+        claim
+            .metadata
+            .owners()
+            .iter()
+            .map(|owner| format!("{}/{}", owner.kind, owner.name))
+            .collect()
     }
 
     #[test]
     fn claims_are_deleted_according_to_the_retention_policy() {
         let none: [&str; 0] = [];
         assert_eq!(owners(json!({"whenDeleted": "Retain", "whenScaled": "Retain"}), true), none);
-        assert_eq!(owners(json!({"whenDeleted": "Delete", "whenScaled": "Retain"}), true), ["StatefulSet/db"]);
-        assert_eq!(owners(json!({"whenDeleted": "Retain", "whenScaled": "Delete"}), true), ["Pod/db-1"]);
+        assert_eq!(
+            owners(json!({"whenDeleted": "Delete", "whenScaled": "Retain"}), true),
+            ["StatefulSet/db"]
+        );
+        assert_eq!(
+            owners(json!({"whenDeleted": "Retain", "whenScaled": "Delete"}), true),
+            ["Pod/db-1"]
+        );
         assert_eq!(owners(json!({"whenDeleted": "Retain", "whenScaled": "Delete"}), false), none);
-        assert_eq!(owners(json!({"whenDeleted": "Delete", "whenScaled": "Delete"}), false), ["StatefulSet/db"]);
+        assert_eq!(
+            owners(json!({"whenDeleted": "Delete", "whenScaled": "Delete"}), false),
+            ["StatefulSet/db"]
+        );
     }
 }

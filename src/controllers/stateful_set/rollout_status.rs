@@ -19,7 +19,8 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
         return RolloutStatus::NotObserved;
     }
     let owned = caches.controlled_by::<Pod>(set.metadata.uid());
-    let mut pods: Vec<(i32, &Arc<Pod>)> = owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
+    let mut pods: Vec<(i32, &Arc<Pod>)> =
+        owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
     pods.sort_by_key(|(ordinal, _)| *ordinal);
     if let Some((_, sick)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
         return RolloutStatus::WaitsForPod(BlockingPod::of(sick));
@@ -27,7 +28,8 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     let update = status.update_revision.as_deref().unwrap_or_default();
     let old: Vec<_> = pods.iter().filter(|(_, pod)| identity::revision(pod) != update).collect();
     let strategy = spec.update_strategy.as_ref();
-    let partition = strategy.and_then(|strategy| strategy.rolling_update.as_ref()?.partition).unwrap_or(0);
+    let partition =
+        strategy.and_then(|strategy| strategy.rolling_update.as_ref()?.partition).unwrap_or(0);
     let start = spec.ordinals.as_ref().and_then(|ordinals| ordinals.start).unwrap_or(0);
     if i32::try_from(pods.len()) != Ok(spec.replicas.unwrap_or(1)) {
         return RolloutStatus::Progressing;
@@ -36,9 +38,12 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
         return RolloutStatus::Complete;
     }
     if strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete") {
-        return RolloutStatus::WaitsForDeletion(old.iter().map(|(_, pod)| pod.metadata.name().to_owned()).collect());
+        return RolloutStatus::WaitsForDeletion(
+            old.iter().map(|(_, pod)| pod.metadata.name().to_owned()).collect(),
+        );
     }
-    if old.iter().all(|(ordinal, _)| i64::from(*ordinal) < i64::from(start) + i64::from(partition)) {
+    if old.iter().all(|(ordinal, _)| i64::from(*ordinal) < i64::from(start) + i64::from(partition))
+    {
         return RolloutStatus::KeptByPartition(start.saturating_add(partition));
     }
     RolloutStatus::Progressing

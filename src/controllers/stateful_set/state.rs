@@ -1,4 +1,5 @@
-//! The Pods of a StatefulSet by ordinal, and the next steps: create, scale down, replace old revisions.
+//! The Pods of a StatefulSet by ordinal, and the next steps: create, scale down, replace old
+//! revisions.
 //!
 //! Models `pkg/controller/statefulset/stateful_set_control.go`, `updateStatefulSet`.
 
@@ -15,7 +16,8 @@ use podlab_model::{Meta, Pod, PodPhase};
 
 use super::identity;
 
-/// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their events start the next sync.
+/// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their
+/// events start the next sync.
 const CREATIONS_MAX: usize = 500;
 
 /// The Pods and revisions of a StatefulSet at one instant.
@@ -48,12 +50,24 @@ impl StatefulSetState {
         now: SimTime,
     ) -> Self {
         let pods = pods.filter_map(|pod| Some((identity::ordinal(set, &pod)?, pod))).collect();
-        let named = set.status.as_ref().and_then(|status| status.current_revision.as_deref()).unwrap_or_default();
+        let named = set
+            .status
+            .as_ref()
+            .and_then(|status| status.current_revision.as_deref())
+            .unwrap_or_default();
         let kept = history.named(named);
         let template = || set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
-        let current_template = kept.and_then(|kept| controller_history::template(kept)).unwrap_or_else(template);
+        let current_template =
+            kept.and_then(|kept| controller_history::template(kept)).unwrap_or_else(template);
         let current = kept.map_or(update, |kept| kept.metadata.name()).to_owned();
-        Self { set: Arc::clone(set), now, pods, current, update: update.to_owned(), current_template }
+        Self {
+            set: Arc::clone(set),
+            now,
+            pods,
+            current,
+            update: update.to_owned(),
+            current_template,
+        }
     }
 
     fn start(&self) -> i32 {
@@ -61,7 +75,8 @@ impl StatefulSetState {
         ordinals.and_then(|ordinals| ordinals.start).unwrap_or(0)
     }
 
-    /// The ordinals of the set, from `first` on. They end at `i32::MAX`: Go does not recognise a Pod with a higher one as a member.
+    /// The ordinals of the set, from `first` on. They end at `i32::MAX`: Go does not recognise a
+    /// Pod with a higher one as a member.
     fn ordinals_from(&self, first: i64) -> impl DoubleEndedIterator<Item = i32> + use<> {
         let end = self.end().min(i64::from(i32::MAX) + 1);
         (first..end).map(|ordinal| i32::try_from(ordinal).expect("the range ends in time"))
@@ -73,7 +88,8 @@ impl StatefulSetState {
 
     /// Like [`Self::partition_end`], it may exceed 32 bits.
     fn end(&self) -> i64 {
-        i64::from(self.start()) + i64::from(self.set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1))
+        i64::from(self.start())
+            + i64::from(self.set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1))
     }
 
     /// Pods with a lower ordinal keep the old revision.
@@ -85,7 +101,8 @@ impl StatefulSetState {
     fn partition_end(&self) -> i64 {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
-        i64::from(self.start()) + i64::from(rolling.and_then(|rolling| rolling.partition).unwrap_or(0))
+        i64::from(self.start())
+            + i64::from(rolling.and_then(|rolling| rolling.partition).unwrap_or(0))
     }
 
     #[must_use]
@@ -133,7 +150,8 @@ impl StatefulSetState {
     /// The Pod to create with this ordinal.
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
-        let keeps = if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
+        let keeps =
+            if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
         if keeps {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
@@ -141,7 +159,8 @@ impl StatefulSetState {
         identity::pod(&self.set, ordinal, &template, &self.update)
     }
 
-    /// The next steps: one at a time with ordered Pods, all at once with `podManagementPolicy: Parallel`.
+    /// The next steps: one at a time with ordered Pods, all at once with
+    /// `podManagementPolicy: Parallel`.
     #[must_use]
     pub fn steps(&self) -> Vec<Step> {
         let mut steps = Vec::new();
@@ -178,7 +197,8 @@ impl StatefulSetState {
     /// Deletes surplus Pods, highest ordinal first. Returns whether to continue.
     fn scale_down(&self, steps: &mut Vec<Step>) -> bool {
         let outside = |(ordinal, _): &(&i32, &Arc<Pod>)| self.is_surplus(**ordinal);
-        let unhealthy = self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
+        let unhealthy =
+            self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
         for (ordinal, pod) in self.pods.iter().rev().filter(outside) {
             if pod.metadata.is_terminating() {
                 if self.is_ordered() {
@@ -186,7 +206,8 @@ impl StatefulSetState {
                 }
                 continue;
             }
-            // An unavailable Pod blocks the scale-down, unless it is the first unhealthy one itself.
+            // An unavailable Pod blocks the scale-down, unless it is the first unhealthy one
+            // itself.
             if self.is_ordered() && !self.is_available(pod) && unhealthy != Some(*ordinal) {
                 return false;
             }
@@ -202,7 +223,8 @@ impl StatefulSetState {
     fn max_unavailable(&self) -> Option<usize> {
         let spec = self.set.spec.as_ref()?;
         let rolling = spec.update_strategy.as_ref()?.rolling_update.as_ref()?;
-        let number = scaled(Some(rolling.max_unavailable.as_ref()?), spec.replicas.unwrap_or(1), false);
+        let number =
+            scaled(Some(rolling.max_unavailable.as_ref()?), spec.replicas.unwrap_or(1), false);
         Some(usize::try_from(number).unwrap_or(0).max(1))
     }
 
@@ -216,10 +238,15 @@ impl StatefulSetState {
 
     /// Source: `updateStatefulSetAfterInvariantEstablished`.
     fn update_many(&self, most: usize, steps: &mut Vec<Step>) {
-        let is_away = |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
+        let is_away =
+            |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
         let away = self.ordinals().filter(is_away).count();
-        let old = self.ordinals_from(self.partition_end()).rev().filter_map(|ordinal| self.pods.get(&ordinal));
-        let old = old.filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
+        let old = self
+            .ordinals_from(self.partition_end())
+            .rev()
+            .filter_map(|ordinal| self.pods.get(&ordinal));
+        let old = old
+            .filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
         steps.extend(old.take(most.saturating_sub(away)).map(|pod| Step::Delete(Arc::clone(pod))));
     }
 

@@ -1,6 +1,7 @@
 //! The status of a StatefulSet.
 //!
-//! Models `pkg/controller/statefulset/stateful_set_control.go`, `completeRollingUpdate`, and `stateful_set_status_updater.go`.
+//! Models
+//! `pkg/controller/statefulset/stateful_set_control.go`, `completeRollingUpdate`, and `stateful_set_status_updater.go`.
 
 use podlab_engine::SimDuration;
 use podlab_model::apps::{StatefulSet, StatefulSetStatus};
@@ -25,7 +26,8 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
         status.replicas += i32::from(!pod.phase().is_empty());
         let is_ready = pod.has_phase(PodPhase::Running) && pod.is_ready();
         ready += i32::from(is_ready);
-        available += i32::from(is_healthy(pod) && state.until_available(pod) == Some(SimDuration::ZERO));
+        available +=
+            i32::from(is_healthy(pod) && state.until_available(pod) == Some(SimDuration::ZERO));
         if !pod.metadata.is_terminating() {
             current += i32::from(identity::revision(pod) == state.current);
             updated += i32::from(identity::revision(pod) == state.update);

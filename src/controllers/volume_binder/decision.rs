@@ -12,7 +12,8 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, csi_migration};
 use super::matching::{claim_class, default_class, find, is_bound_to, mismatch, volume_phase};
 use super::step::{BIND_COMPLETED, BOUND_BY_CONTROLLER, Pair, Step};
 
-/// The annotation with the scheduler's choice of a node. Source: `component-helpers/storage/volume`.
+/// The annotation with the scheduler's choice of a node. Source:
+/// `component-helpers/storage/volume`.
 pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 /// The annotation with the provisioner of a volume.
 const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
@@ -50,7 +51,12 @@ pub fn for_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches) -> Decisio
 }
 
 fn bind() -> Vec<Step> {
-    vec![Step::BindVolume, Step::VolumePhase("Bound", None), Step::BindClaim, Step::ClaimPhase("Bound", None)]
+    vec![
+        Step::BindVolume,
+        Step::VolumePhase("Bound", None),
+        Step::BindClaim,
+        Step::ClaimPhase("Bound", None),
+    ]
 }
 
 fn bound_claim(
@@ -64,13 +70,20 @@ fn bound_claim(
     };
     let owner = volume.and_then(|volume| volume.spec.as_ref()?.claim_ref.as_ref());
     decision.steps = match (volume, owner) {
-        _ if name.is_empty() => {
-            lost("ClaimLost", "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!")
-        }
-        (None, _) => lost("ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!"),
+        _ if name.is_empty() => lost(
+            "ClaimLost",
+            "Bound claim has lost reference to PersistentVolume. Data on the volume is lost!",
+        ),
+        (None, _) => lost(
+            "ClaimLost",
+            "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
+        ),
         (Some(_), None) => bind(),
         (Some(_), Some(owner)) if owner.uid.as_deref() == Some(claim.metadata.uid()) => bind(),
-        _ => lost("ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly"),
+        _ => lost(
+            "ClaimMisbound",
+            "Two claims are bound to the same volume, this one is bound incorrectly",
+        ),
     };
 }
 
@@ -101,7 +114,8 @@ fn claim_with_choice(
 
 fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: &mut Decision) {
     let class = caches.get::<StorageClass>("", claim_class(claim));
-    let delayed = class.is_some_and(|class| class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
+    let delayed = class
+        .is_some_and(|class| class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
     if let Some(volume) = find(claim, caches.all::<PersistentVolume>(), delayed) {
         decision.pair.volume = Some(Arc::clone(volume));
         decision.steps = bind();
@@ -113,7 +127,8 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
         return;
     }
     let about = Object::from(Arc::clone(claim));
-    let mut record = |kind, reason, text: String| decision.events.push((about.clone(), kind, reason, text));
+    let mut record =
+        |kind, reason, text: String| decision.events.push((about.clone(), kind, reason, text));
     if delayed && claim.metadata.annotation(SELECTED_NODE).is_none() {
         let (reason, text) = waits_for(claim, caches);
         record(EventType::Normal, reason, text);
@@ -132,20 +147,35 @@ fn waits_for(claim: &PersistentVolumeClaim, caches: &Caches) -> (&'static str, S
     let uses = |pod: &&Arc<Pod>| {
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         let source = |volume: &Volume| {
-            volume.persistent_volume_claim.as_ref().is_some_and(|source| source.claim_name == claim.metadata.name())
+            volume
+                .persistent_volume_claim
+                .as_ref()
+                .is_some_and(|source| source.claim_name == claim.metadata.name())
         };
         pod.node_name().is_empty() && volumes.iter().any(source)
     };
-    let pods: Vec<&str> =
-        caches.list::<Pod>(claim.metadata.namespace()).filter(uses).map(|pod| pod.metadata.name()).collect();
+    let pods: Vec<&str> = caches
+        .list::<Pod>(claim.metadata.namespace())
+        .filter(uses)
+        .map(|pod| pod.metadata.name())
+        .collect();
     match &pods[..] {
-        [] => ("WaitForFirstConsumer", "waiting for first consumer to be created before binding".to_owned()),
+        [] => (
+            "WaitForFirstConsumer",
+            "waiting for first consumer to be created before binding".to_owned(),
+        ),
         [pod] => ("WaitForPodScheduled", format!("waiting for pod {pod} to be scheduled")),
-        _ => ("WaitForPodScheduled", format!("waiting for pods {} to be scheduled", pods.join(","))),
+        _ => {
+            ("WaitForPodScheduled", format!("waiting for pods {} to be scheduled", pods.join(",")))
+        }
     }
 }
 
-fn provision(claim: &Arc<PersistentVolumeClaim>, class: Option<&Arc<StorageClass>>, decision: &mut Decision) {
+fn provision(
+    claim: &Arc<PersistentVolumeClaim>,
+    class: Option<&Arc<StorageClass>>,
+    decision: &mut Decision,
+) {
     let about = Object::from(Arc::clone(claim));
     let Some(class) = class else {
         let text = format!("storageclass.storage.k8s.io \"{}\" not found", claim_class(claim));
@@ -175,11 +205,15 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
     let mut decision = Decision::default();
     decision.pair.volume = Some(Arc::clone(volume));
     let reference = volume.spec.as_ref().and_then(|spec| spec.claim_ref.as_ref());
-    let Some(reference) = reference.filter(|reference| !text(reference.uid.as_ref()).is_empty()) else {
+    let Some(reference) = reference.filter(|reference| !text(reference.uid.as_ref()).is_empty())
+    else {
         decision.steps = vec![Step::VolumePhase("Available", None)];
         return decision;
     };
-    let claim = caches.get::<PersistentVolumeClaim>(text(reference.namespace.as_ref()), text(reference.name.as_ref()));
+    let claim = caches.get::<PersistentVolumeClaim>(
+        text(reference.namespace.as_ref()),
+        text(reference.name.as_ref()),
+    );
     let Some(claim) = claim.filter(|claim| claim.metadata.uid == reference.uid) else {
         // The claim may be newer than the cache.
         decision.check_claim = !matches!(volume_phase(volume), "Released" | "Failed");
@@ -190,7 +224,8 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
     if name == volume.metadata.name() {
         decision.steps = vec![Step::VolumePhase("Bound", None)];
     } else if !name.is_empty() {
-        let made_for_it = volume.metadata.annotation(PROVISIONED_BY).is_some() && reclaim_policy(volume) == "Delete";
+        let made_for_it = volume.metadata.annotation(PROVISIONED_BY).is_some()
+            && reclaim_policy(volume) == "Delete";
         let free = vec![Step::UnbindVolume, Step::VolumePhase("Available", None)];
         decision.steps = if made_for_it { release(volume) } else { free };
     }
@@ -198,7 +233,8 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
 }
 
 fn reclaim_policy(volume: &PersistentVolume) -> &str {
-    let policy = volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
+    let policy =
+        volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     policy.unwrap_or("Retain")
 }
 
@@ -209,10 +245,15 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
     if volume_phase(volume) != "Failed" {
         steps.push(Step::VolumePhase("Released", None));
     }
-    let failed =
-        |reason: &'static str, text: String| Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)));
+    let failed = |reason: &'static str, text: String| {
+        Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)))
+    };
     match reclaim_policy(volume) {
-        "Delete" if volume.metadata.annotation(PROVISIONED_BY).is_some_and(|by| !by.starts_with("kubernetes.io/")) => {}
+        "Delete"
+            if volume
+                .metadata
+                .annotation(PROVISIONED_BY)
+                .is_some_and(|by| !by.starts_with("kubernetes.io/")) => {}
         // A CSI volume is left to its driver, whether or not that runs.
         "Delete" if csi_migration::persistent_source(volume).is_some() => {}
         "Delete" => steps.push(match undeletable(volume) {
@@ -220,7 +261,10 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
             None => Step::DeleteVolume,
         }),
         "Recycle" => {
-            let text = format!("no recyclable volume plugin matched for volume \"{}\"", volume.metadata.name());
+            let text = format!(
+                "no recyclable volume plugin matched for volume \"{}\"",
+                volume.metadata.name()
+            );
             steps.push(failed("VolumeFailedRecycle", text));
         }
         _ => {}
@@ -228,12 +272,19 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
     steps
 }
 
-/// Why this controller cannot delete the data of a volume. Source: `pkg/volume/hostpath/host_path.go`, `Delete`.
+/// Why this controller cannot delete the data of a volume. Source:
+/// `pkg/volume/hostpath/host_path.go`, `Delete`.
 fn undeletable(volume: &PersistentVolume) -> Option<String> {
-    let path = volume.spec.as_ref().and_then(|spec| spec.host_path.as_ref()).map(|source| source.path.as_str());
+    let path = volume
+        .spec
+        .as_ref()
+        .and_then(|spec| spec.host_path.as_ref())
+        .map(|source| source.path.as_str());
     match path {
         Some(path) if path.find("/tmp/").is_some_and(|at| path.len() > at + "/tmp/".len()) => None,
-        Some(path) => Some(format!("host_path deleter only supports /tmp/.+ but received provided {path}")),
+        Some(path) => {
+            Some(format!("host_path deleter only supports /tmp/.+ but received provided {path}"))
+        }
         None => {
             let name = volume.metadata.name();
             Some(format!(
@@ -249,6 +300,7 @@ pub fn claim_to_finish(volume: &PersistentVolume, caches: &Caches) -> Option<Obj
     let reference = volume.spec.as_ref()?.claim_ref.as_ref()?;
     let (namespace, name) = (text(reference.namespace.as_ref()), text(reference.name.as_ref()));
     let claim = caches.get::<PersistentVolumeClaim>(namespace, name)?;
-    let unfinished = claim.spec.as_ref().is_some_and(|spec| text(spec.volume_name.as_ref()).is_empty());
+    let unfinished =
+        claim.spec.as_ref().is_some_and(|spec| text(spec.volume_name.as_ref()).is_empty());
     unfinished.then(|| ObjectKey::new(Kind::PersistentVolumeClaim, namespace, name))
 }

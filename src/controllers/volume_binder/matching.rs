@@ -1,6 +1,7 @@
 //! Finds the volume that fits a claim.
 //!
-//! Models `component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`, and `persistentvolume/index.go`.
+//! Models
+//! `component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`, and `persistentvolume/index.go`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,8 +13,10 @@ use podlab_model::{Meta, Quantity, Selector};
 /// The annotation that preceded the field. Source: `core/v1/annotation_key_constants.go`.
 const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
 /// The annotations of the default class.
-const IS_DEFAULT: [&str; 2] =
-    ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
+const IS_DEFAULT: [&str; 2] = [
+    "storageclass.kubernetes.io/is-default-class",
+    "storageclass.beta.kubernetes.io/is-default-class",
+];
 
 #[must_use]
 pub fn claim_class(claim: &PersistentVolumeClaim) -> &str {
@@ -30,13 +33,17 @@ pub fn volume_class(volume: &PersistentVolume) -> &str {
 #[must_use]
 pub fn requested(claim: &PersistentVolumeClaim) -> Quantity {
     let requests = claim.spec.as_ref().and_then(|spec| spec.resources.as_ref()?.requests.as_ref());
-    requests.and_then(|requests| Quantity::parse(&requests.get("storage")?.0).ok()).unwrap_or(Quantity::ZERO)
+    requests
+        .and_then(|requests| Quantity::parse(&requests.get("storage")?.0).ok())
+        .unwrap_or(Quantity::ZERO)
 }
 
 #[must_use]
 pub fn capacity(volume: &PersistentVolume) -> Quantity {
     let capacity = volume.spec.as_ref().and_then(|spec| spec.capacity.as_ref());
-    capacity.and_then(|capacity| Quantity::parse(&capacity.get("storage")?.0).ok()).unwrap_or(Quantity::ZERO)
+    capacity
+        .and_then(|capacity| Quantity::parse(&capacity.get("storage")?.0).ok())
+        .unwrap_or(Quantity::ZERO)
 }
 
 /// Empty before the volume has a phase.
@@ -45,10 +52,13 @@ pub fn volume_phase(volume: &PersistentVolume) -> &str {
     volume.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default()
 }
 
-/// Whether the volume has a reference to this claim. A reference without UID fits every claim of that name.
+/// Whether the volume has a reference to this claim. A reference without UID fits every claim of
+/// that name.
 #[must_use]
 pub fn is_bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
-    let Some(reference) = volume.spec.as_ref().and_then(|spec| spec.claim_ref.as_ref()) else { return false };
+    let Some(reference) = volume.spec.as_ref().and_then(|spec| spec.claim_ref.as_ref()) else {
+        return false;
+    };
     let uid = reference.uid.as_deref().unwrap_or_default();
     reference.name.as_deref() == Some(claim.metadata.name())
         && reference.namespace.as_deref() == Some(claim.metadata.namespace())
@@ -56,8 +66,10 @@ pub fn is_bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> 
 }
 
 fn same_mode(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
-    let of_volume = volume.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
-    let of_claim = claim.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
+    let of_volume =
+        volume.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
+    let of_claim =
+        claim.spec.as_ref().and_then(|spec| spec.volume_mode.as_deref()).unwrap_or("Filesystem");
     of_volume == of_claim
 }
 
@@ -66,7 +78,8 @@ fn access_modes(volume: &PersistentVolume) -> &[String] {
 }
 
 fn has_modes(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
-    let asked = claim.spec.as_ref().and_then(|spec| spec.access_modes.as_deref()).unwrap_or_default();
+    let asked =
+        claim.spec.as_ref().and_then(|spec| spec.access_modes.as_deref()).unwrap_or_default();
     asked.iter().all(|mode| access_modes(volume).contains(mode))
 }
 
@@ -75,13 +88,14 @@ fn attributes_class(name: Option<&String>) -> &str {
 }
 
 fn same_attributes(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
-    let of_volume = volume.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_ref());
+    let of_volume =
+        volume.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_ref());
     let of_claim = claim.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_ref());
     attributes_class(of_volume) == attributes_class(of_claim)
 }
 
-/// The best volume for a claim: a pre-bound one, or the smallest with the fewest access modes. With `delayed` only a
-/// pre-bound one, as the scheduler chooses the others.
+/// The best volume for a claim: a pre-bound one, or the smallest with the fewest access modes. With
+/// `delayed` only a pre-bound one, as the scheduler chooses the others.
 pub fn find<'a>(
     claim: &PersistentVolumeClaim,
     volumes: impl Iterator<Item = &'a Arc<PersistentVolume>>,
@@ -109,11 +123,14 @@ fn find_among<'a>(
         return Some(meant);
     }
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
-    let selector = labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));
+    let selector =
+        labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));
     let free = |volume: &&Arc<PersistentVolume>| {
         volume_phase(volume) == "Available"
             && volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none())
-            && selector.as_ref().is_none_or(|selector| selector.matches(volume.metadata.label_map()))
+            && selector
+                .as_ref()
+                .is_none_or(|selector| selector.matches(volume.metadata.label_map()))
             && volume_class(volume) == claim_class(claim)
             && same_attributes(volume, claim)
     };
@@ -143,12 +160,15 @@ pub fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Opt
 }
 
 /// The newest class with the default annotation, then the first by name.
-pub fn default_class<'a>(classes: impl Iterator<Item = &'a Arc<StorageClass>>) -> Option<&'a Arc<StorageClass>> {
-    let says_so =
-        |class: &&Arc<StorageClass>| IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"));
-    classes
-        .filter(says_so)
-        .min_by_key(|class| (std::cmp::Reverse(class.metadata.created_at()), class.metadata.name().to_owned()))
+pub fn default_class<'a>(
+    classes: impl Iterator<Item = &'a Arc<StorageClass>>,
+) -> Option<&'a Arc<StorageClass>> {
+    let says_so = |class: &&Arc<StorageClass>| {
+        IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
+    };
+    classes.filter(says_so).min_by_key(|class| {
+        (std::cmp::Reverse(class.metadata.created_at()), class.metadata.name().to_owned())
+    })
 }
 
 #[cfg(test)]
@@ -157,7 +177,12 @@ mod tests {
     use podlab_model::{Kind, Object};
     use serde_json::json;
 
-    fn volume(name: &str, size: &str, modes: &[&str], claim: Option<&str>) -> Arc<PersistentVolume> {
+    fn volume(
+        name: &str,
+        size: &str,
+        modes: &[&str],
+        claim: Option<&str>,
+    ) -> Arc<PersistentVolume> {
         let reference = claim.map(|name| json!({"name": name, "namespace": "default"}));
         let value = json!({"metadata": {"name": name}, "status": {"phase": "Available"},
             "spec": {"capacity": {"storage": size}, "accessModes": modes, "claimRef": reference}});
@@ -178,7 +203,11 @@ mod tests {
             .clone()
     }
 
-    fn found(claim: &PersistentVolumeClaim, volumes: &[Arc<PersistentVolume>], delayed: bool) -> Option<String> {
+    fn found(
+        claim: &PersistentVolumeClaim,
+        volumes: &[Arc<PersistentVolume>],
+        delayed: bool,
+    ) -> Option<String> {
         find(claim, volumes.iter(), delayed).map(|volume| volume.metadata.name().to_owned())
     }
 
@@ -207,6 +236,9 @@ mod tests {
         ];
         assert_eq!(found(&claim("1Gi", once), &volumes, false).as_deref(), Some("meant"));
         assert_eq!(found(&claim("1Gi", once), &volumes, true).as_deref(), Some("meant"));
-        assert_eq!(mismatch(&volumes[2], &claim("2Gi", once)).as_deref(), Some("requested PV is too small"));
+        assert_eq!(
+            mismatch(&volumes[2], &claim("2Gi", once)).as_deref(),
+            Some("requested PV is too small")
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The volume binder: binds claims to volumes, and releases volumes whose claim is gone.
 //!
-//! Models `pkg/controller/volume/persistentvolume`. **Not modelled:** provisioning by the controller manager itself (gone from
-//! Kubernetes), the recycler, and the removal of a host's directory when a `hostPath` volume under `/tmp` is deleted.
+//! Models `pkg/controller/volume/persistentvolume`. **Not modelled:** provisioning by the
+//! controller manager itself (gone from Kubernetes), the recycler, and the removal of a host's
+//! directory when a `hostPath` volume under `/tmp` is deleted.
 //!
 //! Reading order: [`matching`], [`step`], [`decision`], then this file.
 
@@ -12,7 +13,8 @@ pub mod step;
 use std::collections::{BTreeMap, VecDeque};
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Request, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Request, Verb,
+    Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
@@ -90,24 +92,38 @@ impl Controller for VolumeBinder {
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let (namespace, name) = (&key.namespace, &key.name);
         let decision = match key.kind {
-            Kind::PersistentVolume => {
-                caches.get::<PersistentVolume>("", name).map(|volume| decision::for_volume(volume, caches))
-            }
-            _ => caches.get::<PersistentVolumeClaim>(namespace, name).map(|claim| decision::for_claim(claim, caches)),
+            Kind::PersistentVolume => caches
+                .get::<PersistentVolume>("", name)
+                .map(|volume| decision::for_volume(volume, caches)),
+            _ => caches
+                .get::<PersistentVolumeClaim>(namespace, name)
+                .map(|claim| decision::for_claim(claim, caches)),
         };
         let Some(decision) = decision else { return Plan::none() };
         for (about, kind, reason, text) in decision.events {
             recorder.event(ctx, &about, kind, reason, text);
         }
-        let asked = decision.pair.volume.as_ref().filter(|_| decision.check_claim).and_then(|volume| claim_of(volume));
+        let asked = decision
+            .pair
+            .volume
+            .as_ref()
+            .filter(|_| decision.check_claim)
+            .and_then(|volume| claim_of(volume));
         let (pair, steps) = (decision.pair, decision.steps.into());
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
         match asked {
             Some(claim) => {
-                let request = ctx.request(Verb::Get, claim.kind, &claim.namespace).named(claim.name);
+                let request =
+                    ctx.request(Verb::Get, claim.kind, &claim.namespace).named(claim.name);
                 Plan::none().stage(vec![Call { request, tag: CHECK }])
             }
             None => Plan::none(),
@@ -133,7 +149,9 @@ impl Controller for VolumeBinder {
                 if !matches!(step, Some(Step::DeleteVolume)) {
                     sync.pair.replace(object);
                 }
-                if let Some(Step::VolumePhase(_, Some(event)) | Step::ClaimPhase(_, Some(event))) = step {
+                if let Some(Step::VolumePhase(_, Some(event)) | Step::ClaimPhase(_, Some(event))) =
+                    step
+                {
                     recorder.event(ctx, object, event.0, event.1, event.2);
                 }
                 Verdict::Continue
@@ -143,7 +161,13 @@ impl Controller for VolumeBinder {
         }
     }
 
-    fn next_plan(&mut self, key: &ObjectKey, verdict: Verdict, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key).filter(|_| verdict == Verdict::Continue) else {
             self.syncs.remove(key);
             return Plan::none();
@@ -169,7 +193,11 @@ impl Controller for VolumeBinder {
 impl Sync {
     /// If the claim exists, the volume is not released.
     fn on_claim_checked(&mut self, outcome: &Outcome) -> Verdict {
-        let uid = self.pair.volume.as_ref().and_then(|volume| volume.spec.as_ref()?.claim_ref.as_ref()?.uid.clone());
+        let uid = self
+            .pair
+            .volume
+            .as_ref()
+            .and_then(|volume| volume.spec.as_ref()?.claim_ref.as_ref()?.uid.clone());
         match outcome {
             Ok(response) => {
                 if response.object().is_some_and(|claim| claim.meta().uid == uid) {

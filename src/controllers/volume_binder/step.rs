@@ -10,7 +10,8 @@ use podlab_model::{Kind, Meta, Object, time};
 
 use super::matching::{is_bound_to, volume_phase};
 
-/// The claim or volume was bound by this controller and not by a user. Source: `component-helpers/storage/volume`.
+/// The claim or volume was bound by this controller and not by a user. Source:
+/// `component-helpers/storage/volume`.
 pub const BOUND_BY_CONTROLLER: &str = "pv.kubernetes.io/bound-by-controller";
 /// The claim has been bound once.
 pub const BIND_COMPLETED: &str = "pv.kubernetes.io/bind-completed";
@@ -89,11 +90,17 @@ fn claim_reference(claim: &PersistentVolumeClaim) -> ObjectReference {
     reference(&Object::from(claim.clone()))
 }
 
-fn bind_volume(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Option<PersistentVolume> {
+fn bind_volume(
+    volume: &PersistentVolume,
+    claim: &PersistentVolumeClaim,
+) -> Option<PersistentVolume> {
     let mut bound = volume.clone();
     let by_controller = !is_bound_to(volume, claim);
     let spec = bound.spec.get_or_insert_default();
-    let named = spec.claim_ref.as_ref().is_some_and(|named| named.uid.as_deref() == Some(claim.metadata.uid()));
+    let named = spec
+        .claim_ref
+        .as_ref()
+        .is_some_and(|named| named.uid.as_deref() == Some(claim.metadata.uid()));
     if !named || by_controller {
         spec.claim_ref = Some(claim_reference(claim));
     }
@@ -106,7 +113,12 @@ fn bind_volume(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Opti
 
 fn unbind_volume(volume: &PersistentVolume) -> Option<PersistentVolume> {
     let mut free = volume.clone();
-    let by_controller = free.metadata.annotations.as_mut().and_then(|all| all.remove(BOUND_BY_CONTROLLER)).is_some();
+    let by_controller = free
+        .metadata
+        .annotations
+        .as_mut()
+        .and_then(|all| all.remove(BOUND_BY_CONTROLLER))
+        .is_some();
     let spec = free.spec.get_or_insert_default();
     if by_controller {
         spec.claim_ref = None;
@@ -133,7 +145,10 @@ fn with_phase(
     Some(volume)
 }
 
-fn bind_claim(claim: &PersistentVolumeClaim, volume: &PersistentVolume) -> Option<PersistentVolumeClaim> {
+fn bind_claim(
+    claim: &PersistentVolumeClaim,
+    volume: &PersistentVolume,
+) -> Option<PersistentVolumeClaim> {
     let mut bound = claim.clone();
     let spec = bound.spec.get_or_insert_default();
     if spec.volume_name.as_deref() != Some(volume.metadata.name()) {

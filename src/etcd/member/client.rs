@@ -16,8 +16,15 @@ pub const REQUEST_BYTES_MAX: u64 = 3 * 512 * 1024;
 const APPLY_GAP_MAX: u64 = 5000;
 
 impl<V: Value> Member<V> {
-    /// Proposes a transaction. [`Effect::TxnDone`] follows once it is applied on this member, or after the 7 s timeout.
-    pub fn propose(&mut self, now: SimTime, request: RequestId, txn: Txn<V>, out: &mut Vec<Effect<V>>) {
+    /// Proposes a transaction. [`Effect::TxnDone`] follows once it is applied on this member, or
+    /// after the 7 s timeout.
+    pub fn propose(
+        &mut self,
+        now: SimTime,
+        request: RequestId,
+        txn: Txn<V>,
+        out: &mut Vec<Effect<V>>,
+    ) {
         if let Err(error) = self.admit(now, &txn) {
             out.push(Effect::TxnDone { request, result: Err(error) });
         } else {
@@ -38,7 +45,13 @@ impl<V: Value> Member<V> {
     }
 
     /// Compacts history before `revision` on all members. Completes with [`Effect::AdminDone`].
-    pub fn compact(&mut self, now: SimTime, request: RequestId, revision: Revision, out: &mut Vec<Effect<V>>) {
+    pub fn compact(
+        &mut self,
+        now: SimTime,
+        request: RequestId,
+        revision: Revision,
+        out: &mut Vec<Effect<V>>,
+    ) {
         self.propose_for_client(now, request, Action::Compact(revision), out);
     }
 
@@ -110,7 +123,8 @@ impl<V: Value> Member<V> {
 
     pub(super) fn retry_reads(&mut self, now: SimTime) {
         if self.requests.poll_read_retry(now) {
-            let reads: Vec<_> = self.requests.iter().filter(|(_, kind)| *kind == Kind::Read).collect();
+            let reads: Vec<_> =
+                self.requests.iter().filter(|(_, kind)| *kind == Kind::Read).collect();
             for (number, _) in reads {
                 self.raft.read_index(now, number, &mut self.outputs);
             }

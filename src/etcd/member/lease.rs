@@ -21,18 +21,31 @@ impl<V: Value> Member<V> {
         out: &mut Vec<Effect<V>>,
     ) {
         // `minLeaseTTL`: three halves of the election timeout, in whole seconds.
-        let min_ttl =
-            SimDuration::from_secs((self.raft.settings().election_timeout * 3 / 2).as_micros().div_ceil(1_000_000));
+        let min_ttl = SimDuration::from_secs(
+            (self.raft.settings().election_timeout * 3 / 2).as_micros().div_ceil(1_000_000),
+        );
         self.propose_for_client(now, request, Action::Grant(id, ttl.max(min_ttl)), out);
     }
 
     /// Ends a lease and deletes the keys tied to it.
-    pub fn lease_revoke(&mut self, now: SimTime, request: RequestId, id: LeaseId, out: &mut Vec<Effect<V>>) {
+    pub fn lease_revoke(
+        &mut self,
+        now: SimTime,
+        request: RequestId,
+        id: LeaseId,
+        out: &mut Vec<Effect<V>>,
+    ) {
         self.propose_for_client(now, request, Action::Revoke(id), out);
     }
 
     /// Resets a lease to its full TTL. Followers forward the request to the leader.
-    pub fn lease_keep_alive(&mut self, now: SimTime, request: RequestId, id: LeaseId, out: &mut Vec<Effect<V>>) {
+    pub fn lease_keep_alive(
+        &mut self,
+        now: SimTime,
+        request: RequestId,
+        id: LeaseId,
+        out: &mut Vec<Effect<V>>,
+    ) {
         if self.reject_if_stopped(request, out) {
             return;
         }
@@ -50,7 +63,13 @@ impl<V: Value> Member<V> {
         }
     }
 
-    fn forward_renewal(&mut self, now: SimTime, number: u64, lease: LeaseId, out: &mut Vec<Effect<V>>) {
+    fn forward_renewal(
+        &mut self,
+        now: SimTime,
+        number: u64,
+        lease: LeaseId,
+        out: &mut Vec<Effect<V>>,
+    ) {
         match self.raft.leader() {
             Some(leader) if leader == self.id() => {
                 let result = self.renew(now, lease);
@@ -61,14 +80,26 @@ impl<V: Value> Member<V> {
         }
     }
 
-    pub(super) fn on_renew(&mut self, now: SimTime, to: MemberId, number: u64, id: LeaseId, out: &mut Vec<Effect<V>>) {
+    pub(super) fn on_renew(
+        &mut self,
+        now: SimTime,
+        to: MemberId,
+        number: u64,
+        id: LeaseId,
+        out: &mut Vec<Effect<V>>,
+    ) {
         if self.raft.role() == Role::Leader {
             let result = self.renew(now, id);
             out.push(Effect::Send { to, message: Message::Renewed { number, result } });
         }
     }
 
-    pub(super) fn on_renewed(&mut self, number: u64, result: Result<SimDuration, EtcdError>, out: &mut Vec<Effect<V>>) {
+    pub(super) fn on_renewed(
+        &mut self,
+        number: u64,
+        result: Result<SimDuration, EtcdError>,
+        out: &mut Vec<Effect<V>>,
+    ) {
         let Some(pending) = self.requests.take(number) else { return };
         if let Kind::Renew(id) = pending.kind {
             let result = result.map(|ttl| AdminResponse::Lease(id, ttl));

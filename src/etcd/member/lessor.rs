@@ -1,4 +1,5 @@
-//! Lease expiry times. Only the leader tracks them; a new leader resets every lease to its full TTL.
+//! Lease expiry times. Only the leader tracks them; a new leader resets every lease to its full
+//! TTL.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,7 +38,8 @@ impl Lessor {
         self.by_expiry.first().map(|(expiry, _)| *expiry)
     }
 
-    /// The next lease that has expired by `now`. It is returned again after `REVOKE_RETRY` unless it is removed.
+    /// The next lease that has expired by `now`. It is returned again after `REVOKE_RETRY` unless
+    /// it is removed.
     pub(super) fn next_expired(&mut self, now: SimTime) -> Option<LeaseId> {
         let (_, id) = *self.by_expiry.first().filter(|(expiry, _)| *expiry <= now)?;
         self.set(id, now + REVOKE_RETRY);

@@ -1,6 +1,7 @@
 //! An etcd member: a Raft node, the store that it applies to, and pending client requests.
 //!
-//! Reading order: [`client`], `request`, `raft_output`, `timeout`, `lease`, [`membership`], [`message`], [`status`].
+//! Reading order: [`client`], `request`, `raft_output`, `timeout`, `lease`, [`membership`],
+//! [`message`], [`status`].
 
 use super::effect::Effect;
 use super::error::EtcdError;
@@ -46,16 +47,23 @@ pub struct Member<V: Value> {
 }
 
 impl<V: Value> Member<V> {
-    /// A member of a new group. Every member is made with the same `members` and the same `store`: an empty one, or a
-    /// snapshot ([`Store::restored`]). It does nothing before [`Member::start`].
+    /// A member of a new group. Every member is made with the same `members` and the same `store`:
+    /// an empty one, or a snapshot ([`Store::restored`]). It does nothing before [`Member::start`].
     #[must_use]
-    pub fn bootstrap(id: MemberId, members: &[MemberId], store: Store<V>, settings: Settings, seed: Seed) -> Self {
+    pub fn bootstrap(
+        id: MemberId,
+        members: &[MemberId],
+        store: Store<V>,
+        settings: Settings,
+        seed: Seed,
+    ) -> Self {
         let configuration = Configuration::from_voters(members.iter().copied());
         let random = seed.stream(&format!("etcd {id}"));
         let is_restored = store.revision() > Store::<V>::new().revision();
         let mut raft = Raft::bootstrap(id, configuration, store, settings, random);
         if is_restored {
-            // The restored keys are in no log entry, so a member that joins later has to get a snapshot.
+            // The restored keys are in no log entry, so a member that joins later has to get a
+            // snapshot.
             raft.compact_log();
         }
         Self::from_raft(raft)
@@ -84,10 +92,12 @@ impl<V: Value> Member<V> {
         }
     }
 
-    /// Starts the member, for the first time or again after [`Member::crash`]. A group of one leads at once.
+    /// Starts the member, for the first time or again after [`Member::crash`]. A group of one leads
+    /// at once.
     pub fn start(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
         self.raft.start(now, &mut self.outputs);
-        self.cancel_watches_at = Some(now + self.raft.settings().election_timeout * raft_output::NO_LEADER_MAX);
+        self.cancel_watches_at =
+            Some(now + self.raft.settings().election_timeout * raft_output::NO_LEADER_MAX);
         self.process_outputs(now, out);
     }
 
@@ -110,13 +120,15 @@ impl<V: Value> Member<V> {
         self.crash();
     }
 
-    /// Makes a stopped survivor of a lost quorum the only member (`--force-new-cluster`). Start it afterwards.
+    /// Makes a stopped survivor of a lost quorum the only member (`--force-new-cluster`). Start it
+    /// afterwards.
     pub fn force_new_cluster(&mut self) {
         self.crash();
         self.raft.force_new_cluster();
     }
 
-    /// Gives the free pages of this member's database back to its file system; returns how many bytes.
+    /// Gives the free pages of this member's database back to its file system; returns how many
+    /// bytes.
     pub fn defragment(&mut self) -> u64 {
         self.raft.machine_mut().defragment()
     }
@@ -127,12 +139,19 @@ impl<V: Value> Member<V> {
         self.raft.machine_mut().set_quota(bytes);
     }
 
-    /// Sets the fsync latency. A slow disk delays acknowledgements, commits and, on the leader, heartbeats.
+    /// Sets the fsync latency. A slow disk delays acknowledgements, commits and, on the leader,
+    /// heartbeats.
     pub fn set_fsync(&mut self, fsync: SimDuration) {
         self.raft.set_fsync(fsync);
     }
 
-    pub fn receive(&mut self, now: SimTime, from: MemberId, message: Message<V>, out: &mut Vec<Effect<V>>) {
+    pub fn receive(
+        &mut self,
+        now: SimTime,
+        from: MemberId,
+        message: Message<V>,
+        out: &mut Vec<Effect<V>>,
+    ) {
         if !self.raft.is_running() {
             return;
         }
@@ -145,8 +164,8 @@ impl<V: Value> Member<V> {
         self.process_outputs(now, out);
     }
 
-    /// Reports that the connection to a peer was reset. Without this call the loss is noticed after 5 s. It only affects which
-    /// timeout error clients get.
+    /// Reports that the connection to a peer was reset. Without this call the loss is noticed after
+    /// 5 s. It only affects which timeout error clients get.
     pub fn disconnected(&mut self, from: MemberId) {
         self.peers.remove(from);
     }
@@ -173,7 +192,8 @@ impl<V: Value> Member<V> {
         if !self.raft.is_running() {
             return None;
         }
-        let requests = self.requests.next_due(request_timeout(self.raft.settings().election_timeout));
+        let requests =
+            self.requests.next_due(request_timeout(self.raft.settings().election_timeout));
         let due = [self.raft.next_wake(), requests, self.lessor.next_due(), self.cancel_watches_at];
         due.into_iter().flatten().min()
     }
@@ -193,14 +213,15 @@ impl<V: Value> Member<V> {
         self.raft.role() == Role::Leader
     }
 
-    /// While this is `None`, watches that require a leader are rejected with [`EtcdError::NoLeader`].
+    /// While this is `None`, watches that require a leader are rejected with
+    /// [`EtcdError::NoLeader`].
     #[must_use]
     pub fn leader(&self) -> Option<MemberId> {
         self.raft.leader()
     }
 
-    /// The applied state. Reading it without [`Member::read_index`] is a serializable read and may be stale. A clone is a
-    /// snapshot.
+    /// The applied state. Reading it without [`Member::read_index`] is a serializable read and may
+    /// be stale. A clone is a snapshot.
     #[must_use]
     pub fn store(&self) -> &Store<V> {
         self.raft.machine()

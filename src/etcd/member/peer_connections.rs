@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use crate::member_id::MemberId;
 use podlab_engine::{SimDuration, SimTime};
 
-/// A connection that is silent for longer counts as broken. Source: `server/etcdserver/api/rafthttp`, `ConnReadTimeout`.
+/// A connection that is silent for longer counts as broken. Source:
+/// `server/etcdserver/api/rafthttp`, `ConnReadTimeout`.
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
 #[derive(Clone, Debug, Default)]
@@ -32,9 +33,9 @@ impl PeerConnections {
 
     /// Whether `peer` has been connected continuously since before `start`.
     pub(super) fn is_connected_since(&self, now: SimTime, start: SimTime, peer: MemberId) -> bool {
-        self.0
-            .get(&peer)
-            .is_some_and(|connection| connection.since < start && now.since(connection.last_message) <= READ_TIMEOUT)
+        self.0.get(&peer).is_some_and(|connection| {
+            connection.since < start && now.since(connection.last_message) <= READ_TIMEOUT
+        })
     }
 
     pub(super) fn clear(&mut self) {

@@ -20,7 +20,9 @@ impl<V: Value> Member<V> {
             let mut outputs = std::mem::take(&mut self.outputs);
             for output in outputs.drain(..) {
                 match output {
-                    Output::Send(to, message) => out.push(Effect::Send { to, message: Message::Raft(message) }),
+                    Output::Send(to, message) => {
+                        out.push(Effect::Send { to, message: Message::Raft(message) })
+                    }
                     Output::Applied(outcome) => self.on_applied(now, outcome, out),
                     Output::Readable(numbers) => self.on_readable(&numbers, out),
                     Output::Configured(proposal) => self.on_configured(proposal, out),
@@ -45,7 +47,9 @@ impl<V: Value> Member<V> {
             out.push(Effect::Applied { revision: event.revision, events: events.into() });
         }
         match &result {
-            Ok(ApplyResponse::Granted(id, ttl)) if self.is_leader() => self.lessor.set(*id, now + *ttl),
+            Ok(ApplyResponse::Granted(id, ttl)) if self.is_leader() => {
+                self.lessor.set(*id, now + *ttl)
+            }
             Ok(ApplyResponse::Revoked(id)) => self.lessor.remove(*id),
             Ok(ApplyResponse::Txn(_, Puts::Some)) if !self.store().backend().fits_quota(0) => {
                 self.raise_no_space(now);
@@ -59,7 +63,9 @@ impl<V: Value> Member<V> {
         let Some(pending) = self.requests.take(proposal.number) else { return };
         let request = pending.request;
         let admin_response = match result {
-            Ok(ApplyResponse::Txn(response, _)) => return out.push(Effect::TxnDone { request, result: Ok(response) }),
+            Ok(ApplyResponse::Txn(response, _)) => {
+                return out.push(Effect::TxnDone { request, result: Ok(response) });
+            }
             Err(error) if pending.kind == Kind::Txn => {
                 return out.push(Effect::TxnDone { request, result: Err(error) });
             }
@@ -106,7 +112,8 @@ impl<V: Value> Member<V> {
         }
         self.leader = leader;
         if leader.is_none() {
-            self.cancel_watches_at = Some(now + self.raft.settings().election_timeout * NO_LEADER_MAX);
+            self.cancel_watches_at =
+                Some(now + self.raft.settings().election_timeout * NO_LEADER_MAX);
             return;
         }
         (self.leader_elected, self.cancel_watches_at) = (now, None);

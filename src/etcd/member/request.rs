@@ -5,9 +5,11 @@ use crate::error::EtcdError;
 use crate::store::{LeaseId, Value};
 use podlab_engine::{SequenceMap, SimDuration, SimTime};
 
-/// The part of the request timeout that is added to two election timeouts. Source: `server/config/config.go`, `ReqTimeout`.
+/// The part of the request timeout that is added to two election timeouts. Source:
+/// `server/config/config.go`, `ReqTimeout`.
 const DISK_AND_NETWORK: SimDuration = SimDuration::from_secs(5);
-/// Retry interval of ReadIndex requests. Source: `server/etcdserver/v3_server.go`, `readIndexRetryTime`.
+/// Retry interval of ReadIndex requests. Source: `server/etcdserver/v3_server.go`,
+/// `readIndexRetryTime`.
 pub(super) const READ_RETRY: SimDuration = SimDuration::from_millis(500);
 
 /// The request timeout: 7 s with etcd's election timeout of 1 s.
@@ -71,7 +73,11 @@ impl Requests {
     }
 
     /// Takes out a request that began `timeout` ago or earlier.
-    pub(super) fn take_expired(&mut self, now: SimTime, timeout: SimDuration) -> Option<(u64, Pending)> {
+    pub(super) fn take_expired(
+        &mut self,
+        now: SimTime,
+        timeout: SimDuration,
+    ) -> Option<(u64, Pending)> {
         let (number, pending) = self.pending.first()?;
         if pending.started + timeout > now {
             return None;

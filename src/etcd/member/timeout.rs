@@ -1,4 +1,5 @@
-//! Chooses among etcd's three timeout errors. Models `parseProposeCtxErr` of `server/etcdserver/errors.go`.
+//! Chooses among etcd's three timeout errors. Models `parseProposeCtxErr` of
+//! `server/etcdserver/errors.go`.
 
 use super::Member;
 use crate::error::EtcdError;
@@ -8,7 +9,8 @@ use podlab_engine::SimTime;
 impl<V: Value> Member<V> {
     /// The error for a timed-out request that was made at `start`.
     pub(super) fn timeout_error(&self, now: SimTime, start: SimTime) -> EtcdError {
-        let lost_after = self.leader_elected.saturating_sub(self.raft.settings().election_timeout * 2);
+        let lost_after =
+            self.leader_elected.saturating_sub(self.raft.settings().election_timeout * 2);
         if start > lost_after && start < self.leader_elected {
             return EtcdError::TimeoutLeaderFailure;
         }

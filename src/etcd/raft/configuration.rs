@@ -13,7 +13,8 @@ pub struct Configuration {
     pub learners: BTreeSet<MemberId>,
 }
 
-/// One step from one configuration to the next. Any two configurations that are one step apart have overlapping quorums.
+/// One step from one configuration to the next. Any two configurations that are one step apart have
+/// overlapping quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     AddVoter(MemberId),

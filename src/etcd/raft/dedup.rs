@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-/// Limit on the numbers tracked above a gap. Beyond it the gap counts as seen: losing a proposal is safer than applying it
-/// twice.
+/// Limit on the numbers tracked above a gap. Beyond it the gap counts as seen: losing a proposal is
+/// safer than applying it twice.
 const GAP_MAX: usize = 1024;
 
 /// The sequence numbers seen from one member: all below `below`, and those in `above`.

@@ -1,6 +1,7 @@
-//! The simulated disk of the write-ahead log. Nothing is acknowledged before it is persisted. One write runs at a time; later
-//! entries are batched into the next. As in etcd, a slow disk blocks the whole member, including a leader's heartbeats
-//! (`server/etcdserver/raft.go`, the loop around `Ready`).
+//! The simulated disk of the write-ahead log. Nothing is acknowledged before it is persisted. One
+//! write runs at a time; later entries are batched into the next. As in etcd, a slow disk blocks
+//! the whole member, including a leader's heartbeats (`server/etcdserver/raft.go`, the loop around
+//! `Ready`).
 
 use super::entry::{Index, Term};
 use crate::member_id::MemberId;
@@ -49,7 +50,8 @@ impl Disk {
     }
 
     pub(super) fn start_write(&mut self, now: SimTime, last_index: Index, hard_state: HardState) {
-        self.write = Some(Write { started: now, done_at: now + self.fsync, last_index, hard_state });
+        self.write =
+            Some(Write { started: now, done_at: now + self.fsync, last_index, hard_state });
     }
 
     /// Ends the write if it is due by `now`; returns how long it took.
@@ -68,7 +70,8 @@ impl Disk {
         }
     }
 
-    /// Records a snapshot that ends at `index` as persisted. This takes no time: a snapshot is saved while it is received.
+    /// Records a snapshot that ends at `index` as persisted. This takes no time: a snapshot is
+    /// saved while it is received.
     pub(super) fn reset_to(&mut self, index: Index, hard_state: HardState) {
         (self.stable_index, self.stable, self.write) = (index, hard_state, None);
     }

@@ -10,10 +10,17 @@ use podlab_engine::{SimDuration, SimTime};
 
 impl<M: StateMachine> Raft<M> {
     /// Compares the term of a message with our own; false when the message is to be ignored.
-    pub(super) fn accepts_term(&mut self, now: SimTime, from: MemberId, message: &MessageOf<M>) -> bool {
+    pub(super) fn accepts_term(
+        &mut self,
+        now: SimTime,
+        from: MemberId,
+        message: &MessageOf<M>,
+    ) -> bool {
         if message.term > self.term {
             match &message.body {
-                Body::Vote { reason: CampaignReason::Timeout, .. } if self.has_live_leader(now) => return false,
+                Body::Vote { reason: CampaignReason::Timeout, .. } if self.has_live_leader(now) => {
+                    return false;
+                }
                 Body::Vote { vote_kind: VoteKind::PreVote, .. }
                 | Body::VoteReply { vote_kind: VoteKind::PreVote, granted: true } => {}
                 Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
@@ -23,9 +30,14 @@ impl<M: StateMachine> Raft<M> {
             }
         } else if message.term < self.term {
             match &message.body {
-                Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => self.send(from, Body::StaleTerm),
+                Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
+                    self.send(from, Body::StaleTerm)
+                }
                 Body::Vote { vote_kind: VoteKind::PreVote, .. } => {
-                    self.send(from, Body::VoteReply { vote_kind: VoteKind::PreVote, granted: false });
+                    self.send(
+                        from,
+                        Body::VoteReply { vote_kind: VoteKind::PreVote, granted: false },
+                    );
                 }
                 _ => {}
             }
@@ -37,7 +49,8 @@ impl<M: StateMachine> Raft<M> {
     /// Whether this member leads or has heard from a leader within the election timeout.
     fn has_live_leader(&self, now: SimTime) -> bool {
         self.role == Role::Leader
-            || (self.leader.is_some() && now < self.last_leader_contact + self.settings.election_timeout)
+            || (self.leader.is_some()
+                && now < self.last_leader_contact + self.settings.election_timeout)
     }
 
     pub(super) fn on_vote(
@@ -49,7 +62,9 @@ impl<M: StateMachine> Raft<M> {
     ) {
         let can_vote = match vote_kind {
             VoteKind::PreVote => term > self.term,
-            VoteKind::Vote => self.vote == Some(from) || (self.vote.is_none() && self.leader.is_none()),
+            VoteKind::Vote => {
+                self.vote == Some(from) || (self.vote.is_none() && self.leader.is_none())
+            }
         };
         let granted = can_vote && self.log.is_no_newer_than(last_term, last_index);
         if granted && vote_kind == VoteKind::Vote {
@@ -57,7 +72,8 @@ impl<M: StateMachine> Raft<M> {
             self.reset_election_timer(now);
         }
         let term = if granted { term } else { self.term };
-        self.outbox.push((from, MessageOf::<M> { term, body: Body::VoteReply { vote_kind, granted } }));
+        self.outbox
+            .push((from, MessageOf::<M> { term, body: Body::VoteReply { vote_kind, granted } }));
     }
 
     pub(super) fn on_vote_reply(
@@ -68,7 +84,9 @@ impl<M: StateMachine> Raft<M> {
         granted: bool,
     ) {
         let is_expected = match self.role {
-            Role::PreCandidate => vote_kind == VoteKind::PreVote && (!granted || term == self.term.next()),
+            Role::PreCandidate => {
+                vote_kind == VoteKind::PreVote && (!granted || term == self.term.next())
+            }
             Role::Candidate => vote_kind == VoteKind::Vote,
             _ => false,
         };
@@ -89,11 +107,15 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    /// Whether this member may campaign: it is a voter and has applied every committed membership change.
+    /// Whether this member may campaign: it is a voter and has applied every committed membership
+    /// change.
     pub(super) fn is_promotable(&self) -> bool {
-        let unapplied = self.log.iter_from(self.applied + 1).take_while(|entry| entry.index <= self.commit);
+        let unapplied =
+            self.log.iter_from(self.applied + 1).take_while(|entry| entry.index <= self.commit);
         self.configuration.is_voter(self.id)
-            && !unapplied.into_iter().any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
+            && !unapplied
+                .into_iter()
+                .any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
     }
 
     /// Starts the PreVote phase.

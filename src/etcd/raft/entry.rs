@@ -35,7 +35,8 @@ pub struct Entry<C> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Payload<C> {
-    /// The no-op entry of a new leader, which can commit older entries only by committing one of its own term.
+    /// The no-op entry of a new leader, which can commit older entries only by committing one of
+    /// its own term.
     Empty,
     /// A command for the state machine.
     Command(C),

@@ -42,13 +42,14 @@ impl<C> Log<C> {
         self.entries.get(index).map(|entry| entry.term)
     }
 
-    /// Whether a candidate whose log ends like this may be voted for: its last term is later, or the same and its log
-    /// is not shorter.
+    /// Whether a candidate whose log ends like this may be voted for: its last term is later, or
+    /// the same and its log is not shorter.
     pub(super) fn is_no_newer_than(&self, last_term: Term, last_index: Index) -> bool {
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
-    /// The greatest index, not above `index`, whose term is not above `term`: where two logs may agree again.
+    /// The greatest index, not above `index`, whose term is not above `term`: where two logs may
+    /// agree again.
     pub(super) fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut index = index.min(self.last_index());
         while let Some(found) = self.term_at(index) {
@@ -87,7 +88,10 @@ impl<C> Log<C> {
         self.entries.iter_from(index).cloned().collect()
     }
 
-    pub(super) fn iter_from(&self, index: Index) -> impl DoubleEndedIterator<Item = &Arc<Entry<C>>> {
+    pub(super) fn iter_from(
+        &self,
+        index: Index,
+    ) -> impl DoubleEndedIterator<Item = &Arc<Entry<C>>> {
         self.entries.iter_from(index)
     }
 }

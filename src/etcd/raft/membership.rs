@@ -10,7 +10,8 @@ use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
 impl<M: StateMachine> Raft<M> {
-    /// Appends a membership change. As in etcd, it is silently dropped while an earlier one may be unapplied.
+    /// Appends a membership change. As in etcd, it is silently dropped while an earlier one may be
+    /// unapplied.
     pub(super) fn append_change(&mut self, origin: MemberId, number: u64, change: Change) {
         let Some(leadership) = &mut self.leadership else { return };
         if leadership.configuration_pending > self.applied {
@@ -26,7 +27,12 @@ impl<M: StateMachine> Raft<M> {
             self.log.append(self.term, Payload::Configuration { configuration, proposal });
     }
 
-    pub(super) fn apply_configuration(&mut self, now: SimTime, configuration: Configuration, out: &mut Vec<Output<M>>) {
+    pub(super) fn apply_configuration(
+        &mut self,
+        now: SimTime,
+        configuration: Configuration,
+        out: &mut Vec<Output<M>>,
+    ) {
         let was_member = self.configuration.contains(self.id);
         self.configuration = configuration;
         if let Some(leadership) = &mut self.leadership {
@@ -38,7 +44,10 @@ impl<M: StateMachine> Raft<M> {
             }
             for id in self.configuration.members().filter(|id| *id != self.id) {
                 // A new member counts as active until the next quorum check.
-                leadership.progress.entry(id).or_insert_with(|| Progress { active: true, ..Progress::probing(next) });
+                leadership
+                    .progress
+                    .entry(id)
+                    .or_insert_with(|| Progress { active: true, ..Progress::probing(next) });
             }
         }
         if was_member && !self.configuration.contains(self.id) {
@@ -49,7 +58,8 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    /// Transfers leadership to `to`, as etcd does on graceful shutdown. New proposals are queued meanwhile.
+    /// Transfers leadership to `to`, as etcd does on graceful shutdown. New proposals are queued
+    /// meanwhile.
     pub fn transfer_leadership(&mut self, now: SimTime, to: MemberId, out: &mut Vec<Output<M>>) {
         if let Some(leadership) = &mut self.leadership
             && self.configuration.is_voter(to)
@@ -61,13 +71,14 @@ impl<M: StateMachine> Raft<M> {
         self.process_ready(now, out);
     }
 
-    /// Makes a stopped survivor the only member (`--force-new-cluster`): what was not committed is lost, and the other
-    /// members must never come back.
+    /// Makes a stopped survivor the only member (`--force-new-cluster`): what was not committed is
+    /// lost, and the other members must never come back.
     pub fn force_new_cluster(&mut self) {
         self.crash();
         self.log.truncate(self.commit + 1);
         let configuration = Configuration::from_voters([self.id]);
-        let payload = Payload::Configuration { configuration: configuration.clone(), proposal: None };
+        let payload =
+            Payload::Configuration { configuration: configuration.clone(), proposal: None };
         self.commit = self.log.append(self.term, payload);
         self.disk.reset_to(self.commit, self.hard_state());
     }
@@ -76,7 +87,8 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn maybe_send_timeout_now(&mut self, id: MemberId) {
         let last_index = self.log.last_index();
         let Some(leadership) = &self.leadership else { return };
-        let caught_up = leadership.progress.get(&id).is_some_and(|progress| progress.matched == last_index);
+        let caught_up =
+            leadership.progress.get(&id).is_some_and(|progress| progress.matched == last_index);
         if leadership.transferee == Some(id) && caught_up {
             self.send(id, Body::TimeoutNow);
         }

@@ -1,15 +1,17 @@
 //! The Raft consensus algorithm.
 //!
-//! Inputs are proposals, reads, messages, time and crashes. Outputs are [`node::Output`]s. A node has no clock or thread.
+//! Inputs are proposals, reads, messages, time and crashes. Outputs are [`node::Output`]s. A node
+//! has no clock or thread.
 //!
-//! **Invariants** (from the Raft paper; the tests check them after every step): Election Safety, Leader Append-Only, Log
-//! Matching, Leader Completeness and State Machine Safety.
+//! **Invariants** (from the Raft paper; the tests check them after every step): Election Safety,
+//! Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety.
 //!
-//! As in etcd: PreVote, check-quorum, ReadIndex, learners, and single membership changes that take effect when applied. **Not
-//! modelled**: joint consensus, lease-based reads, limits on in-flight messages.
+//! As in etcd: PreVote, check-quorum, ReadIndex, learners, and single membership changes that take
+//! effect when applied. **Not modelled**: joint consensus, lease-based reads, limits on in-flight
+//! messages.
 //!
-//! Reading order: [`entry`], [`configuration`], [`message`], [`node`], `ready`, `election`, `replication`, `read`,
-//! `membership`, `disk`, [`status`].
+//! Reading order: [`entry`], [`configuration`], [`message`], [`node`], `ready`, `election`,
+//! `replication`, `read`, `membership`, `disk`, [`status`].
 
 pub mod configuration;
 mod dedup;

@@ -80,7 +80,8 @@ pub struct Raft<M: StateMachine> {
 }
 
 impl<M: StateMachine> Raft<M> {
-    /// A member of a new group. All members of it are made with the same `configuration` and `machine`.
+    /// A member of a new group. All members of it are made with the same `configuration` and
+    /// `machine`.
     pub fn bootstrap(
         id: MemberId,
         configuration: Configuration,
@@ -89,7 +90,8 @@ impl<M: StateMachine> Raft<M> {
         random: Stream,
     ) -> Self {
         let mut raft = Self::joining(id, machine, settings, random);
-        let payload = Payload::Configuration { configuration: configuration.clone(), proposal: None };
+        let payload =
+            Payload::Configuration { configuration: configuration.clone(), proposal: None };
         raft.term = Term(1);
         raft.commit = raft.log.append(raft.term, payload);
         (raft.applied, raft.configuration) = (raft.commit, configuration);
@@ -127,14 +129,16 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    /// Starts the member. A group of one elects itself at once; others wait a little for a leader to be heard.
+    /// Starts the member. A group of one elects itself at once; others wait a little for a leader
+    /// to be heard.
     pub fn start(&mut self, now: SimTime, out: &mut Vec<Output<M>>) {
         if self.running {
             return;
         }
         self.running = true;
         self.last_leader_contact = now;
-        // The first election timeout is fast-forwarded by all but one heartbeat interval (`InitialElectionTickAdvance`).
+        // The first election timeout is fast-forwarded by all but one heartbeat interval
+        // (`InitialElectionTickAdvance`).
         let advanced = self.settings.election_timeout.saturating_sub(self.settings.heartbeat);
         self.election_due = now + self.random_timeout().saturating_sub(advanced);
         self.process_ready(now, out);
@@ -161,7 +165,13 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Appends a proposal or forwards it to the leader. It is queued while there is no leader.
-    pub fn propose(&mut self, now: SimTime, number: u64, proposed: Proposal<M::Command>, out: &mut Vec<Output<M>>) {
+    pub fn propose(
+        &mut self,
+        now: SimTime,
+        number: u64,
+        proposed: Proposal<M::Command>,
+        out: &mut Vec<Output<M>>,
+    ) {
         self.proposals.push_back((number, proposed));
         self.process_ready(now, out);
     }
@@ -171,13 +181,20 @@ impl<M: StateMachine> Raft<M> {
         self.proposals.retain(|(other, _)| *other != number);
     }
 
-    /// Starts a linearizable read. It is dropped without a leader or on message loss, so the caller must retry.
+    /// Starts a linearizable read. It is dropped without a leader or on message loss, so the caller
+    /// must retry.
     pub fn read_index(&mut self, now: SimTime, number: u64, out: &mut Vec<Output<M>>) {
         self.reads.enqueue(number);
         self.process_ready(now, out);
     }
 
-    pub fn receive(&mut self, now: SimTime, from: MemberId, message: MessageOf<M>, out: &mut Vec<Output<M>>) {
+    pub fn receive(
+        &mut self,
+        now: SimTime,
+        from: MemberId,
+        message: MessageOf<M>,
+        out: &mut Vec<Output<M>>,
+    ) {
         if !self.running {
             return;
         }

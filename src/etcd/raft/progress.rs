@@ -42,7 +42,15 @@ pub struct Progress {
 impl Progress {
     pub(super) fn probing(next: Index) -> Self {
         let state = ProgressState::Probe { paused: false };
-        Self { matched: 0, next, state, active: false, read_round: 0, commit_sent: 0, force_send: false }
+        Self {
+            matched: 0,
+            next,
+            state,
+            active: false,
+            read_round: 0,
+            commit_sent: 0,
+            force_send: false,
+        }
     }
 
     /// The member has everything up to `index`.
@@ -51,7 +59,9 @@ impl Progress {
         self.next = self.next.max(self.matched + 1);
         match self.state {
             ProgressState::Probe { .. } => self.become_replicate(),
-            ProgressState::Snapshot { index, .. } if self.matched >= index => self.become_replicate(),
+            ProgressState::Snapshot { index, .. } if self.matched >= index => {
+                self.become_replicate()
+            }
             _ => {}
         }
     }
@@ -91,7 +101,9 @@ impl Progress {
     pub(super) fn should_send(&self, last_index: Index, commit: Index) -> bool {
         match self.state {
             ProgressState::Probe { paused } => !paused,
-            ProgressState::Replicate => self.force_send || self.next <= last_index || self.commit_sent < commit,
+            ProgressState::Replicate => {
+                self.force_send || self.next <= last_index || self.commit_sent < commit
+            }
             ProgressState::Snapshot { .. } => false,
         }
     }

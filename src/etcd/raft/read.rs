@@ -1,5 +1,5 @@
-//! Linearizable reads without the log (ReadIndex): the leader notes how far it has committed, makes sure that it still
-//! leads, and the member that was asked waits until it has applied that far.
+//! Linearizable reads without the log (ReadIndex): the leader notes how far it has committed, makes
+//! sure that it still leads, and the member that was asked waits until it has applied that far.
 
 use std::collections::VecDeque;
 
@@ -15,7 +15,8 @@ use crate::member_id::MemberId;
 pub(super) struct Reads {
     /// Requested on this member and not yet forwarded.
     queued: Vec<u64>,
-    /// Received by a leader that has not yet committed an entry of its term, so its commit index may be stale.
+    /// Received by a leader that has not yet committed an entry of its term, so its commit index
+    /// may be stale.
     postponed: Vec<(MemberId, Vec<u64>)>,
     /// Waiting for a quorum to confirm this member's leadership.
     unconfirmed: VecDeque<Unconfirmed>,
@@ -45,7 +46,10 @@ impl Reads {
         if self.unapplied.is_empty() {
             return Vec::new();
         }
-        self.unapplied.extract_if(.., |(index, _)| *index <= applied).flat_map(|(_, numbers)| numbers).collect()
+        self.unapplied
+            .extract_if(.., |(index, _)| *index <= applied)
+            .flat_map(|(_, numbers)| numbers)
+            .collect()
     }
 
     pub(super) fn lose_leadership(&mut self) {
@@ -102,13 +106,20 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn confirm_reads(&mut self) {
         let Some(leadership) = &self.leadership else { return };
         let (own_id, latest) = (self.id, leadership.read_round);
-        let confirmed = |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
-        let quorum_round = self.configuration.quorum_index(|id| if id == own_id { latest } else { confirmed(id) });
-        while let Some(read) = self.reads.unconfirmed.pop_front_if(|read| read.round <= quorum_round) {
+        let confirmed =
+            |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
+        let quorum_round =
+            self.configuration.quorum_index(|id| if id == own_id { latest } else { confirmed(id) });
+        while let Some(read) =
+            self.reads.unconfirmed.pop_front_if(|read| read.round <= quorum_round)
+        {
             if read.origin == own_id {
                 self.reads.wait_for(read.index, read.numbers);
             } else {
-                self.send(read.origin, Body::ReadIndexReply { numbers: read.numbers, index: read.index });
+                self.send(
+                    read.origin,
+                    Body::ReadIndexReply { numbers: read.numbers, index: read.index },
+                );
             }
         }
     }

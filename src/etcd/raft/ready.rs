@@ -1,5 +1,5 @@
-//! The Ready loop: step messages, persist, send, and apply committed entries. Models the loop around `Ready` of
-//! `server/etcdserver/raft.go`.
+//! The Ready loop: step messages, persist, send, and apply committed entries. Models the loop
+//! around `Ready` of `server/etcdserver/raft.go`.
 
 use super::entry::Payload;
 use super::message::Body;
@@ -9,14 +9,22 @@ use crate::member_id::MemberId;
 use podlab_engine::{SimDuration, SimTime};
 
 impl<M: StateMachine> Raft<M> {
-    pub(super) fn step(&mut self, now: SimTime, from: MemberId, message: MessageOf<M>, out: &mut Vec<Output<M>>) {
+    pub(super) fn step(
+        &mut self,
+        now: SimTime,
+        from: MemberId,
+        message: MessageOf<M>,
+        out: &mut Vec<Output<M>>,
+    ) {
         let term = message.term;
         self.mark_active(from);
         match message.body {
             Body::Vote { vote_kind: poll, last_index, last_term, .. } => {
                 self.on_vote(now, from, (term, poll), (last_term, last_index));
             }
-            Body::VoteReply { vote_kind: poll, granted } => self.on_vote_reply(now, from, (term, poll), granted),
+            Body::VoteReply { vote_kind: poll, granted } => {
+                self.on_vote_reply(now, from, (term, poll), granted)
+            }
             Body::Append { previous_index, previous_term, entries, commit } => {
                 self.follow(now, from);
                 self.on_append(from, (previous_index, previous_term), entries, commit);
@@ -108,7 +116,11 @@ impl<M: StateMachine> Raft<M> {
                 }
             }
         }
-        if self.applied + 1 >= self.log.first_index() + self.settings.snapshot_count + self.settings.catch_up_entries {
+        if self.applied + 1
+            >= self.log.first_index()
+                + self.settings.snapshot_count
+                + self.settings.catch_up_entries
+        {
             self.log.compact(self.applied - self.settings.catch_up_entries);
         }
         let readable = self.reads.take_ready(self.applied);

@@ -35,7 +35,11 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Handles forwarded proposals. A member that is not the leader drops them.
-    pub(super) fn on_propose(&mut self, from: MemberId, proposals: Vec<(u64, Proposal<M::Command>)>) {
+    pub(super) fn on_propose(
+        &mut self,
+        from: MemberId,
+        proposals: Vec<(u64, Proposal<M::Command>)>,
+    ) {
         for (number, proposed) in proposals {
             let Some(leadership) = &mut self.leadership else { return };
             if leadership.seen.entry(from).or_default().insert(number) {
@@ -101,7 +105,8 @@ impl<M: StateMachine> Raft<M> {
             return self.send(leader, Body::Appended(self.commit));
         }
         if self.log.term_at(previous_index) != Some(previous_term) {
-            let (hint_index, hint_term) = self.log.find_conflict_by_term(previous_index, previous_term);
+            let (hint_index, hint_term) =
+                self.log.find_conflict_by_term(previous_index, previous_term);
             return self.send(leader, Body::Rejected { previous_index, hint_index, hint_term });
         }
         let last_new = previous_index + entries.len() as Index;
@@ -128,7 +133,12 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    pub(super) fn on_rejected(&mut self, from: MemberId, previous: Index, (hint, term): (Index, Term)) {
+    pub(super) fn on_rejected(
+        &mut self,
+        from: MemberId,
+        previous: Index,
+        (hint, term): (Index, Term),
+    ) {
         let (agreed, _) = self.log.find_conflict_by_term(hint, term);
         if let Some(progress) = self.progress_mut(from) {
             progress.on_rejected(previous, agreed);
@@ -136,35 +146,45 @@ impl<M: StateMachine> Raft<M> {
     }
 
     pub(super) fn on_heartbeat_reply(&mut self, now: SimTime, from: MemberId, round: u64) {
-        let (last_index, snapshot_timeout) = (self.log.last_index(), self.settings.election_timeout);
+        let (last_index, snapshot_timeout) =
+            (self.log.last_index(), self.settings.election_timeout);
         let Some(progress) = self.progress_mut(from) else { return };
         progress.on_heartbeat_reply(last_index);
         progress.read_round = progress.read_round.max(round);
-        if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout) {
+        if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout)
+        {
             progress.become_probe();
         }
         self.confirm_reads();
     }
 
-    /// Commits what a quorum has on disk, if it ends with an entry of this term: counting older entries could commit
-    /// what a later leader overwrites (section 5.4.2 of the Raft paper).
+    /// Commits what a quorum has on disk, if it ends with an entry of this term: counting older
+    /// entries could commit what a later leader overwrites (section 5.4.2 of the Raft paper).
     pub(super) fn advance_commit(&mut self) {
         let Some(leadership) = &self.leadership else { return };
         let stable = self.disk.stable_index;
-        let matched = |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
-        let agreed = self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
+        let matched =
+            |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
+        let agreed =
+            self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
         if agreed > self.commit && self.log.term_at(agreed) == Some(self.term) {
             self.commit = agreed;
             self.start_postponed_reads();
         }
     }
 
-    pub(super) fn on_snapshot(&mut self, leader: MemberId, snapshot: &Snapshot<M>, out: &mut Vec<Output<M>>) {
+    pub(super) fn on_snapshot(
+        &mut self,
+        leader: MemberId,
+        snapshot: &Snapshot<M>,
+        out: &mut Vec<Output<M>>,
+    ) {
         if snapshot.index <= self.commit {
             return self.send(leader, Body::Appended(self.commit));
         }
         if self.log.term_at(snapshot.index) == Some(snapshot.term) {
-            // The log already covers the snapshot, and later entries may have been acknowledged: only advance the commit index.
+            // The log already covers the snapshot, and later entries may have been acknowledged:
+            // only advance the commit index.
             self.commit = snapshot.index;
             return self.send(leader, Body::Appended(snapshot.index));
         }
@@ -173,7 +193,8 @@ impl<M: StateMachine> Raft<M> {
         self.machine = snapshot.state.clone();
         self.configuration = snapshot.configuration.clone();
         self.disk.reset_to(snapshot.index, self.hard_state());
-        // The snapshot supersedes the write in progress, so release the messages that waited for it.
+        // The snapshot supersedes the write in progress, so release the messages that waited for
+        // it.
         self.outbox.splice(0..0, self.awaiting_fsync.drain(..));
         out.push(Output::Restored);
         self.send(leader, Body::Appended(snapshot.index));

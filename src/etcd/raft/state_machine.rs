@@ -1,6 +1,7 @@
 //! The replicated state machine that the log is applied to.
 
-/// A state that changes by commands alone, so that members that apply the same log hold the same state.
+/// A state that changes by commands alone, so that members that apply the same log hold the same
+/// state.
 pub trait StateMachine: Clone {
     type Command: Clone;
     type Outcome;

@@ -43,7 +43,8 @@ pub struct Status {
 impl<M: StateMachine> Raft<M> {
     #[must_use]
     pub fn status(&self) -> Status {
-        let campaigns = self.running && self.leadership.is_none() && self.configuration.is_voter(self.id);
+        let campaigns =
+            self.running && self.leadership.is_none() && self.configuration.is_voter(self.id);
         Status {
             id: self.id,
             running: self.running,
@@ -58,7 +59,11 @@ impl<M: StateMachine> Raft<M> {
             commit: self.commit,
             applied: self.applied,
             configuration: self.configuration.clone(),
-            progress: self.leadership.as_ref().map(|leadership| leadership.progress.clone()).unwrap_or_default(),
+            progress: self
+                .leadership
+                .as_ref()
+                .map(|leadership| leadership.progress.clone())
+                .unwrap_or_default(),
             election_due: campaigns.then_some(self.election_due),
         }
     }

@@ -7,7 +7,8 @@ use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
 impl<M: StateMachine> Raft<M> {
-    /// When the next timer is due. A leader without followers and a member without a vote have none.
+    /// When the next timer is due. A leader without followers and a member without a vote have
+    /// none.
     pub(super) fn next_timer(&self) -> Option<SimTime> {
         match &self.leadership {
             Some(leadership) if leadership.progress.is_empty() => None,
@@ -38,13 +39,15 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn send_heartbeats(&mut self) {
         let Some(leadership) = &self.leadership else { return };
         let (round, commit) = (leadership.read_round, self.commit);
-        let due: Vec<_> = leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
+        let due: Vec<_> =
+            leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
         for (to, commit) in due {
             self.send(to, Body::Heartbeat { commit, round });
         }
     }
 
-    /// A leader that has not heard of a quorum for an election timeout steps down, so that its clients look elsewhere.
+    /// A leader that has not heard of a quorum for an election timeout steps down, so that its
+    /// clients look elsewhere.
     fn check_quorum(&mut self, now: SimTime) {
         let Some(leadership) = &mut self.leadership else { return };
         if leadership.quorum_check_due > now {
@@ -53,7 +56,9 @@ impl<M: StateMachine> Raft<M> {
         leadership.quorum_check_due = now + self.settings.election_timeout;
         leadership.transferee = None;
         let (own_id, progress) = (self.id, &mut leadership.progress);
-        let alive = self.configuration.has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));
+        let alive = self
+            .configuration
+            .has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));
         progress.values_mut().for_each(|progress| progress.active = false);
         if !alive {
             self.become_follower(now, self.term, None);

@@ -1,4 +1,5 @@
-//! Size accounting for the backend database. Compaction frees pages for reuse; only defragmentation shrinks the file.
+//! Size accounting for the backend database. Compaction frees pages for reuse; only defragmentation
+//! shrinks the file.
 
 /// The quota when none is set. Source: `server/storage/quota.go`, `DefaultQuotaBytes`.
 pub const QUOTA_DEFAULT: u64 = 2 * 1024 * 1024 * 1024;
@@ -39,7 +40,8 @@ impl Backend {
         self.quota
     }
 
-    /// What the values take of the host's memory, as they report it; past revisions count until they are compacted.
+    /// What the values take of the host's memory, as they report it; past revisions count until
+    /// they are compacted.
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         self.held_bytes

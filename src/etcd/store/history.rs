@@ -24,7 +24,8 @@ pub struct Event<V> {
 #[derive(Clone, Debug)]
 pub(super) struct History<V> {
     events: SharedList<Event<V>>,
-    /// The positions in `events` by [`directory_of`] their key. A watch of Services need not read every renewal of a Lease.
+    /// The positions in `events` by [`directory_of`] their key. A watch of Services need not read
+    /// every renewal of a Lease.
     by_directory: FastMap<Key, SharedList<u64>>,
 }
 
@@ -43,7 +44,9 @@ impl<V: Clone> History<V> {
         if let Some(directory) = directory_of(&event.key) {
             let positions = match self.by_directory.get_mut(directory) {
                 Some(positions) => positions,
-                None => self.by_directory.entry(directory.into()).or_insert(SharedList::starting_at(0)),
+                None => {
+                    self.by_directory.entry(directory.into()).or_insert(SharedList::starting_at(0))
+                }
             };
             positions.push(self.events.end());
         }
@@ -62,8 +65,11 @@ impl<V: Clone> History<V> {
             Some(directory) => (self.by_directory.get(directory), 0..0),
             None => (None, first..self.events.end()),
         };
-        let indexed = indexed.into_iter().flat_map(move |all| all.iter_from(all.partition_point(|at| *at < first)));
-        let events = indexed.copied().chain(unindexed).filter_map(|position| self.events.get(position));
+        let indexed = indexed
+            .into_iter()
+            .flat_map(move |all| all.iter_from(all.partition_point(|at| *at < first)));
+        let events =
+            indexed.copied().chain(unindexed).filter_map(|position| self.events.get(position));
         events.filter(|event| range.contains(&event.key))
     }
 
@@ -73,7 +79,11 @@ impl<V: Clone> History<V> {
     }
 
     /// The value at `revision` of each key in `range` that has changed since.
-    pub(super) fn values_at(&self, range: &KeyRange, revision: Revision) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
+    pub(super) fn values_at(
+        &self,
+        range: &KeyRange,
+        revision: Revision,
+    ) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
         let later = self.range_since(range, revision.next()).rev();
         later.map(|event| (event.key.clone(), event.previous.clone())).collect()
     }

@@ -26,7 +26,8 @@ impl KeyRange {
         Self::Prefix { from: prefix.clone(), prefix }
     }
 
-    /// Every key that begins with `prefix` and is greater than `last`: the next page after the one that ended there.
+    /// Every key that begins with `prefix` and is greater than `last`: the next page after the one
+    /// that ended there.
     pub fn prefix_after(prefix: impl Into<Key>, last: &str) -> Self {
         Self::Prefix { prefix: prefix.into(), from: format!("{last}\0").into() }
     }

@@ -8,7 +8,8 @@ use super::lease::LeaseId;
 /// A key such as `/registry/pods/default/web`.
 pub type Key = Arc<str>;
 
-/// A store-wide version, incremented by every transaction that changes something. Kubernetes shows it as `resourceVersion`.
+/// A store-wide version, incremented by every transaction that changes something. Kubernetes shows
+/// it as `resourceVersion`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision(pub u64);
 
@@ -33,7 +34,8 @@ pub trait Value: Clone + Send + Sync {
     /// Bytes that the encoded value would take in the database.
     fn size(&self) -> u64;
 
-    /// Bytes of the host's memory that count towards [`Backend::held_bytes`](super::Backend::held_bytes).
+    /// Bytes of the host's memory that count towards
+    /// [`Backend::held_bytes`](super::Backend::held_bytes).
     fn held_bytes(&self) -> u64 {
         0
     }

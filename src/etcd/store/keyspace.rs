@@ -1,5 +1,5 @@
-//! The current keys, as a sorted copy-on-write map. Clones share leaves, so a checkpoint costs one reference count per leaf,
-//! and a write after it copies one leaf.
+//! The current keys, as a sorted copy-on-write map. Clones share leaves, so a checkpoint costs one
+//! reference count per leaf, and a write after it copies one leaf.
 
 use std::sync::Arc;
 
@@ -68,7 +68,8 @@ impl<V> Keyspace<V> {
         self.len += 1;
         if leaf.len() == LEAF_MAX {
             // A leaf that grows at its end holds keys that arrive in order: leave it nearly full.
-            let upper = leaf.split_off(if at + 1 == LEAF_MAX { LEAF_MAX - LEAF_MIN } else { LEAF_MAX / 2 });
+            let upper =
+                leaf.split_off(if at + 1 == LEAF_MAX { LEAF_MAX - LEAF_MIN } else { LEAF_MAX / 2 });
             self.leaves.insert(number + 1, upper);
         }
         None
@@ -88,10 +89,14 @@ impl<V> Keyspace<V> {
     }
 
     /// The entries of `range`, in order.
-    pub(super) fn range<'a>(&'a self, range: &'a KeyRange) -> impl Iterator<Item = &'a Arc<KeyValue<V>>> {
+    pub(super) fn range<'a>(
+        &'a self,
+        range: &'a KeyRange,
+    ) -> impl Iterator<Item = &'a Arc<KeyValue<V>>> {
         let start = range.start();
         let first = self.leaf_index(start);
-        let (Ok(skip) | Err(skip)) = self.leaves.get(first).map_or(Err(0), |leaf| leaf.search(start));
+        let (Ok(skip) | Err(skip)) =
+            self.leaves.get(first).map_or(Err(0), |leaf| leaf.search(start));
         let entries = self.leaves.iter().skip(first).flat_map(Leaf::iter);
         entries.skip(skip).take_while(move |entry| !range.ends_before(&entry.key))
     }
@@ -119,7 +124,10 @@ impl<V> Keyspace<V> {
     }
 
     fn merge_with_next(&mut self, number: usize) {
-        let (Some(left), Some(right)) = (self.leaves.get(number), self.leaves.get(number + 1)) else { return };
+        let (Some(left), Some(right)) = (self.leaves.get(number), self.leaves.get(number + 1))
+        else {
+            return;
+        };
         if left.len() + right.len() <= LEAF_MAX / 2 {
             self.leaves[number] = Leaf::new(left.iter().chain(right.iter()).cloned().collect());
             self.leaves.remove(number + 1);
@@ -162,7 +170,10 @@ mod tests {
         for _ in 0..20_000 {
             let entry = entry(stem, random.below(2_000));
             if random.below(3) == 0 {
-                assert_eq!(keyspace.remove(&entry.key).is_some(), model.remove(&entry.key).is_some());
+                assert_eq!(
+                    keyspace.remove(&entry.key).is_some(),
+                    model.remove(&entry.key).is_some()
+                );
             } else {
                 assert_eq!(
                     keyspace.insert_with(keyspace.locate(&entry.key), |_| entry.clone()).is_some(),
@@ -175,12 +186,14 @@ mod tests {
         for prefix in ["", &key(""), &key("1"), &key("12"), &key("199"), "/z"] {
             let range = KeyRange::prefix(prefix);
             let found: Vec<_> = keyspace.range(&range).map(|entry| entry.value).collect();
-            let expected: Vec<_> = model.values().filter(|e| e.key.starts_with(prefix)).map(|e| e.value).collect();
+            let expected: Vec<_> =
+                model.values().filter(|e| e.key.starts_with(prefix)).map(|e| e.value).collect();
             assert_eq!(found, expected, "{prefix}");
             assert_eq!(keyspace.count(&range), expected.len(), "{prefix}");
         }
         let page = KeyRange::prefix_after(key("1").as_str(), &key("15"));
-        let expected = model.keys().filter(|it| it.starts_with(&key("1")) && ***it > *key("15")).count();
+        let expected =
+            model.keys().filter(|it| it.starts_with(&key("1")) && ***it > *key("15")).count();
         assert_eq!((keyspace.range(&page).count(), keyspace.count(&page)), (expected, expected));
     }
 }

@@ -1,13 +1,15 @@
 //! A leaf of the keyspace: some entries in the order of their keys.
 //!
-//! Neighbouring keys share a long prefix, and each is an allocation of its own. So a leaf keeps the eight bytes after the prefix
-//! beside each entry, and a search reads a key only where those are equal.
+//! Neighbouring keys share a long prefix, and each is an allocation of its own. So a leaf keeps the
+//! eight bytes after the prefix beside each entry, and a search reads a key only where those are
+//! equal.
 
 use std::sync::Arc;
 
 use super::key_value::{Key, KeyValue};
 
-/// A search reads every so many abbreviations, then those in between. Reads that do not depend on each other overlap in time.
+/// A search reads every so many abbreviations, then those in between. Reads that do not depend on
+/// each other overlap in time.
 const STRIDE: usize = 12;
 
 /// The start of a key, as numbers that sort as it does.
@@ -37,14 +39,23 @@ pub(super) struct Leaf<V> {
 impl<V> Leaf<V> {
     pub(super) fn new(entries: Vec<Arc<KeyValue<V>>>) -> Self {
         let (first_key, last_key) = (Arc::clone(&entries[0].key), &entries[entries.len() - 1].key);
-        let prefix_len = first_key.bytes().zip(last_key.bytes()).take_while(|(one, other)| one == other).count();
-        let entries = entries.into_iter().map(|entry| (abbreviation(&entry.key.as_bytes()[prefix_len..]), entry));
-        Self { first_key_head: Head::of(&first_key), first_key, prefix_len, entries: Arc::new(entries.collect()) }
+        let prefix_len =
+            first_key.bytes().zip(last_key.bytes()).take_while(|(one, other)| one == other).count();
+        let entries = entries
+            .into_iter()
+            .map(|entry| (abbreviation(&entry.key.as_bytes()[prefix_len..]), entry));
+        Self {
+            first_key_head: Head::of(&first_key),
+            first_key,
+            prefix_len,
+            entries: Arc::new(entries.collect()),
+        }
     }
 
     /// Whether its first key is at most `key`, which has that `head`.
     pub(super) fn starts_by(&self, key: &str, head: &Head) -> bool {
-        let difference = self.first_key_head.0.iter().zip(&head.0).find(|(own, other)| own != other);
+        let difference =
+            self.first_key_head.0.iter().zip(&head.0).find(|(own, other)| own != other);
         difference.map_or_else(|| *self.first_key <= *key, |(own, other)| own < other)
     }
 
@@ -61,11 +72,16 @@ impl<V> Leaf<V> {
         let Some(wanted) = self.abbreviate(key) else {
             return Err(if *key < *self.first_key { 0 } else { self.len() });
         };
-        let strides = self.entries.chunks_exact(STRIDE).filter(|stride| stride[STRIDE - 1].0 < wanted).count();
+        let strides = self
+            .entries
+            .chunks_exact(STRIDE)
+            .filter(|stride| stride[STRIDE - 1].0 < wanted)
+            .count();
         let stride = self.entries[strides * STRIDE..].iter().take(STRIDE);
         let start = strides * STRIDE + stride.filter(|(short, _)| *short < wanted).count();
         let equal = self.entries[start..].iter().take_while(|(short, _)| *short == wanted).count();
-        let found = self.entries[start..start + equal].binary_search_by(|(_, entry)| (*entry.key).cmp(key));
+        let found =
+            self.entries[start..start + equal].binary_search_by(|(_, entry)| (*entry.key).cmp(key));
         found.map(|at| start + at).map_err(|at| start + at)
     }
 
@@ -104,7 +120,8 @@ impl<V> Leaf<V> {
     }
 
     pub(super) fn split_off(&mut self, at: usize) -> Self {
-        let mut lower: Vec<_> = Arc::make_mut(&mut self.entries).drain(..).map(|(_, entry)| entry).collect();
+        let mut lower: Vec<_> =
+            Arc::make_mut(&mut self.entries).drain(..).map(|(_, entry)| entry).collect();
         let upper = lower.split_off(at);
         *self = Self::new(lower);
         Self::new(upper)

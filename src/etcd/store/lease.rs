@@ -1,5 +1,6 @@
-//! Leases: a time to live that keys can be tied to. The store knows which keys a lease holds; when it runs out is known
-//! to the leader alone, which then revokes it through the log. The API server ties Events to leases of one hour.
+//! Leases: a time to live that keys can be tied to. The store knows which keys a lease holds; when
+//! it runs out is known to the leader alone, which then revokes it through the log. The API server
+//! ties Events to leases of one hour.
 
 use std::collections::BTreeMap;
 use std::fmt;

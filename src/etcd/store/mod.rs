@@ -1,8 +1,8 @@
-//! A multi-version key-value store: one revision per transaction, reads in the past, watches from any revision that was
-//! not compacted, leases, and a database that fills up.
+//! A multi-version key-value store: one revision per transaction, reads in the past, watches from
+//! any revision that was not compacted, leases, and a database that fills up.
 //!
-//! Reading order: [`key_value`], [`key_range`], [`txn`], [`history`], [`lease`], [`backend`], [`alarm`],
-//! [`multi_version`], `writes`.
+//! Reading order: [`key_value`], [`key_range`], [`txn`], [`history`], [`lease`], [`backend`],
+//! [`alarm`], [`multi_version`], `writes`.
 
 pub mod alarm;
 pub mod backend;

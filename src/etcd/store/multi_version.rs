@@ -1,4 +1,5 @@
-//! The multi-version store: every change makes a new revision, and old revisions can be read until they are compacted.
+//! The multi-version store: every change makes a new revision, and old revisions can be read until
+//! they are compacted.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -40,8 +41,9 @@ impl<V: Value> Store<V> {
         }
     }
 
-    /// The store that `etcdutl snapshot restore` makes of a snapshot. `bump` is `--bump-revision --mark-compacted`: the
-    /// revision jumps ahead by so much and everything before is compacted, so that every watcher has to start again.
+    /// The store that `etcdutl snapshot restore` makes of a snapshot. `bump` is
+    /// `--bump-revision --mark-compacted`: the revision jumps ahead by so much and everything
+    /// before is compacted, so that every watcher has to start again.
     #[must_use]
     pub fn restored(snapshot: &Self, bump: Option<u64>) -> Self {
         let mut store = snapshot.clone();
@@ -104,7 +106,8 @@ impl<V: Value> Store<V> {
         }
     }
 
-    /// The events of `range` from revision `from` on, oldest first: what a watch that starts there is sent at once.
+    /// The events of `range` from revision `from` on, oldest first: what a watch that starts there
+    /// is sent at once.
     ///
     /// # Errors
     /// [`EtcdError::Compacted`] when some of them are gone; the watcher has to list again.
@@ -116,8 +119,7 @@ impl<V: Value> Store<V> {
         if from < self.compacted {
             return Err(EtcdError::Compacted);
         }
-        let is_unchanged =
-            matches!(range, KeyRange::Key(key) if self.get(key).is_some_and(|entry| entry.mod_revision < from));
+        let is_unchanged = matches!(range, KeyRange::Key(key) if self.get(key).is_some_and(|entry| entry.mod_revision < from));
         Ok(self.history.range_since(range, if is_unchanged { self.revision.next() } else { from }))
     }
 
@@ -147,7 +149,8 @@ impl<V: Value> Store<V> {
         self.backend.set_quota(bytes);
     }
 
-    /// Rewrites the file of the database without its free pages; returns how many bytes that gave back.
+    /// Rewrites the file of the database without its free pages; returns how many bytes that gave
+    /// back.
     pub fn defragment(&mut self) -> u64 {
         self.backend.defragment()
     }
@@ -163,16 +166,26 @@ impl<V: Value> Store<V> {
     pub fn digest(&self) -> u32 {
         let fold = |hash: u64, word: u64| (hash ^ word).wrapping_mul(0x0100_0000_01b3);
         let all = KeyRange::prefix("");
-        let hash = self.keys.range(&all).fold(fold(0xcbf2_9ce4_8422_2325, self.revision.0), |hash, entry| {
-            let hash = entry.key.bytes().fold(hash, |hash, byte| fold(hash, u64::from(byte)));
-            [entry.create_revision.0, entry.mod_revision.0, entry.version].into_iter().fold(hash, fold)
-        });
+        let hash = self.keys.range(&all).fold(
+            fold(0xcbf2_9ce4_8422_2325, self.revision.0),
+            |hash, entry| {
+                let hash = entry.key.bytes().fold(hash, |hash, byte| fold(hash, u64::from(byte)));
+                [entry.create_revision.0, entry.mod_revision.0, entry.version]
+                    .into_iter()
+                    .fold(hash, fold)
+            },
+        );
         (hash ^ (hash >> 32)) as u32
     }
 
     pub(super) fn range_latest(&self, range: &KeyRange, limit: Option<usize>) -> RangeResponse<V> {
-        let kvs: Vec<_> = self.keys.range(range).take(limit.unwrap_or(usize::MAX)).cloned().collect();
-        let count = if limit.is_some_and(|limit| kvs.len() == limit) { self.keys.count(range) } else { kvs.len() };
+        let kvs: Vec<_> =
+            self.keys.range(range).take(limit.unwrap_or(usize::MAX)).cloned().collect();
+        let count = if limit.is_some_and(|limit| kvs.len() == limit) {
+            self.keys.count(range)
+        } else {
+            kvs.len()
+        };
         RangeResponse { kvs, count, revision: self.revision }
     }
 
@@ -181,7 +194,8 @@ impl<V: Value> Store<V> {
         let past_values = self.history.values_at(range, at);
         let existed = past_values.values().flatten().count();
         let exist = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
-        let mut current = self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
+        let mut current =
+            self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
         let mut past = past_values.values().flatten().peekable();
         let merged = std::iter::from_fn(|| match (current.peek(), past.peek()) {
             (Some(unchanged), Some(changed)) if unchanged.key < changed.key => current.next(),
@@ -189,7 +203,11 @@ impl<V: Value> Store<V> {
             _ => past.next(),
         });
         let kvs = merged.take(limit.unwrap_or(usize::MAX)).cloned().collect();
-        RangeResponse { kvs, count: self.keys.count(range) + existed - exist, revision: self.revision }
+        RangeResponse {
+            kvs,
+            count: self.keys.count(range) + existed - exist,
+            revision: self.revision,
+        }
     }
 }
 

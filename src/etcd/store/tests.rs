@@ -17,7 +17,9 @@ fn put(store: &mut Store<u64>, key: &str, value: u64) -> Revision {
 }
 
 fn delete(store: &mut Store<u64>, prefix: &str) -> TxnResponse<u64> {
-    store.txn(&Txn::unconditional(vec![Op::Delete(KeyRange::prefix(prefix))]), &mut Vec::new()).unwrap()
+    store
+        .txn(&Txn::unconditional(vec![Op::Delete(KeyRange::prefix(prefix))]), &mut Vec::new())
+        .unwrap()
 }
 
 fn values(response: &RangeResponse<u64>) -> Vec<u64> {
@@ -42,7 +44,10 @@ fn an_update_needs_the_revision_it_was_based_on() {
     assert!(store.txn(&Txn::update("/a", based_on, 2, None), &mut Vec::new()).unwrap().succeeded);
     assert!(!store.txn(&Txn::update("/a", based_on, 3, None), &mut Vec::new()).unwrap().succeeded);
     let kv = store.get("/a").unwrap();
-    assert_eq!((kv.value, kv.version, kv.create_revision, kv.mod_revision), (2, 2, based_on, based_on.next()));
+    assert_eq!(
+        (kv.value, kv.version, kv.create_revision, kv.mod_revision),
+        (2, 2, based_on, based_on.next())
+    );
     assert!(!store.txn(&Txn::delete("/a", based_on), &mut Vec::new()).unwrap().succeeded);
     assert!(store.txn(&Txn::delete("/a", based_on.next()), &mut Vec::new()).unwrap().succeeded);
     put(&mut store, "/a", 4);
@@ -52,12 +57,16 @@ fn an_update_needs_the_revision_it_was_based_on() {
 #[test]
 fn one_transaction_makes_one_revision_however_much_it_writes() {
     let mut store = Store::new();
-    let ops = (0..3).map(|n| Op::Put { key: format!("/{n}").into(), value: n, lease: None }).collect();
+    let ops =
+        (0..3).map(|n| Op::Put { key: format!("/{n}").into(), value: n, lease: None }).collect();
     let mut events = Vec::new();
     let response = store.txn(&Txn::unconditional(ops), &mut events).unwrap();
     assert_eq!(response.revision, Revision(2));
     assert!(events.iter().all(|event| event.revision == Revision(2)) && events.len() == 3);
-    let twice = vec![Op::Put { key: "/1".into(), value: 1, lease: None }, Op::Delete(KeyRange::prefix("/"))];
+    let twice = vec![
+        Op::Put { key: "/1".into(), value: 1, lease: None },
+        Op::Delete(KeyRange::prefix("/")),
+    ];
     assert_eq!(store.txn(&Txn::unconditional(twice), &mut events), Err(EtcdError::DuplicateKey));
     assert_eq!(store.revision(), Revision(2));
 }
@@ -89,7 +98,8 @@ fn old_revisions_can_be_read_until_they_are_compacted() {
         } else {
             put(&mut store, &key, step);
         }
-        states.push((store.revision(), store.range(&KeyRange::prefix(""), None, None).unwrap().kvs));
+        states
+            .push((store.revision(), store.range(&KeyRange::prefix(""), None, None).unwrap().kvs));
     }
     let half = Revision(store.revision().0 / 2);
     store.compact(half).unwrap();
@@ -100,7 +110,10 @@ fn old_revisions_can_be_read_until_they_are_compacted() {
         }
     }
     let future = store.revision().next();
-    assert_eq!(store.range(&KeyRange::prefix(""), None, Some(future)).unwrap_err(), EtcdError::FutureRevision);
+    assert_eq!(
+        store.range(&KeyRange::prefix(""), None, Some(future)).unwrap_err(),
+        EtcdError::FutureRevision
+    );
     assert_eq!(store.compact(half), Err(EtcdError::Compacted));
     assert_eq!(store.compact(future), Err(EtcdError::FutureRevision));
 }
@@ -132,7 +145,10 @@ fn deleting_does_not_shrink_the_file_but_compacting_and_defragmenting_do() {
     delete(&mut store, "/");
     assert!(store.backend().size() >= full && store.backend().in_use() >= full);
     store.compact(store.revision()).unwrap();
-    assert!(store.backend().size() >= full && store.backend().in_use() == Store::<u64>::new().backend().size());
+    assert!(
+        store.backend().size() >= full
+            && store.backend().in_use() == Store::<u64>::new().backend().size()
+    );
     assert!(store.defragment() > 0);
     assert_eq!(store.backend().size(), Store::<u64>::new().backend().size());
 }
@@ -141,7 +157,10 @@ fn deleting_does_not_shrink_the_file_but_compacting_and_defragmenting_do() {
 fn with_the_alarm_on_only_reads_and_deletes_are_accepted() {
     let mut store = Store::new();
     let revision = put(&mut store, "/a", 1);
-    store.raise_alarm(Alarm { member: MemberId(8_630_161_756_594_109_333), kind: AlarmKind::NoSpace });
+    store.raise_alarm(Alarm {
+        member: MemberId(8_630_161_756_594_109_333),
+        kind: AlarmKind::NoSpace,
+    });
     let write = store.txn(&Txn::create("/b", 1, None), &mut Vec::new());
     assert_eq!(write.unwrap_err().to_string(), "etcdserver: mvcc: database space exceeded");
     assert!(store.range(&KeyRange::key("/a"), None, None).is_ok());

@@ -1,5 +1,5 @@
-//! etcd transactions: comparisons with a success and a failure branch. Kubernetes makes every write with one, for optimistic
-//! concurrency.
+//! etcd transactions: comparisons with a success and a failure branch. Kubernetes makes every write
+//! with one, for optimistic concurrency.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -102,8 +102,14 @@ impl<V> Txn<V> {
         Self::update(key, Revision::NONE, value, lease)
     }
 
-    /// Stores `value` under `key` if the key was last written in `expected`; otherwise reads what is there.
-    pub fn update(key: impl Into<Key>, expected: Revision, value: V, lease: Option<LeaseId>) -> Self {
+    /// Stores `value` under `key` if the key was last written in `expected`; otherwise reads what
+    /// is there.
+    pub fn update(
+        key: impl Into<Key>,
+        expected: Revision,
+        value: V,
+        lease: Option<LeaseId>,
+    ) -> Self {
         let key = key.into();
         Self::guarded(key.clone(), expected, Op::Put { key, value, lease })
     }
@@ -123,7 +129,8 @@ impl<V> Txn<V> {
         }
     }
 
-    /// Whether either branch writes a value; such transactions are refused while the NOSPACE alarm is on.
+    /// Whether either branch writes a value; such transactions are refused while the NOSPACE alarm
+    /// is on.
     #[must_use]
     pub fn has_put(&self) -> bool {
         self.success.iter().chain(&self.failure).any(|op| matches!(op, Op::Put { .. }))
@@ -131,7 +138,9 @@ impl<V> Txn<V> {
 
     /// Whether one branch puts a key twice, or puts a key that it also deletes.
     pub(super) fn has_duplicate_key(&self) -> bool {
-        [&self.success, &self.failure].into_iter().any(|ops| ops.len() > 1 && branch_has_duplicate_key(ops))
+        [&self.success, &self.failure]
+            .into_iter()
+            .any(|ops| ops.len() > 1 && branch_has_duplicate_key(ops))
     }
 }
 
@@ -151,5 +160,8 @@ impl<V: Value> Txn<V> {
 fn branch_has_duplicate_key<V>(ops: &[Op<V>]) -> bool {
     let mut keys = BTreeSet::new();
     let repeated = ops.iter().any(|op| matches!(op, Op::Put { key, .. } if !keys.insert(key)));
-    repeated || ops.iter().any(|op| matches!(op, Op::Delete(range) if keys.iter().any(|key| range.contains(key))))
+    repeated
+        || ops
+            .iter()
+            .any(|op| matches!(op, Op::Delete(range) if keys.iter().any(|key| range.contains(key))))
 }

@@ -1,5 +1,5 @@
-//! Writing to the store: transactions, leases, compaction, alarms. Every change makes an event, and all changes of one
-//! transaction make one revision.
+//! Writing to the store: transactions, leases, compaction, alarms. Every change makes an event, and
+//! all changes of one transaction make one revision.
 
 use std::sync::Arc;
 
@@ -18,7 +18,11 @@ impl<V: Value> Store<V> {
     ///
     /// # Errors
     /// A transaction that fails changes nothing.
-    pub fn txn(&mut self, txn: &Txn<V>, events: &mut Vec<Event<V>>) -> Result<TxnResponse<V>, EtcdError> {
+    pub fn txn(
+        &mut self,
+        txn: &Txn<V>,
+        events: &mut Vec<Event<V>>,
+    ) -> Result<TxnResponse<V>, EtcdError> {
         if self.is_read_only() && txn.has_put() {
             return Err(EtcdError::NoSpace);
         }
@@ -93,15 +97,22 @@ impl<V: Value> Store<V> {
         self.alarms.clear();
     }
 
-    fn execute(&mut self, op: &Op<V>, known: Option<(&Key, Position)>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
+    fn execute(
+        &mut self,
+        op: &Op<V>,
+        known: Option<(&Key, Position)>,
+        events: &mut Vec<Event<V>>,
+    ) -> OpResponse<V> {
         match op {
             Op::Put { key, value, lease } => {
                 let known = known.filter(|(known, _)| Arc::ptr_eq(known, key));
-                let position = known.map_or_else(|| self.keys.locate(key), |(_, position)| position);
+                let position =
+                    known.map_or_else(|| self.keys.locate(key), |(_, position)| position);
                 self.put((key, position), value.clone(), *lease, events)
             }
             Op::Delete(range) => {
-                let keys: Vec<Key> = self.keys.range(range).map(|entry| entry.key.clone()).collect();
+                let keys: Vec<Key> =
+                    self.keys.range(range).map(|entry| entry.key.clone()).collect();
                 OpResponse::Delete(keys.iter().filter_map(|key| self.delete(key, events)).collect())
             }
             Op::Range { range, limit } => OpResponse::Range(self.range_latest(range, *limit)),
@@ -122,14 +133,21 @@ impl<V: Value> Store<V> {
         let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
             let key = previous.map_or(key, |previous| &previous.key).clone();
-            let (create_revision, version) = previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
-            let entry = KeyValue { key, create_revision, mod_revision: revision, version, lease, value };
+            let (create_revision, version) =
+                previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
+            let entry =
+                KeyValue { key, create_revision, mod_revision: revision, version, lease, value };
             Arc::clone(written.insert(Arc::new(entry)))
         });
         let written = written.expect("the entry has been made");
         let key = written.key.clone();
         self.leases.move_key(&key, previous.as_ref().and_then(|previous| previous.lease), lease);
-        events.push(Event { revision, key, current: Some(written.clone()), previous: previous.clone() });
+        events.push(Event {
+            revision,
+            key,
+            current: Some(written.clone()),
+            previous: previous.clone(),
+        });
         OpResponse::Put { written, previous }
     }
 
@@ -138,7 +156,12 @@ impl<V: Value> Store<V> {
         self.backend.write(key.len() as u64);
         self.leases.move_key(key, previous.lease, None);
         let revision = self.revision.next();
-        events.push(Event { revision, key: key.clone(), current: None, previous: Some(previous.clone()) });
+        events.push(Event {
+            revision,
+            key: key.clone(),
+            current: None,
+            previous: Some(previous.clone()),
+        });
         Some(previous)
     }
 
@@ -150,13 +173,18 @@ impl<V: Value> Store<V> {
         }
     }
 
-    /// Frees what was superseded up to `revision`. Events of `revision` itself stay, for watches that start there.
+    /// Frees what was superseded up to `revision`. Events of `revision` itself stay, for watches
+    /// that start there.
     pub(super) fn free_superseded(&mut self, revision: Revision) {
-        let superseded = self.history.since(self.compacted.next()).take_while(|event| event.revision <= revision);
+        let superseded = self
+            .history
+            .since(self.compacted.next())
+            .take_while(|event| event.revision <= revision);
         for event in superseded {
             if let Some(previous) = &event.previous {
                 self.backend.free(previous.key.len() as u64 + previous.value.size());
-                self.backend.held_bytes = self.backend.held_bytes.saturating_sub(previous.value.held_bytes());
+                self.backend.held_bytes =
+                    self.backend.held_bytes.saturating_sub(previous.value.held_bytes());
             }
             if event.current.is_none() {
                 self.backend.free(event.key.len() as u64);
@@ -169,8 +197,12 @@ impl<V: Value> Store<V> {
 
 fn holds<V>(compare: &Compare, entry: Option<&KeyValue<V>>) -> bool {
     match compare.condition {
-        Condition::ModRevision(expected) => expected == entry.map_or(Revision::NONE, |entry| entry.mod_revision),
-        Condition::CreateRevision(expected) => expected == entry.map_or(Revision::NONE, |entry| entry.create_revision),
+        Condition::ModRevision(expected) => {
+            expected == entry.map_or(Revision::NONE, |entry| entry.mod_revision)
+        }
+        Condition::CreateRevision(expected) => {
+            expected == entry.map_or(Revision::NONE, |entry| entry.create_revision)
+        }
         Condition::Version(expected) => expected == entry.map_or(0, |entry| entry.version),
     }
 }

@@ -5,7 +5,14 @@ use crate::verbs::create;
 
 /// In the order of `kubectl create --help`.
 pub(super) static COMMANDS: &[Command] = &[
-    command!("create", [], "Create a resource from a file or from stdin", "-f FILENAME", create::FLAGS, create::run),
+    command!(
+        "create",
+        [],
+        "Create a resource from a file or from stdin",
+        "-f FILENAME",
+        create::FLAGS,
+        create::run
+    ),
     command!(
         "create configmap",
         ["cm"],

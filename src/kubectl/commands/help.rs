@@ -10,7 +10,10 @@ pub(super) fn overview() -> String {
         text.push_str(&format!("  {:<15} {}\n", command.path, command.short));
     }
     for group in groups() {
-        text.push_str(&format!("  {group:<15} {}\n", children(group).collect::<Vec<_>>().join(", ")));
+        text.push_str(&format!(
+            "  {group:<15} {}\n",
+            children(group).collect::<Vec<_>>().join(", ")
+        ));
     }
     text.push_str(
         "\nUsage:\n  kubectl [flags] [options]\n\nUse \"kubectl <command> --help\" for more about a command.\n",
@@ -52,9 +55,11 @@ pub(super) fn for_command(command: &Command) -> String {
         }
     }
     text.push_str("\nOptions:\n");
-    let (modelled, others): (Vec<_>, Vec<_>) = manual::flags(command).into_iter().partition(FlagHelp::is_modelled);
+    let (modelled, others): (Vec<_>, Vec<_>) =
+        manual::flags(command).into_iter().partition(FlagHelp::is_modelled);
     for FlagHelp { shorthand, name, value, description, .. } in modelled {
-        let shorthand = if shorthand.is_empty() { String::new() } else { format!("-{shorthand}, ") };
+        let shorthand =
+            if shorthand.is_empty() { String::new() } else { format!("-{shorthand}, ") };
         let equals = if value.is_empty() { "" } else { "=" };
         text.push_str(&format!("    {shorthand}--{name}{equals}{value}\n        {description}\n"));
     }

@@ -1,4 +1,5 @@
-//! The global flags that choose as whom a command runs: `--context`, `--user`, `--token` and `--as`.
+//! The global flags that choose as whom a command runs: `--context`, `--user`, `--token` and
+//! `--as`.
 
 use std::sync::Arc;
 
@@ -10,10 +11,17 @@ use crate::flags::Flags;
 use crate::kubeconfig::CLUSTER;
 use crate::session::Session;
 
-pub(super) fn select(session: &mut Session<'_>, command: &Command, flags: &Flags) -> Result<(), Failure> {
+pub(super) fn select(
+    session: &mut Session<'_>,
+    command: &Command,
+    flags: &Flags,
+) -> Result<(), Failure> {
     // A command may declare a flag of the same name, such as `create rolebinding --user`.
-    let global = |name: &str| flags.text(name).filter(|_| !command.flags.iter().any(|own| own.get(1..) == Some(name)));
-    let missing = |what: &str, name: &str| Failure::client(format!("{what} {name:?} does not exist"));
+    let global = |name: &str| {
+        flags.text(name).filter(|_| !command.flags.iter().any(|own| own.get(1..) == Some(name)))
+    };
+    let missing =
+        |what: &str, name: &str| Failure::client(format!("{what} {name:?} does not exist"));
     if flags.has("kubeconfig") {
         return Err(Failure::not_modelled("--kubeconfig"));
     }
@@ -40,7 +48,9 @@ fn impersonated(flags: &Flags) -> Result<Option<Arc<User>>, Failure> {
     let (name, uid) = (flags.text_or_empty("as"), flags.text_or_empty("as-uid"));
     let user = User { name: name.into(), groups, uid: uid.into(), ..User::default() };
     if name.is_empty() && user != User::default() {
-        return Err(Failure::client("requesting uid, groups or user-extra for  without impersonating a user"));
+        return Err(Failure::client(
+            "requesting uid, groups or user-extra for  without impersonating a user",
+        ));
     }
     Ok((!name.is_empty()).then(|| Arc::new(user)))
 }

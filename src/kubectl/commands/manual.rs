@@ -24,7 +24,8 @@ impl FlagHelp {
 
     /// Whether `word` is this flag, in its long or short form.
     pub(crate) fn is_spelled(&self, word: &str) -> bool {
-        word.strip_prefix("--") == Some(self.name) || word.len() == 2 && word.strip_prefix('-') == Some(self.shorthand)
+        word.strip_prefix("--") == Some(self.name)
+            || word.len() == 2 && word.strip_prefix('-') == Some(self.shorthand)
     }
 
     /// The values to choose from, each up to the part that the user has to supply.
@@ -38,7 +39,8 @@ impl FlagHelp {
 
 /// Both columns of the lines in the sections of a command.
 fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
-    let covers = |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
+    let covers =
+        |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
     let (mut entries, mut applies) = (Vec::new(), false);
     for line in TEXT.lines() {
         match line.strip_prefix('[') {
@@ -59,7 +61,13 @@ pub(crate) fn flags(command: &Command) -> Vec<FlagHelp> {
             (flag.strip_prefix("--") == Some(name)).then_some((value, description))
         });
         let (value, description) = entry.unwrap_or_default();
-        Some(FlagHelp { shorthand, name, value, description, needs_value: !declaration.contains(['!', '?']) })
+        Some(FlagHelp {
+            shorthand,
+            name,
+            value,
+            description,
+            needs_value: !declaration.contains(['!', '?']),
+        })
     };
     command.flags.iter().chain(&[NAMESPACE]).filter_map(help).collect()
 }
@@ -84,8 +92,12 @@ mod tests {
     fn every_command_has_an_example_and_every_flag_a_description() {
         let mut missing = Vec::new();
         for command in all() {
-            missing.extend(examples(command).is_empty().then(|| format!("{}: an example", command.path)));
-            let lacks = |flag: &FlagHelp| flag.description.is_empty() || flag.needs_value && flag.value.is_empty();
+            missing.extend(
+                examples(command).is_empty().then(|| format!("{}: an example", command.path)),
+            );
+            let lacks = |flag: &FlagHelp| {
+                flag.description.is_empty() || flag.needs_value && flag.value.is_empty()
+            };
             let flags = flags(command).into_iter().filter(FlagHelp::is_modelled).filter(lacks);
             missing.extend(flags.map(|flag| format!("{} --{}", command.path, flag.name)));
         }
@@ -97,7 +109,8 @@ mod tests {
         for command in all() {
             for (line, _) in examples(command) {
                 assert!(
-                    Flags::parse(command.path, command.flags, &crate::words::split(line).unwrap()).is_ok(),
+                    Flags::parse(command.path, command.flags, &crate::words::split(line).unwrap())
+                        .is_ok(),
                     "{line}"
                 );
             }

@@ -44,7 +44,8 @@ pub fn all() -> impl Iterator<Item = &'static Command> {
 }
 
 /// Commands of kubectl that podlab does not have.
-const NOT_MODELLED: &[&str] = &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
+const NOT_MODELLED: &[&str] =
+    &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
 
 /// Flags that take a value and may precede the command.
 const LEADING_VALUE_FLAGS: [&str; 14] = [
@@ -101,20 +102,34 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 pub(crate) fn parse(line: &str) -> Option<(&'static Command, Flags)> {
     let (path, rest) = split_command_path(&words::split(line).ok()?);
     let (command, depth) = find(&path)?;
-    Some((command, Flags::parse(command.path, command.flags, &[&path[depth..], &rest].concat()).ok()?))
+    Some((
+        command,
+        Flags::parse(command.path, command.flags, &[&path[depth..], &rest].concat()).ok()?,
+    ))
 }
 
 /// Whether the line only looks at the cluster.
 #[must_use]
 pub fn is_read_only(line: &str) -> bool {
     let (path, rest) = split_command_path(&words::split(line).unwrap_or_default());
-    let is_harmless =
-        |flag: &String| matches!(flag.as_str(), "-h" | "--help" | "--dry-run=client" | "--dry-run=server");
+    let is_harmless = |flag: &String| {
+        matches!(flag.as_str(), "-h" | "--help" | "--dry-run=client" | "--dry-run=server")
+    };
     rest.iter().take_while(|word| *word != "--").any(is_harmless)
         || matches!(
             path.iter().map(String::as_str).collect::<Vec<_>>()[..],
-            [] | ["get" | "describe" | "logs" | "events" | "top" | "explain" | "diff" | "wait" | "help", ..]
-                | ["version" | "api-resources" | "api-versions" | "cluster-info" | "kustomize", ..]
+            [] | [
+                "get"
+                    | "describe"
+                    | "logs"
+                    | "events"
+                    | "top"
+                    | "explain"
+                    | "diff"
+                    | "wait"
+                    | "help",
+                ..
+            ] | ["version" | "api-resources" | "api-versions" | "cluster-info" | "kustomize", ..]
                 | ["rollout", "status" | "history", ..]
                 | ["dcim"]
                 | ["dcim", "status" | "racks" | "servers" | "repairs" | "help", ..]
@@ -122,7 +137,8 @@ pub fn is_read_only(line: &str) -> bool {
         )
 }
 
-/// Splits into the words before the command's first flag, and the rest, which includes flags that precede the command.
+/// Splits into the words before the command's first flag, and the rest, which includes flags that
+/// precede the command.
 fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
     let (mut path, mut flags) = (Vec::new(), Vec::new());
     let mut words = words.iter();
@@ -145,15 +161,14 @@ fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
 
 /// The command with the longest path that `words` begin with, and how many words that takes.
 pub(crate) fn find(words: &[String]) -> Option<(&'static Command, usize)> {
-    let fits =
-        |command: &&Command| {
-            let parts: Vec<&str> = command.path.split(' ').collect();
-            let last = parts.len() - 1;
-            words.len() >= parts.len()
-                && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
-                    part == word || index == last && command.aliases.contains(&word.as_str())
-                })
-        };
+    let fits = |command: &&Command| {
+        let parts: Vec<&str> = command.path.split(' ').collect();
+        let last = parts.len() - 1;
+        words.len() >= parts.len()
+            && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
+                part == word || index == last && command.aliases.contains(&word.as_str())
+            })
+    };
     let longest = all().filter(fits).max_by_key(|command| command.path.len())?;
     Some((longest, longest.path.split(' ').count()))
 }
@@ -205,13 +220,16 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// Top-level commands that only group subcommands.
 fn groups() -> impl Iterator<Item = &'static str> {
-    names().filter(|name| !NOT_MODELLED.contains(name) && !all().any(|command| command.path == *name))
+    names()
+        .filter(|name| !NOT_MODELLED.contains(name) && !all().any(|command| command.path == *name))
 }
 
 /// The subcommands of `group`.
 pub fn children(group: &str) -> impl Iterator<Item = &'static str> {
     let prefix = format!("{group} ");
-    let next = |command: &'static Command| command.path.strip_prefix(&prefix).and_then(|rest| rest.split(' ').next());
+    let next = |command: &'static Command| {
+        command.path.strip_prefix(&prefix).and_then(|rest| rest.split(' ').next())
+    };
     let mut next: Vec<&'static str> = all().filter_map(next).collect();
     next.dedup();
     next.into_iter()

@@ -2,9 +2,9 @@
 
 use super::{Command, command};
 use crate::verbs::{
-    api_resources, apply, attach, auth, autoscale, cluster, config, cordon, cp, debug, delete, describe, diff, drain,
-    edit, events, exec, explain, expose, get, label, last_applied, logs, patch, port_forward, replace, rolling_update,
-    rollout, run, scale, set, taint, top, wait,
+    api_resources, apply, attach, auth, autoscale, cluster, config, cordon, cp, debug, delete,
+    describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs,
+    patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
 };
 
 /// Roughly in the order of `kubectl --help`.
@@ -57,8 +57,22 @@ pub(super) static COMMANDS: &[Command] = &[
         diff::FLAGS,
         diff::run
     ),
-    command!("kustomize", [], "Build a kustomization target from a directory", "DIR", &[], crate::kustomize::run),
-    command!("replace", [], "Replace a resource by file name or stdin", "-f FILENAME", replace::FLAGS, replace::run),
+    command!(
+        "kustomize",
+        [],
+        "Build a kustomization target from a directory",
+        "DIR",
+        &[],
+        crate::kustomize::run
+    ),
+    command!(
+        "replace",
+        [],
+        "Replace a resource by file name or stdin",
+        "-f FILENAME",
+        replace::FLAGS,
+        replace::run
+    ),
     command!(
         "run",
         [],
@@ -131,7 +145,14 @@ pub(super) static COMMANDS: &[Command] = &[
         explain::FLAGS,
         explain::run
     ),
-    command!("edit", [], "Edit a resource on the server", "(RESOURCE/NAME | -f FILENAME)", edit::FLAGS, edit::run),
+    command!(
+        "edit",
+        [],
+        "Edit a resource on the server",
+        "(RESOURCE/NAME | -f FILENAME)",
+        edit::FLAGS,
+        edit::run
+    ),
     command!(
         "rolling-update",
         ["rollingupdate"],
@@ -148,9 +169,30 @@ pub(super) static COMMANDS: &[Command] = &[
         rollout::HISTORY_FLAGS,
         rollout::history
     ),
-    command!("rollout pause", [], "Mark the provided resource as paused", "RESOURCE", rollout::FLAGS, rollout::pause),
-    command!("rollout restart", [], "Restart a resource", "RESOURCE", rollout::FLAGS, rollout::restart),
-    command!("rollout resume", [], "Resume a paused resource", "RESOURCE", rollout::FLAGS, rollout::resume),
+    command!(
+        "rollout pause",
+        [],
+        "Mark the provided resource as paused",
+        "RESOURCE",
+        rollout::FLAGS,
+        rollout::pause
+    ),
+    command!(
+        "rollout restart",
+        [],
+        "Restart a resource",
+        "RESOURCE",
+        rollout::FLAGS,
+        rollout::restart
+    ),
+    command!(
+        "rollout resume",
+        [],
+        "Resume a paused resource",
+        "RESOURCE",
+        rollout::FLAGS,
+        rollout::resume
+    ),
     command!(
         "rollout status",
         [],
@@ -175,7 +217,14 @@ pub(super) static COMMANDS: &[Command] = &[
         scale::FLAGS,
         scale::run
     ),
-    command!("cluster-info", [], "Display cluster information", "", cluster::INFO_FLAGS, cluster::info),
+    command!(
+        "cluster-info",
+        [],
+        "Display cluster information",
+        "",
+        cluster::INFO_FLAGS,
+        cluster::info
+    ),
     command!(
         "top node",
         ["nodes", "no"],
@@ -194,7 +243,14 @@ pub(super) static COMMANDS: &[Command] = &[
     ),
     command!("cordon", [], "Mark node as unschedulable", "NODE", cordon::FLAGS, cordon::cordon),
     command!("uncordon", [], "Mark node as schedulable", "NODE", cordon::FLAGS, cordon::uncordon),
-    command!("drain", [], "Drain node in preparation for maintenance", "NODE", drain::FLAGS, drain::run),
+    command!(
+        "drain",
+        [],
+        "Drain node in preparation for maintenance",
+        "NODE",
+        drain::FLAGS,
+        drain::run
+    ),
     command!(
         "taint",
         [],
@@ -323,7 +379,14 @@ pub(super) static COMMANDS: &[Command] = &[
         api_resources::VERSION_FLAGS,
         api_resources::versions
     ),
-    command!("config current-context", [], "Display the current-context", "", config::FLAGS, config::current_context),
+    command!(
+        "config current-context",
+        [],
+        "Display the current-context",
+        "",
+        config::FLAGS,
+        config::current_context
+    ),
     command!(
         "config get-clusters",
         [],
@@ -332,8 +395,22 @@ pub(super) static COMMANDS: &[Command] = &[
         config::FLAGS,
         config::get_clusters
     ),
-    command!("config get-contexts", [], "Describe one or many contexts", "[NAME]", config::FLAGS, config::get_contexts),
-    command!("config get-users", [], "Display users defined in the kubeconfig", "", config::FLAGS, config::get_users),
+    command!(
+        "config get-contexts",
+        [],
+        "Describe one or many contexts",
+        "[NAME]",
+        config::FLAGS,
+        config::get_contexts
+    ),
+    command!(
+        "config get-users",
+        [],
+        "Display users defined in the kubeconfig",
+        "",
+        config::FLAGS,
+        config::get_users
+    ),
     command!(
         "config set",
         [],

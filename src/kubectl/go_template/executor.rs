@@ -29,8 +29,12 @@ struct Executor<'v> {
 /// The output up to the first error.
 pub(super) fn execute(template: &GoTemplate, root: &Value) -> (String, Option<Error>) {
     let (root, allows_missing_keys) = (Cow::Borrowed(root), template.allows_missing_keys);
-    let mut executor =
-        Executor { output: String::new(), variables: vec![("$", root.clone())], allows_missing_keys, budget: BUDGET };
+    let mut executor = Executor {
+        output: String::new(),
+        variables: vec![("$", root.clone())],
+        allows_missing_keys,
+        budget: BUDGET,
+    };
     let error = executor.list(&template.nodes, &root).err();
     (executor.output, error)
 }
@@ -83,19 +87,41 @@ impl<'v> Executor<'v> {
         Ok(None)
     }
 
-    fn range(&mut self, pipeline: &'v Pipeline, body: &'v [Node], over: &Datum<'v>) -> Result<(), Error> {
+    fn range(
+        &mut self,
+        pipeline: &'v Pipeline,
+        body: &'v [Node],
+        over: &Datum<'v>,
+    ) -> Result<(), Error> {
         let (span, scope) = (&pipeline.commands[0][0].span, self.variables.len());
         let entries: Box<dyn Iterator<Item = (Value, Datum<'v>)>> = match (&**over, over.as_i64()) {
-            (Value::Array(items), _) => Box::new((0..items.len()).map(|index| (index.into(), member(over, index)))),
-            (Value::Object(fields), _) => Box::new(fields.keys().map(|key| (key.as_str().into(), member(over, key)))),
-            (_, Some(count)) => Box::new((0..count).map(|index| (index.into(), Cow::Owned(index.into())))),
-            (other, _) => return Err(Error::new(span, format!("range can't iterate over {}", go_print(other)))),
+            (Value::Array(items), _) => {
+                Box::new((0..items.len()).map(|index| (index.into(), member(over, index))))
+            }
+            (Value::Object(fields), _) => {
+                Box::new(fields.keys().map(|key| (key.as_str().into(), member(over, key))))
+            }
+            (_, Some(count)) => {
+                Box::new((0..count).map(|index| (index.into(), Cow::Owned(index.into()))))
+            }
+            (other, _) => {
+                return Err(Error::new(
+                    span,
+                    format!("range can't iterate over {}", go_print(other)),
+                ));
+            }
         };
         for (key, element) in entries {
             self.spend(STEP_COST, span)?;
             self.variables.truncate(scope);
-            self.variables
-                .extend(pipeline.variables.iter().rev().map(String::as_str).zip([element.clone(), Cow::Owned(key)]));
+            self.variables.extend(
+                pipeline
+                    .variables
+                    .iter()
+                    .rev()
+                    .map(String::as_str)
+                    .zip([element.clone(), Cow::Owned(key)]),
+            );
             if self.list(body, &element)? == Some(Jump::Break) {
                 break;
             }
@@ -120,7 +146,9 @@ impl<'v> Executor<'v> {
 
     fn variable(&mut self, name: &str, span: &Range<usize>) -> Result<&mut Datum<'v>, Error> {
         let found = self.variables.iter_mut().rfind(|(known, _)| *known == name);
-        found.map(|(_, value)| value).ok_or_else(|| Error::new(span, format!("undefined variable: {name}")))
+        found
+            .map(|(_, value)| value)
+            .ok_or_else(|| Error::new(span, format!("undefined variable: {name}")))
     }
 
     fn command(
@@ -162,10 +190,16 @@ impl<'v> Executor<'v> {
         self.spend(STEP_COST + value.as_str().map_or(0, str::len), &operand.span)?;
         for field in &operand.fields {
             if !value.is_object() && !value.is_null() {
-                return Err(Error::new(&operand.span, format!("can't evaluate field {field} in type interface {{}}")));
+                return Err(Error::new(
+                    &operand.span,
+                    format!("can't evaluate field {field} in type interface {{}}"),
+                ));
             }
             if !self.allows_missing_keys && value.get(field).is_none() {
-                return Err(Error::new(&operand.span, format!("map has no entry for key {field:?}")));
+                return Err(Error::new(
+                    &operand.span,
+                    format!("map has no entry for key {field:?}"),
+                ));
             }
             value = member(&value, field);
         }

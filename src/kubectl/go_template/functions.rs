@@ -11,8 +11,7 @@ use podlab_model::patch::go_print;
 
 use super::executor::{Datum, member};
 
-pub(super) const NAMES: &str =
-    "and or not len index slice eq ne lt le gt ge print println printf urlquery exists base64decode";
+pub(super) const NAMES: &str = "and or not len index slice eq ne lt le gt ge print println printf urlquery exists base64decode";
 
 pub(super) fn is_true(value: &Value) -> bool {
     match value {
@@ -33,20 +32,26 @@ pub(super) fn call<'v>(name: &str, arguments: &[Datum<'v>]) -> Result<Datum<'v>,
         ("not", [value]) => (!is_true(value)).into(),
         ("len", [value]) => length(value)?.into(),
         ("slice", [value, bounds @ ..]) => slice(value, bounds).ok_or("index out of range")?,
-        ("eq", [one, others @ ..]) if !others.is_empty() => {
-            others.iter().try_fold(false, |found, other| if found { Ok(true) } else { equals(one, other) })?.into()
-        }
+        ("eq", [one, others @ ..]) if !others.is_empty() => others
+            .iter()
+            .try_fold(false, |found, other| if found { Ok(true) } else { equals(one, other) })?
+            .into(),
         ("ne", [one, other]) => (!equals(one, other)?).into(),
         ("lt", [one, other]) => compare(one, other)?.is_lt().into(),
         ("le", [one, other]) => compare(one, other)?.is_le().into(),
         ("gt", [one, other]) => compare(one, other)?.is_gt().into(),
         ("ge", [one, other]) => compare(one, other)?.is_ge().into(),
         ("print", _) => print(arguments).into(),
-        ("println", _) => (arguments.iter().map(|value| go_print(value)).collect::<Vec<_>>().join(" ") + "\n").into(),
+        ("println", _) => {
+            (arguments.iter().map(|value| go_print(value)).collect::<Vec<_>>().join(" ") + "\n")
+                .into()
+        }
         ("printf", [format, values @ ..]) => printf(text(format)?, values).into(),
         ("urlquery", _) => print(arguments).bytes().map(query_escaped).collect::<String>().into(),
         ("base64decode", [value]) => {
-            let bytes = STANDARD.decode(text(value)?).map_err(|_| "base64 decode failed: illegal base64 data")?;
+            let bytes = STANDARD
+                .decode(text(value)?)
+                .map_err(|_| "base64 decode failed: illegal base64 data")?;
             String::from_utf8_lossy(&bytes).into()
         }
         _ => return Err(format!("wrong number of args: got {}", arguments.len())),
@@ -113,7 +118,9 @@ fn compare(one: &Value, other: &Value) -> Result<Ordering, String> {
     match (type_name(one), type_name(other)) {
         ("string", "string") => Ok(one.as_str().cmp(&other.as_str())),
         ("int64", "int64") => Ok(one.as_i64().cmp(&other.as_i64())),
-        ("float64", "float64") => Ok(one.as_f64().partial_cmp(&other.as_f64()).expect("JSON has no NaN")),
+        ("float64", "float64") => {
+            Ok(one.as_f64().partial_cmp(&other.as_f64()).expect("JSON has no NaN"))
+        }
         (one, other) if one == other || one == "<nil>" || other == "<nil>" => {
             Err("invalid type for comparison".to_owned())
         }
@@ -130,7 +137,9 @@ fn print(values: &[Datum<'_>]) -> String {
 fn query_escaped(byte: u8) -> String {
     match byte {
         b' ' => "+".to_owned(),
-        _ if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) => char::from(byte).to_string(),
+        _ if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) => {
+            char::from(byte).to_string()
+        }
         _ => format!("%{byte:02X}"),
     }
 }
@@ -139,39 +148,58 @@ fn printf(mut format: &str, values: &[Datum<'_>]) -> String {
     let (mut output, mut values) = (String::new(), values.iter());
     while let Some((before, rest)) = format.split_once('%') {
         output += before;
-        let Some((end, verb)) = rest.char_indices().find(|(_, letter)| !"+-# .0123456789".contains(*letter)) else {
+        let Some((end, verb)) =
+            rest.char_indices().find(|(_, letter)| !"+-# .0123456789".contains(*letter))
+        else {
             return output + "%!(NOVERB)";
         };
         format = &rest[end + verb.len_utf8()..];
         output += &match verb {
             '%' => "%".to_owned(),
-            _ => {
-                values.next().map_or_else(|| format!("%!{verb}(MISSING)"), |value| formatted(&rest[..end], verb, value))
-            }
+            _ => values.next().map_or_else(
+                || format!("%!{verb}(MISSING)"),
+                |value| formatted(&rest[..end], verb, value),
+            ),
         };
     }
     let extra: Vec<String> = values.map(|value| with_type(value)).collect();
-    if extra.is_empty() { output + format } else { format!("{output}{format}%!(EXTRA {})", extra.join(", ")) }
+    if extra.is_empty() {
+        output + format
+    } else {
+        format!("{output}{format}%!(EXTRA {})", extra.join(", "))
+    }
 }
 
 fn with_type(value: &Value) -> String {
-    if value.is_null() { go_print(value) } else { format!("{}={}", type_name(value), go_print(value)) }
+    if value.is_null() {
+        go_print(value)
+    } else {
+        format!("{}={}", type_name(value), go_print(value))
+    }
 }
 
 /// `options` stands between `%` and the verb: `-20`, `05`, `.2`.
 fn formatted(options: &str, verb: char, value: &Value) -> String {
-    let number = |digits: &str| digits.trim_start_matches(['+', '-', '#', ' ']).parse::<u16>().ok().map(usize::from);
+    let number = |digits: &str| {
+        digits.trim_start_matches(['+', '-', '#', ' ']).parse::<u16>().ok().map(usize::from)
+    };
     let (flags, precision) = options.split_once('.').unwrap_or((options, ""));
     let (width, precision) = (number(flags).unwrap_or(0), number(precision));
     let inner = |value: &Value| formatted(options, verb, value);
     let text = match (verb, value, value.as_i64(), value.as_f64()) {
         ('T', ..) => type_name(value).to_owned(),
-        (_, Value::Array(items), ..) => return format!("[{}]", items.iter().map(inner).collect::<Vec<_>>().join(" ")),
+        (_, Value::Array(items), ..) => {
+            return format!("[{}]", items.iter().map(inner).collect::<Vec<_>>().join(" "));
+        }
         (_, Value::Object(fields), ..) => {
-            let pairs = fields.iter().map(|(key, value)| format!("{}:{}", inner(&key.as_str().into()), inner(value)));
+            let pairs = fields
+                .iter()
+                .map(|(key, value)| format!("{}:{}", inner(&key.as_str().into()), inner(value)));
             return format!("map[{}]", pairs.collect::<Vec<_>>().join(" "));
         }
-        ('s' | 'v', Value::String(text), ..) => text.chars().take(precision.unwrap_or(text.len())).collect(),
+        ('s' | 'v', Value::String(text), ..) => {
+            text.chars().take(precision.unwrap_or(text.len())).collect()
+        }
         ('q', Value::String(_), ..) => value.to_string(),
         ('v', ..) | ('t', Value::Bool(_), ..) | ('d', _, Some(_), _) => go_print(value),
         ('x', _, Some(whole), _) => format!("{whole:x}"),

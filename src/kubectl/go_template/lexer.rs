@@ -22,12 +22,17 @@ pub(super) fn tokens(source: &str) -> Result<Tokens<'_>, Error> {
     let (mut tokens, mut rest) = (Vec::new(), source);
     let offset = |rest: &str| source.len() - rest.len();
     while let Some((text, action)) = rest.split_once("{{") {
-        let trimmed = action.strip_prefix('-').filter(|after| after.starts_with(char::is_whitespace));
+        let trimmed =
+            action.strip_prefix('-').filter(|after| after.starts_with(char::is_whitespace));
         let start = offset(action)..offset(action);
-        tokens.push((Token::Text(if trimmed.is_some() { text.trim_end() } else { text }), start.clone()));
+        tokens.push((
+            Token::Text(if trimmed.is_some() { text.trim_end() } else { text }),
+            start.clone(),
+        ));
         rest = trimmed.unwrap_or(action).trim_start();
         if rest.starts_with("/*") {
-            let after = rest.split_once("*/").and_then(|(_, after)| after_action(after.trim_start()));
+            let after =
+                rest.split_once("*/").and_then(|(_, after)| after_action(after.trim_start()));
             rest = after.ok_or_else(|| Error::new(&start, "unclosed comment"))?;
             continue;
         }
@@ -51,7 +56,9 @@ fn after_action(rest: &str) -> Option<&str> {
 
 /// The first token and its length.
 fn token(rest: &str) -> Result<(Token<'_>, usize), String> {
-    if let Some(sign) = [":=", "=", "|", "(", ")", ","].into_iter().find(|sign| rest.starts_with(sign)) {
+    if let Some(sign) =
+        [":=", "=", "|", "(", ")", ","].into_iter().find(|sign| rest.starts_with(sign))
+    {
         return Ok((Token::Sign(sign), sign.len()));
     }
     let first = rest.chars().next().ok_or("unclosed action")?;
@@ -64,13 +71,23 @@ fn token(rest: &str) -> Result<(Token<'_>, usize), String> {
         let text = strings.next().and_then(Result::ok).ok_or("unterminated quoted string")?;
         return Ok((Token::Literal(text), strings.byte_offset()));
     }
-    let length = rest.find(|letter: char| letter.is_whitespace() || "|(),:=}".contains(letter)).unwrap_or(rest.len());
+    let length = rest
+        .find(|letter: char| letter.is_whitespace() || "|(),:=}".contains(letter))
+        .unwrap_or(rest.len());
     let word = &rest[..length];
     if let Ok(literal @ (Value::Bool(_) | Value::Number(_))) = serde_json::from_str(word) {
         return Ok((Token::Literal(literal), length));
     }
-    match word.trim_start_matches('$').chars().find(|letter| !letter.is_alphanumeric() && !"._".contains(*letter)) {
+    match word
+        .trim_start_matches('$')
+        .chars()
+        .find(|letter| !letter.is_alphanumeric() && !"._".contains(*letter))
+    {
         None if !word.is_empty() => Ok((Token::Word(word), length)),
-        bad => Err(format!("bad character U+{:04X} '{}'", u32::from(bad.unwrap_or(first)), bad.unwrap_or(first))),
+        bad => Err(format!(
+            "bad character U+{:04X} '{}'",
+            u32::from(bad.unwrap_or(first)),
+            bad.unwrap_or(first)
+        )),
     }
 }

@@ -1,6 +1,8 @@
-//! `-o go-template`: Go's `text/template` over JSON, with kubectl's functions `exists` and `base64decode`.
+//! `-o go-template`: Go's `text/template` over JSON, with kubectl's functions `exists` and
+//! `base64decode`.
 //!
-//! **Not modelled:** `define`, `template`, `block`, and the functions `call`, `html` and `js`; each says so.
+//! **Not modelled:** `define`, `template`, `block`, and the functions `call`, `html` and `js`; each
+//! says so.
 //!
 //! Reading order: `lexer`, `parser`, `executor`, `functions`.
 
@@ -46,7 +48,10 @@ impl GoTemplate {
     pub fn parse(source: &str, allows_missing_keys: bool) -> Result<Self, Failure> {
         let nodes = lexer::tokens(source).and_then(parser::parse).map_err(|error| {
             let (line, _) = error.place(source);
-            Failure::client(format!("error parsing template {source}, template: output:{line}: {}", error.message))
+            Failure::client(format!(
+                "error parsing template {source}, template: output:{line}: {}",
+                error.message
+            ))
         })?;
         Ok(Self { source: source.to_owned(), nodes, allows_missing_keys })
     }

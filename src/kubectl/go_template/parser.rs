@@ -104,7 +104,9 @@ impl<'s> Parser<'s> {
     /// The nodes up to `else`, `end` or the end of the template.
     fn list(&mut self, depth: usize) -> Result<Vec<Node>, Error> {
         let (mut nodes, scope) = (Vec::new(), self.variables.len());
-        while let Some(token) = self.peek(0).filter(|token| !matches!(token, Token::Word("else" | "end"))) {
+        while let Some(token) =
+            self.peek(0).filter(|token| !matches!(token, Token::Word("else" | "end")))
+        {
             let node = match token {
                 Token::Text(text) => Node::Text(text.to_owned()),
                 Token::Word("if" | "with" | "range") => self.control(depth + 1)?,
@@ -154,7 +156,8 @@ impl<'s> Parser<'s> {
             return self.fail("max expression depth exceeded");
         }
         let mut pipeline = Pipeline::default();
-        while let (Some(Token::Word(name)), Some(Token::Sign(sign @ ("," | ":=" | "=")))) = (self.peek(0), self.peek(1))
+        while let (Some(Token::Word(name)), Some(Token::Sign(sign @ ("," | ":=" | "=")))) =
+            (self.peek(0), self.peek(1))
             && name.starts_with('$')
         {
             self.tokens.truncate(self.tokens.len() - 2);
@@ -187,7 +190,9 @@ impl<'s> Parser<'s> {
                 let nested = Term::Nested(self.pipeline(depth + 1)?);
                 self.expect(Token::Sign(")"), "unclosed left paren")?;
                 match self.tokens.last().cloned() {
-                    Some((Token::Word(fields), span)) if fields.starts_with('.') && span.start == self.span.end => {
+                    Some((Token::Word(fields), span))
+                        if fields.starts_with('.') && span.start == self.span.end =>
+                    {
                         self.take();
                         (nested, fields)
                     }
@@ -197,7 +202,8 @@ impl<'s> Parser<'s> {
             Some(Token::Sign(sign)) => return self.fail(format!("unexpected {sign:?} in operand")),
             Some(Token::Text(_)) | None => unreachable!("the lexer ends every action"),
         };
-        let fields = fields.split('.').filter(|field| !field.is_empty()).map(str::to_owned).collect();
+        let fields =
+            fields.split('.').filter(|field| !field.is_empty()).map(str::to_owned).collect();
         Ok(Operand { term, fields, span: start..self.span.end })
     }
 
@@ -208,9 +214,13 @@ impl<'s> Parser<'s> {
             "define" | "template" | "block" | "call" | "html" | "js" => {
                 self.fail(format!("{word} is not modelled by podlab"))
             }
-            _ if self.variables.iter().any(|name| name == word) => Ok(Term::Variable(word.to_owned())),
+            _ if self.variables.iter().any(|name| name == word) => {
+                Ok(Term::Variable(word.to_owned()))
+            }
             _ if word.starts_with('$') => self.fail(format!("undefined variable {word:?}")),
-            _ if functions::NAMES.split(' ').any(|name| name == word) => Ok(Term::Function(word.to_owned())),
+            _ if functions::NAMES.split(' ').any(|name| name == word) => {
+                Ok(Term::Function(word.to_owned()))
+            }
             _ => self.fail(format!("function {word:?} not defined")),
         }
     }

@@ -22,14 +22,25 @@ const BASE64_LINE: usize = 70;
 /// The bytes of each key.
 type Data = BTreeMap<String, Vec<u8>>;
 
-pub(super) fn generate(file: &Kustomization, folder: Folder<'_>, resources: &mut Vec<Resource>) -> Result<(), String> {
-    for (kind, generators) in [("ConfigMap", &file.config_map_generator), ("Secret", &file.secret_generator)] {
+pub(super) fn generate(
+    file: &Kustomization,
+    folder: Folder<'_>,
+    resources: &mut Vec<Resource>,
+) -> Result<(), String> {
+    for (kind, generators) in
+        [("ConfigMap", &file.config_map_generator), ("Secret", &file.secret_generator)]
+    {
         for generator in generators {
-            let mut new = resource(kind, generator, &file.generator_options, data(generator, folder)?)?;
-            match (resources.iter_mut().find(|old| old.is_named_by(&new)), generator.behavior.as_str()) {
+            let mut new =
+                resource(kind, generator, &file.generator_options, data(generator, folder)?)?;
+            match (
+                resources.iter_mut().find(|old| old.is_named_by(&new)),
+                generator.behavior.as_str(),
+            ) {
                 (Some(old), behavior @ ("merge" | "replace")) => {
                     if behavior == "replace" {
-                        old.value = apply_merge(&old.value, &json!({"data": null, "binaryData": null}));
+                        old.value =
+                            apply_merge(&old.value, &json!({"data": null, "binaryData": null}));
                     }
                     for field in ["name", "namespace"] {
                         new.value["metadata"][field] = old.value["metadata"][field].clone();
@@ -37,7 +48,12 @@ pub(super) fn generate(file: &Kustomization, folder: Folder<'_>, resources: &mut
                     old.value = apply_merge(&old.value, &new.value);
                     old.needs_hash &= new.needs_hash;
                 }
-                (Some(_), _) => return Err(format!("id {} exists; behavior must be merge or replace", new.id())),
+                (Some(_), _) => {
+                    return Err(format!(
+                        "id {} exists; behavior must be merge or replace",
+                        new.id()
+                    ));
+                }
                 (None, "merge" | "replace") => {
                     return Err(format!("id {} does not exist; cannot merge or replace", new.id()));
                 }
@@ -61,20 +77,29 @@ fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
         }
     }
     for literal in &generator.literals {
-        let (key, value) =
-            literal.split_once('=').ok_or(format!("invalid literal source {literal}, expected key=value"))?;
-        let unquoted = ['"', '\''].into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
+        let (key, value) = literal
+            .split_once('=')
+            .ok_or(format!("invalid literal source {literal}, expected key=value"))?;
+        let unquoted = ['"', '\'']
+            .into_iter()
+            .find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
         add(key, unquoted.unwrap_or(value).as_bytes())?;
     }
     for source in &generator.files {
-        let (key, path) = source.split_once('=').unwrap_or((source.rsplit('/').next().unwrap_or(source), source));
+        let (key, path) =
+            source.split_once('=').unwrap_or((source.rsplit('/').next().unwrap_or(source), source));
         add(key, &file_content::bytes(folder.file(path)?))?;
     }
 
     Ok(data)
 }
 
-fn resource(kind: &str, generator: &Generator, common: &GeneratorOptions, data: Data) -> Result<Resource, String> {
+fn resource(
+    kind: &str,
+    generator: &Generator,
+    common: &GeneratorOptions,
+    data: Data,
+) -> Result<Resource, String> {
     let mut value = json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": generator.name}});
     if let Some(namespace) = &generator.namespace {
         value["metadata"]["namespace"] = json!(namespace);
@@ -101,7 +126,8 @@ fn resource(kind: &str, generator: &Generator, common: &GeneratorOptions, data: 
             value["immutable"] = true.into();
         }
     }
-    let needs_hash = !common.disable_name_suffix_hash && !generator.options.disable_name_suffix_hash;
+    let needs_hash =
+        !common.disable_name_suffix_hash && !generator.options.disable_name_suffix_hash;
     Ok(Resource { needs_hash, ..Resource::new(value)? })
 }
 
@@ -110,7 +136,11 @@ fn base64_lines(bytes: &[u8]) -> String {
     if encoded.len() < BASE64_LINE {
         return encoded;
     }
-    encoded.as_bytes().chunks(BASE64_LINE).map(|line| String::from_utf8_lossy(line) + "\n").collect()
+    encoded
+        .as_bytes()
+        .chunks(BASE64_LINE)
+        .map(|line| String::from_utf8_lossy(line) + "\n")
+        .collect()
 }
 
 /// The name changes with the content, so that Pods that use it are replaced.
@@ -124,6 +154,7 @@ pub(super) fn append_hash(resource: &mut Resource) {
     let digest = Sha256::digest(json_text::compact(&content).trim_end());
     // Hexadecimal digits without vowels and what looks like them, so that no word arises.
     let digit = |nibble: u8| char::from(b"gh2k456789mbcdtf"[usize::from(nibble)]);
-    let hash: String = digest.iter().take(5).flat_map(|byte| [byte >> 4, byte & 15]).map(digit).collect();
+    let hash: String =
+        digest.iter().take(5).flat_map(|byte| [byte >> 4, byte & 15]).map(digit).collect();
     resource.rename(format!("{}-{hash}", resource.name()));
 }

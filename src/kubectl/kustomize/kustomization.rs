@@ -10,7 +10,8 @@ use podlab_model::value_reader;
 use super::Folder;
 use crate::manifests;
 
-pub(crate) const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+pub(crate) const FILE_NAMES: [&str; 3] =
+    ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 const NOT_MODELLED: &str = "replacements vars helmCharts helmGlobals generators transformers validators configurations crds \
     openapi sortOptions buildMetadata options fields tagSuffix";
 
@@ -116,7 +117,9 @@ impl Kustomization {
             }
             None => {
                 let [first, second, third] = FILE_NAMES;
-                Err(format!("unable to find one of '{first}', '{second}' or '{third}' in directory '{path}'"))
+                Err(format!(
+                    "unable to find one of '{first}', '{second}' or '{third}' in directory '{path}'"
+                ))
             }
         }
     }
@@ -124,12 +127,13 @@ impl Kustomization {
     fn parse(documents: Vec<Value>) -> Result<Self, String> {
         let mut value = documents.into_iter().next().ok_or("kustomization.yaml is empty")?;
         if let Some(fields) = value.as_object_mut() {
-            fields
-                .retain(|name, value| !value.is_null() && !matches!(name.as_str(), "apiVersion" | "kind" | "metadata"));
+            fields.retain(|name, value| {
+                !value.is_null() && !matches!(name.as_str(), "apiVersion" | "kind" | "metadata")
+            });
         }
         let mut unknown = Vec::new();
-        let file =
-            value_reader::read(value, &mut unknown).map_err(|error| format!("invalid Kustomization: {error}"))?;
+        let file = value_reader::read(value, &mut unknown)
+            .map_err(|error| format!("invalid Kustomization: {error}"))?;
         match unknown.first().and_then(|path| path.rsplit('.').next()) {
             None => Ok(file),
             Some(field) if NOT_MODELLED.split(' ').any(|known| known == field) => {
@@ -157,12 +161,22 @@ impl Kustomization {
 
 /// The files and folders that the text of a kustomization names.
 pub(crate) fn paths_in(text: &str) -> Vec<String> {
-    let documents = manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text);
+    let documents =
+        manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text);
     let file = documents.and_then(Kustomization::parse).unwrap_or_default();
-    let mut paths = [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
-    paths.extend(file.patches.into_iter().chain(file.patches_json6902).filter_map(|patch| patch.path));
+    let mut paths =
+        [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
+    paths.extend(
+        file.patches.into_iter().chain(file.patches_json6902).filter_map(|patch| patch.path),
+    );
     for generator in file.config_map_generator.into_iter().chain(file.secret_generator) {
-        paths.extend(generator.files.iter().filter_map(|source| source.rsplit('=').next()).map(str::to_owned));
+        paths.extend(
+            generator
+                .files
+                .iter()
+                .filter_map(|source| source.rsplit('=').next())
+                .map(str::to_owned),
+        );
         paths.extend(generator.envs.into_iter().chain(generator.env));
     }
     paths

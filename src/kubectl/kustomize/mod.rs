@@ -1,8 +1,10 @@
 //! Kustomize, for `-k` and `kubectl kustomize`.
 //!
-//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, and remote resources; each says so.
+//! **Not modelled:** the fields in `kustomization::NOT_MODELLED`, and remote resources; each says
+//! so.
 //!
-//! Reading order: `kustomization`, this file, `generators`, `patches`, `transformers`, `references`.
+//! Reading order: `kustomization`, this file, `generators`, `patches`, `transformers`,
+//! `references`.
 
 mod generators;
 mod kustomization;
@@ -45,7 +47,12 @@ struct Resource {
 
 impl Resource {
     fn new(value: Value) -> Result<Self, String> {
-        let resource = Self { value, former_names: Vec::new(), former_namespaces: Vec::new(), needs_hash: false };
+        let resource = Self {
+            value,
+            former_names: Vec::new(),
+            former_namespaces: Vec::new(),
+            needs_hash: false,
+        };
         match (resource.kind(), resource.name()) {
             ("", _) => Err("missing kind in object".to_owned()),
             (kind, "") => Err(format!("missing metadata.name in object {kind}")),
@@ -105,8 +112,13 @@ impl Resource {
     fn sort_key(&self) -> (Option<usize>, String, String) {
         let rank = |kind: &str| ORDER.split(' ').position(|known| known == kind);
         let (group, version) = self.group_version();
-        let kind = format!("{}_{version}_{}", if group.is_empty() { "~" } else { group }, self.kind());
-        let name = format!("{}|{}", self.value["metadata"]["namespace"].as_str().unwrap_or("~"), self.name());
+        let kind =
+            format!("{}_{version}_{}", if group.is_empty() { "~" } else { group }, self.kind());
+        let name = format!(
+            "{}|{}",
+            self.value["metadata"]["namespace"].as_str().unwrap_or("~"),
+            self.name()
+        );
         (rank(self.kind()).or(rank("*")), kind, name)
     }
 }
@@ -149,8 +161,13 @@ impl<'w> Folder<'w> {
     /// A file as the workspace holds it.
     fn file(self, name: &str) -> Result<&'w str, String> {
         let path = join(self.path, name);
-        let text = self.workspace.file(&path).ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
-        if (name.starts_with('/') || clean(name).starts_with("../")) && !path.starts_with(&format!("{}/", self.path)) {
+        let text = self
+            .workspace
+            .file(&path)
+            .ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
+        if (name.starts_with('/') || clean(name).starts_with("../"))
+            && !path.starts_with(&format!("{}/", self.path))
+        {
             return Err(format!("security; file '{path}' is not in or below '{}'", self.path));
         }
         Ok(text)
@@ -170,7 +187,9 @@ impl Builder<'_> {
     /// `resources` is empty, unless the folder is a component.
     fn build(&mut self, path: &str, mut resources: Vec<Resource>) -> Result<Vec<Resource>, String> {
         if self.open.iter().any(|open| open == path) {
-            return Err(format!("cycle detected: candidate root '{path}' contains visited root '{path}'"));
+            return Err(format!(
+                "cycle detected: candidate root '{path}' contains visited root '{path}'"
+            ));
         }
         self.folders += 1;
         if self.folders > FOLDERS_MAX {
@@ -181,12 +200,17 @@ impl Builder<'_> {
         self.warnings.extend(file.deprecations());
         self.open.push(path.to_owned());
         for name in file.resources.iter().chain(&file.bases) {
-            resources
-                .extend(self.load(folder, name).map_err(|why| format!("accumulating resources from '{name}': {why}"))?);
+            resources.extend(
+                self.load(folder, name)
+                    .map_err(|why| format!("accumulating resources from '{name}': {why}"))?,
+            );
         }
         let mut ids = BTreeSet::new();
         if let Some(twice) = resources.iter().find(|resource| !ids.insert(resource.id())) {
-            return Err(format!("may not add resource with an already registered id: {}", twice.id()));
+            return Err(format!(
+                "may not add resource with an already registered id: {}",
+                twice.id()
+            ));
         }
         generators::generate(&file, folder, &mut resources)?;
         for component in &file.components {
@@ -213,8 +237,13 @@ impl Builder<'_> {
 /// The objects of the kustomization in a folder.
 pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>, Failure> {
     let reader = RefCell::default();
-    let mut builder =
-        Builder { workspace: session.workspace(), reader: &reader, open: Vec::new(), folders: 0, warnings: Vec::new() };
+    let mut builder = Builder {
+        workspace: session.workspace(),
+        reader: &reader,
+        open: Vec::new(),
+        folders: 0,
+        warnings: Vec::new(),
+    };
     let built = builder.build(&clean(path), Vec::new());
     builder.warnings.iter().for_each(|warning| session.err_line(warning));
     manifests::warn_of_losses(session, &reader.borrow());

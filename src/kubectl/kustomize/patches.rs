@@ -12,7 +12,11 @@ use super::{Folder, Resource};
 /// What identifies an element in the lists of Pods and Services; the first that it has counts.
 const MERGE_KEYS: [&str; 6] = ["mountPath", "containerPort", "port", "ip", "topologyKey", "name"];
 
-pub(super) fn apply(patch: &Patch, folder: Folder<'_>, resources: &mut Vec<Resource>) -> Result<(), String> {
+pub(super) fn apply(
+    patch: &Patch,
+    folder: Folder<'_>,
+    resources: &mut Vec<Resource>,
+) -> Result<(), String> {
     let documents = match &patch.path {
         Some(path) => folder.objects(path, &folder.text(path)?)?,
         None => folder.objects("patch", &patch.patch)?,
@@ -20,11 +24,19 @@ pub(super) fn apply(patch: &Patch, folder: Folder<'_>, resources: &mut Vec<Resou
     for document in documents {
         let indexes = match &patch.target {
             Some(target) => select(target, resources)?,
-            None if document.is_array() => return Err("must specify a target for JSON patch".to_owned()),
+            None if document.is_array() => {
+                return Err("must specify a target for JSON patch".to_owned());
+            }
             None => {
                 let named = Resource::new(document.clone())?;
-                let missing = || format!("no resource matches strategic merge patch {:?}", named.id());
-                vec![resources.iter().position(|resource| resource.is_named_by(&named)).ok_or_else(missing)?]
+                let missing =
+                    || format!("no resource matches strategic merge patch {:?}", named.id());
+                vec![
+                    resources
+                        .iter()
+                        .position(|resource| resource.is_named_by(&named))
+                        .ok_or_else(missing)?,
+                ]
             }
         };
         for index in indexes.into_iter().rev() {
@@ -43,7 +55,8 @@ fn apply_to(resource: &mut Resource, mut patch: Value) -> Result<(), String> {
         apply_json(&resource.value, &patch)
     } else {
         // These fields only say whom the patch is for.
-        for (parent, names) in [("", ["apiVersion", "kind"]), ("/metadata", ["name", "namespace"])] {
+        for (parent, names) in [("", ["apiVersion", "kind"]), ("/metadata", ["name", "namespace"])]
+        {
             if let Some(Value::Object(fields)) = patch.pointer_mut(parent) {
                 fields.retain(|name, _| !names.contains(&name.as_str()));
             }
@@ -80,14 +93,19 @@ fn put_patched_first(value: &mut Value, patch: &Value) {
 
 fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String> {
     let pattern = |text: &str| {
-        Regex::new(&format!("^(?:{})$", if text.is_empty() { ".*" } else { text })).map_err(|error| error.to_string())
+        Regex::new(&format!("^(?:{})$", if text.is_empty() { ".*" } else { text }))
+            .map_err(|error| error.to_string())
     };
     let selector = |text: &str| Selector::parse(text).map_err(|error| error.to_string());
-    let (group, version, kind) = (pattern(&target.group)?, pattern(&target.version)?, pattern(&target.kind)?);
+    let (group, version, kind) =
+        (pattern(&target.group)?, pattern(&target.version)?, pattern(&target.kind)?);
     let (name, namespace) = (pattern(&target.name)?, pattern(&target.namespace)?);
-    let (labels, annotations) = (selector(&target.label_selector)?, selector(&target.annotation_selector)?);
+    let (labels, annotations) =
+        (selector(&target.label_selector)?, selector(&target.annotation_selector)?);
     let matches = |resource: &Resource| {
-        let pairs = |field: &str| from_value::<Pairs>(resource.value["metadata"][field].clone()).unwrap_or_default();
+        let pairs = |field: &str| {
+            from_value::<Pairs>(resource.value["metadata"][field].clone()).unwrap_or_default()
+        };
         group.is_match(resource.group_version().0)
             && version.is_match(resource.group_version().1)
             && kind.is_match(resource.kind())

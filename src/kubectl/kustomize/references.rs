@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use super::{Resource, text, walk};
 
-/// The mapping, its field with the name, and the kind that is meant; without one, the mapping has a `kind`.
+/// The mapping, its field with the name, and the kind that is meant; without one, the mapping has a
+/// `kind`.
 const REFERENCES: &[(&str, &str, &str)] = &[
     ("configMap", "name", "ConfigMap"),
     ("configMapRef", "name", "ConfigMap"),
@@ -41,25 +42,35 @@ pub(super) fn follow_renames(resources: &mut [Resource]) {
     let mut by_name = BTreeMap::<_, Vec<Referent>>::new();
     for resource in resources.iter() {
         for name in resource.names() {
-            by_name.entry((resource.kind().to_owned(), name.to_owned())).or_default().push(Referent {
-                name: resource.name().to_owned(),
-                namespace: resource.value["metadata"].get("namespace").cloned(),
-                namespaces: resource.namespaces().filter(|_| resource.is_namespaced()).map(str::to_owned).collect(),
-            });
+            by_name.entry((resource.kind().to_owned(), name.to_owned())).or_default().push(
+                Referent {
+                    name: resource.name().to_owned(),
+                    namespace: resource.value["metadata"].get("namespace").cloned(),
+                    namespaces: resource
+                        .namespaces()
+                        .filter(|_| resource.is_namespaced())
+                        .map(str::to_owned)
+                        .collect(),
+                },
+            );
         }
     }
     // Kustomize does not know the fields of custom resources.
-    for resource in resources.iter_mut().filter(|resource| crate::output::kind_of(&resource.value).is_some()) {
+    for resource in
+        resources.iter_mut().filter(|resource| crate::output::kind_of(&resource.value).is_some())
+    {
         let own_namespace = resource.namespace().to_owned();
         walk(&mut resource.value, "", &mut |parent, mapping| {
             for (_, field, kind) in REFERENCES.iter().filter(|(known, ..)| *known == parent) {
                 let kind = if kind.is_empty() { text(&mapping["kind"]) } else { kind };
                 let namespace = mapping["namespace"].as_str().unwrap_or(&own_namespace);
-                let mut candidates =
-                    by_name.get(&(kind.to_owned(), text(&mapping[*field]).to_owned())).into_iter().flatten();
-                let Some(found) =
-                    candidates.find(|it| it.namespaces.is_empty() || it.namespaces.iter().any(|own| own == namespace))
-                else {
+                let mut candidates = by_name
+                    .get(&(kind.to_owned(), text(&mapping[*field]).to_owned()))
+                    .into_iter()
+                    .flatten();
+                let Some(found) = candidates.find(|it| {
+                    it.namespaces.is_empty() || it.namespaces.iter().any(|own| own == namespace)
+                }) else {
                     continue;
                 };
                 mapping[*field] = found.name.as_str().into();

@@ -5,13 +5,21 @@ use serde_json::{Value, json};
 use super::kustomization::{Image, Kustomization, Labels, Pairs, Patch};
 use super::{Folder, Resource, patches, walk};
 
-pub(super) fn transform(file: &Kustomization, folder: Folder<'_>, resources: &mut Vec<Resource>) -> Result<(), String> {
+pub(super) fn transform(
+    file: &Kustomization,
+    folder: Folder<'_>,
+    resources: &mut Vec<Resource>,
+) -> Result<(), String> {
     for entry in &file.patches_strategic_merge {
         let path = (!entry.contains(':')).then(|| entry.clone());
         patches::apply(&Patch { path, patch: entry.clone(), target: None }, folder, resources)?;
     }
     file.patches.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
-    let common = Labels { pairs: file.common_labels.clone(), include_selectors: true, include_templates: true };
+    let common = Labels {
+        pairs: file.common_labels.clone(),
+        include_selectors: true,
+        include_templates: true,
+    };
     for resource in resources.iter_mut() {
         if !file.namespace.is_empty() {
             set_namespace(resource, &file.namespace);
@@ -21,7 +29,11 @@ pub(super) fn transform(file: &Kustomization, folder: Folder<'_>, resources: &mu
         }
         file.labels.iter().chain([&common]).for_each(|labels| add_labels(resource, labels));
         for parent in [""].iter().chain(templates(resource.kind())) {
-            add_pairs(&mut resource.value, &format!("{parent}/metadata/annotations"), &file.common_annotations);
+            add_pairs(
+                &mut resource.value,
+                &format!("{parent}/metadata/annotations"),
+                &file.common_annotations,
+            );
         }
     }
     file.patches_json6902.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
@@ -30,7 +42,9 @@ pub(super) fn transform(file: &Kustomization, folder: Folder<'_>, resources: &mu
     }
     for resource in resources {
         walk(&mut resource.value, "", &mut |field, container| {
-            if let ("containers" | "initContainers", Some(Value::String(image))) = (field, container.get_mut("image")) {
+            if let ("containers" | "initContainers", Some(Value::String(image))) =
+                (field, container.get_mut("image"))
+            {
                 file.images.iter().for_each(|change| set_image(image, change));
             }
         });
@@ -38,7 +52,8 @@ pub(super) fn transform(file: &Kustomization, folder: Folder<'_>, resources: &mu
     Ok(())
 }
 
-/// The mapping at a JSON pointer, which is made where it is absent; `None` if something else is in the way.
+/// The mapping at a JSON pointer, which is made where it is absent; `None` if something else is in
+/// the way.
 fn mapping_at<'v>(value: &'v mut Value, pointer: &str) -> Option<&'v mut Value> {
     let may_be_mapping = |value: &&mut Value| value.is_object() || value.is_null();
     let found = pointer
@@ -58,9 +73,12 @@ pub(super) fn add_pairs(value: &mut Value, pointer: &str, pairs: &Pairs) {
 
 fn templates(kind: &str) -> &'static [&'static str] {
     match kind {
-        "Deployment" | "ReplicaSet" | "DaemonSet" | "StatefulSet" | "ReplicationController" | "Job" => {
-            &["/spec/template"]
-        }
+        "Deployment"
+        | "ReplicaSet"
+        | "DaemonSet"
+        | "StatefulSet"
+        | "ReplicationController"
+        | "Job" => &["/spec/template"],
         "CronJob" => &["/spec/jobTemplate", "/spec/jobTemplate/spec/template"],
         _ => &[],
     }
@@ -73,15 +91,23 @@ fn set_namespace(resource: &mut Resource, namespace: &str) {
         resource.former_namespaces.push(resource.namespace().to_owned());
         resource.value["metadata"]["namespace"] = namespace.into();
     }
-    let subjects = resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
-    subjects.filter(|subject| subject["name"] == "default").for_each(|subject| subject["namespace"] = namespace.into());
+    let subjects =
+        resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
+    subjects
+        .filter(|subject| subject["name"] == "default")
+        .for_each(|subject| subject["namespace"] = namespace.into());
 }
 
-fn add_labels(resource: &mut Resource, Labels { pairs, include_selectors, include_templates }: &Labels) {
+fn add_labels(
+    resource: &mut Resource,
+    Labels { pairs, include_selectors, include_templates }: &Labels,
+) {
     let (kind, value) = (resource.kind().to_owned(), &mut resource.value);
     add_pairs(value, "/metadata/labels", pairs);
     if *include_selectors || *include_templates {
-        templates(&kind).iter().for_each(|template| add_pairs(value, &format!("{template}/metadata/labels"), pairs));
+        templates(&kind)
+            .iter()
+            .for_each(|template| add_pairs(value, &format!("{template}/metadata/labels"), pairs));
         let claims = value.pointer_mut("/spec/volumeClaimTemplates").and_then(Value::as_array_mut);
         claims.into_iter().flatten().for_each(|claim| add_pairs(claim, "/metadata/labels", pairs));
     }
@@ -111,8 +137,10 @@ fn add_labels(resource: &mut Resource, Labels { pairs, include_selectors, includ
 
 fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<(), String> {
     let kinds = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
-    let mut named =
-        resources.iter_mut().filter(|it| kinds.contains(&it.kind()) && it.names().any(|own| own == name)).peekable();
+    let mut named = resources
+        .iter_mut()
+        .filter(|it| kinds.contains(&it.kind()) && it.names().any(|own| own == name))
+        .peekable();
     if named.peek().is_none() {
         return Err(format!(
             "resource with name {name} does not match a config with the following GVK [{}]",
@@ -126,9 +154,14 @@ fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<()
 }
 
 fn set_image(image: &mut String, change: &Image) {
-    let is_version = |rest: &&str| rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/');
+    let is_version =
+        |rest: &&str| rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/');
     let Some(old) = image.strip_prefix(&change.name).filter(is_version) else { return };
     let tag = change.new_tag.iter().map(|tag| format!(":{tag}"));
     let new: String = tag.chain(change.digest.iter().map(|digest| format!("@{digest}"))).collect();
-    *image = format!("{}{}", change.new_name.as_ref().unwrap_or(&change.name), if new.is_empty() { old } else { &new });
+    *image = format!(
+        "{}{}",
+        change.new_name.as_ref().unwrap_or(&change.name),
+        if new.is_empty() { old } else { &new }
+    );
 }

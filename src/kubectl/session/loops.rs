@@ -1,6 +1,8 @@
-//! Loops whose finished iterations are not replayed, so that a command over many objects takes linear time.
+//! Loops whose finished iterations are not replayed, so that a command over many objects takes
+//! linear time.
 //!
-//! A body may be skipped, so it must leave nothing behind but its result, its requests and its output.
+//! A body may be skipped, so it must leave nothing behind but its result, its requests and its
+//! output.
 
 use std::sync::Arc;
 
@@ -19,7 +21,12 @@ impl Session<'_> {
         self.loops += 1;
         let mut results = Arc::<Vec<T>>::default();
         if let Some(saved) = self.journal.progress.remove(&number) {
-            Position { cursor: self.cursor, printed: self.printed, now: self.now, loops: self.loops } = saved.position;
+            Position {
+                cursor: self.cursor,
+                printed: self.printed,
+                now: self.now,
+                loops: self.loops,
+            } = saved.position;
             results = saved.results.downcast().expect("a replay comes to the same loops");
         }
         let mut position = self.position();

@@ -1,5 +1,5 @@
-//! A verb's access to the API, timers, the editor and the terminal. Each call is answered from the journal or suspends the
-//! verb.
+//! A verb's access to the API, timers, the editor and the terminal. Each call is answered from the
+//! journal or suspends the verb.
 
 mod loops;
 
@@ -19,7 +19,8 @@ use super::kubeconfig::Kubeconfig;
 /// The user agent, which is also the field manager.
 pub(crate) const USER_AGENT: &str = "kubectl";
 
-/// One run of a verb over its journal. Methods that wait return [`Failure::Suspended`] until the reply has arrived.
+/// One run of a verb over its journal. Methods that wait return [`Failure::Suspended`] until the
+/// reply has arrived.
 pub struct Session<'r> {
     journal: &'r mut Journal,
     workspace: &'r Workspace,
@@ -38,8 +39,13 @@ pub struct Session<'r> {
 }
 
 impl<'r> Session<'r> {
-    pub(super) fn new(journal: &'r mut Journal, workspace: &'r Workspace, defaults: &'r Defaults) -> Self {
-        let (now, namespace) = (journal.started, Arc::clone(&defaults.kubeconfig.current().namespace));
+    pub(super) fn new(
+        journal: &'r mut Journal,
+        workspace: &'r Workspace,
+        defaults: &'r Defaults,
+    ) -> Self {
+        let (now, namespace) =
+            (journal.started, Arc::clone(&defaults.kubeconfig.current().namespace));
         Self {
             journal,
             workspace,
@@ -154,7 +160,8 @@ impl<'r> Session<'r> {
     /// Builds a request with the user's identity.
     #[must_use]
     pub fn request(&self, verb: Verb, kind: Kind, namespace: &str) -> Request {
-        let mut request = Request::new(&self.credentials.user, &USER_AGENT.into(), verb, kind, namespace);
+        let mut request =
+            Request::new(&self.credentials.user, &USER_AGENT.into(), verb, kind, namespace);
         request.options.managed_fields = self.managed_fields;
         request.bearer.clone_from(&self.credentials.bearer);
         request.impersonate.clone_from(&self.credentials.impersonate);
@@ -166,7 +173,12 @@ impl<'r> Session<'r> {
         let is_stream = request.verb == Verb::Watch || request.subresource.is_stream();
         let handle = self.issue(|id| Step::Request { id, request: Box::new(request) });
         // Only a request that has just gone out can have opened a stream.
-        if is_stream && self.steps.iter().any(|step| matches!(step, Step::Request { id, .. } if *id == handle.0)) {
+        if is_stream
+            && self
+                .steps
+                .iter()
+                .any(|step| matches!(step, Step::Request { id, .. } if *id == handle.0))
+        {
             self.journal.streams.insert(handle.0);
         }
         handle
@@ -194,8 +206,13 @@ impl<'r> Session<'r> {
                 Some((id, arrival, at)) => Entry::Received(id, arrival, at),
                 // A deadline that several waits share stays expired.
                 None => {
-                    let id =
-                        self.journal.expired_timers.iter().copied().find(|id| wanted(*id)).ok_or(Failure::Suspended)?;
+                    let id = self
+                        .journal
+                        .expired_timers
+                        .iter()
+                        .copied()
+                        .find(|id| wanted(*id))
+                        .ok_or(Failure::Suspended)?;
                     Entry::Received(id, Arc::new(Arrival::Timer), self.now)
                 }
             };
@@ -212,7 +229,8 @@ impl<'r> Session<'r> {
         }
     }
 
-    /// Returns the state stored by [`Session::save_checkpoint`], if any. Call it right before the loop.
+    /// Returns the state stored by [`Session::save_checkpoint`], if any. Call it right before the
+    /// loop.
     pub fn restore_checkpoint<S: Clone + Send + Sync + 'static>(&mut self) -> Option<S> {
         self.loop_start = self.cursor;
         let checkpoint = self.journal.checkpoints.get(&self.cursor)?;
@@ -221,10 +239,11 @@ impl<'r> Session<'r> {
         Some(state)
     }
 
-    /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that long watches stay cheap to
-    /// replay. No step may have been issued in between.
+    /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that
+    /// long watches stay cheap to replay. No step may have been issued in between.
     pub fn save_checkpoint<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
-        let checkpoint = Checkpoint { printed: self.printed, now: self.now, state: Arc::new(state.clone()) };
+        let checkpoint =
+            Checkpoint { printed: self.printed, now: self.now, state: Arc::new(state.clone()) };
         self.cursor = self.loop_start;
         self.journal.entries.truncate(self.cursor);
         self.journal.checkpoints.insert(self.cursor, checkpoint);
@@ -257,7 +276,8 @@ impl<'r> Session<'r> {
     }
 
     pub(crate) fn credentials(&self) -> Credentials {
-        let Request { user, bearer, impersonate, .. } = self.request(Verb::Get, Kind::Namespace, "");
+        let Request { user, bearer, impersonate, .. } =
+            self.request(Verb::Get, Kind::Namespace, "");
         Credentials { user, bearer, impersonate }
     }
 
@@ -265,7 +285,9 @@ impl<'r> Session<'r> {
     pub(crate) fn document(&mut self, uri: &str) -> Result<String, Failure> {
         let credentials = self.credentials();
         let handle = self.issue(|id| Step::Document { id, uri: uri.to_owned(), credentials });
-        let Arrival::Document(body) = &*self.next(&[handle])?.1 else { unreachable!("a document was asked for") };
+        let Arrival::Document(body) = &*self.next(&[handle])?.1 else {
+            unreachable!("a document was asked for")
+        };
         body.clone()
     }
 
@@ -301,11 +323,18 @@ impl<'r> Session<'r> {
     }
 
     pub fn get(&mut self, key: &ObjectKey) -> Result<Object, Failure> {
-        let request = self.request(Verb::Get, key.kind, &key.namespace).named(Arc::clone(&key.name));
+        let request =
+            self.request(Verb::Get, key.kind, &key.namespace).named(Arc::clone(&key.name));
         into_object(self.call(request)?)
     }
 
-    pub fn list(&mut self, kind: Kind, namespace: &str, labels: &str, fields: &str) -> Result<List, Failure> {
+    pub fn list(
+        &mut self,
+        kind: Kind,
+        namespace: &str,
+        labels: &str,
+        fields: &str,
+    ) -> Result<List, Failure> {
         let mut request = self.request(Verb::List, kind, namespace);
         request.options.label_selector = (!labels.is_empty()).then(|| labels.into());
         request.options.field_selector = (!fields.is_empty()).then(|| fields.into());
@@ -364,8 +393,15 @@ impl<'r> Session<'r> {
     }
 
     /// Sends `body` to an object.
-    pub fn write(&mut self, verb: Verb, key: &ObjectKey, body: Body, is_dry_run: bool) -> Result<Response, Failure> {
-        let mut request = self.request(verb, key.kind, &key.namespace).named(Arc::clone(&key.name)).body(body);
+    pub fn write(
+        &mut self,
+        verb: Verb,
+        key: &ObjectKey,
+        body: Body,
+        is_dry_run: bool,
+    ) -> Result<Response, Failure> {
+        let mut request =
+            self.request(verb, key.kind, &key.namespace).named(Arc::clone(&key.name)).body(body);
         request.options.dry_run = is_dry_run;
         self.call(request)
     }

@@ -31,10 +31,16 @@ fn mutating_commands_report_their_result() {
     console.run("create deployment web --image=nginx:1.26");
     for (line, output) in [
         ("scale deploy/web --replicas=5", "deployment.apps/web scaled\n"),
-        ("scale deploy/web --replicas=6 --current-replicas=9", "error: Expected replicas to be 9, was 5\n[exit 1]\n"),
+        (
+            "scale deploy/web --replicas=6 --current-replicas=9",
+            "error: Expected replicas to be 9, was 5\n[exit 1]\n",
+        ),
         ("set image deploy/web nginx=nginx:1.28", "deployment.apps/web image updated\n"),
         ("set image deploy/web nginx=nginx:1.28", ""),
-        ("set image deploy/web zzz=nginx", "error: unable to find container named \"zzz\"\n[exit 1]\n"),
+        (
+            "set image deploy/web zzz=nginx",
+            "error: unable to find container named \"zzz\"\n[exit 1]\n",
+        ),
         ("set env deploy/web A=B", "deployment.apps/web env updated\n"),
         ("set env deploy/web --list", "# Deployment web, container nginx\nA=B\n"),
         ("set env deploy/web A-", "deployment.apps/web env updated\n"),
@@ -43,14 +49,20 @@ fn mutating_commands_report_their_result() {
             "deployment.apps/web resource requirements updated\n",
         ),
         ("label deploy web a=b", "deployment.apps/web labeled\n"),
-        ("label deploy web a=c", "error: 'a' already has a value (b), and --overwrite is false\n[exit 1]\n"),
+        (
+            "label deploy web a=c",
+            "error: 'a' already has a value (b), and --overwrite is false\n[exit 1]\n",
+        ),
         ("label deploy web a=c --overwrite", "deployment.apps/web labeled\n"),
         ("label deploy web a-", "deployment.apps/web unlabeled\n"),
         ("label deploy web zz-", "label \"zz\" not found.\ndeployment.apps/web not labeled\n"),
         ("annotate deploy web a=b", "deployment.apps/web annotated\n"),
         ("annotate deploy web a-", "deployment.apps/web annotated\n"),
         ("rollout pause deploy/web", "deployment.apps/web paused\n"),
-        ("rollout pause deploy/web", "error: deployments.apps \"web\" is already paused\n[exit 1]\n"),
+        (
+            "rollout pause deploy/web",
+            "error: deployments.apps \"web\" is already paused\n[exit 1]\n",
+        ),
         (
             "rollout restart deploy/web",
             "error: deployments.apps \"web\" can't restart paused deployment (run rollout resume first)\n[exit 1]\n",
@@ -58,7 +70,10 @@ fn mutating_commands_report_their_result() {
         ("rollout resume deploy/web", "deployment.apps/web resumed\n"),
         ("rollout resume deploy/web", "error: deployments.apps \"web\" is not paused\n[exit 1]\n"),
         ("rollout restart deploy/web", "deployment.apps/web restarted\n"),
-        ("rollout undo deploy/web", "error: no rollout history found for deployment \"web\"\n[exit 1]\n"),
+        (
+            "rollout undo deploy/web",
+            "error: no rollout history found for deployment \"web\"\n[exit 1]\n",
+        ),
         (
             "rollout status deploy/nosuch",
             "Error from server (NotFound): deployments.apps \"nosuch\" not found\n[exit 1]\n",
@@ -68,7 +83,10 @@ fn mutating_commands_report_their_result() {
             "Waiting for deployment spec update to be observed...\nerror: timed out waiting for the condition\n[exit 1]\n",
         ),
         ("patch deploy web -p '{\"spec\":{\"replicas\":2}}'", "deployment.apps/web patched\n"),
-        ("patch deploy web -p '{\"spec\":{\"replicas\":2}}'", "deployment.apps/web patched (no change)\n"),
+        (
+            "patch deploy web -p '{\"spec\":{\"replicas\":2}}'",
+            "deployment.apps/web patched (no change)\n",
+        ),
         (
             "patch deploy web --type=strange -p '{}'",
             "error: --type must be one of [json merge strategic], not \"strange\"\n[exit 1]\n",
@@ -85,9 +103,14 @@ fn mutating_commands_report_their_result() {
 #[test]
 fn delete_waits_until_it_is_over() {
     let mut console = Console::new();
-    console
-        .pipe("apply -f -", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: held, finalizers: [example.com/a]}\n");
-    assert_eq!(console.run("delete cm held --wait=false"), "configmap \"held\" deleted from default namespace\n");
+    console.pipe(
+        "apply -f -",
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: held, finalizers: [example.com/a]}\n",
+    );
+    assert_eq!(
+        console.run("delete cm held --wait=false"),
+        "configmap \"held\" deleted from default namespace\n"
+    );
     assert_eq!(
         console.run("delete cm held --timeout=2s"),
         "configmap \"held\" deleted from default namespace\nerror: timed out waiting for the condition on configmaps/held\n[exit 1]\n"
@@ -96,7 +119,10 @@ fn delete_waits_until_it_is_over() {
         console.run("patch cm held --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"),
         "configmap/held patched\n"
     );
-    assert_eq!(console.run("get cm held"), "Error from server (NotFound): configmaps \"held\" not found\n[exit 1]\n");
+    assert_eq!(
+        console.run("get cm held"),
+        "Error from server (NotFound): configmaps \"held\" not found\n[exit 1]\n"
+    );
     console.pipe("apply -f -", WEB);
     assert_eq!(
         console.run("delete pod web --force"),
@@ -125,7 +151,10 @@ fn edit_sends_what_a_person_changed() {
         assert!(text.contains("# The edited file had a syntax error"), "{text}");
         text.to_owned()
     });
-    assert_eq!(console.run("edit cm conf"), "error: Edit cancelled, no valid changes were saved.\n[exit 1]\n");
+    assert_eq!(
+        console.run("edit cm conf"),
+        "error: Edit cancelled, no valid changes were saved.\n[exit 1]\n"
+    );
 }
 
 #[test]
@@ -186,7 +215,10 @@ fn a_watch_goes_on_and_an_interrupt_ends_it() {
         console.run("wait --for=condition=Ready pod/web --timeout=1s"),
         "error: timed out waiting for the condition on pods/web\n[exit 1]\n"
     );
-    assert_eq!(console.run("wait --for=jsonpath='{.status.phase}'=Pending pod/web"), "pod/web condition met\n");
+    assert_eq!(
+        console.run("wait --for=jsonpath='{.status.phase}'=Pending pod/web"),
+        "pod/web condition met\n"
+    );
     assert_eq!(console.run("wait --for=delete cm/none --timeout=1s"), "");
 }
 
@@ -246,7 +278,10 @@ fn kubectl_explains_itself_and_the_cluster() {
     replicasets           rs           apps/v1      true         ReplicaSet
     statefulsets          sts          apps/v1      true         StatefulSet
     "#);
-    assert_eq!(console.run("config set-context --current --namespace=shop"), "Context \"podlab\" modified.\n");
+    assert_eq!(
+        console.run("config set-context --current --namespace=shop"),
+        "Context \"podlab\" modified.\n"
+    );
     assert_eq!(console.run("get pods"), "No resources found in shop namespace.\n");
     assert_eq!(console.run("auth can-i get pods"), "yes\n");
     insta::assert_snapshot!(console.run("version"), @r#"
@@ -302,10 +337,12 @@ fn server_side_apply_keeps_managers_apart() {
         ),
         "{output}"
     );
-    let output = console.run("apply --server-side --field-manager=team-b --force-conflicts -f two.yaml");
+    let output =
+        console.run("apply --server-side --field-manager=team-b --force-conflicts -f two.yaml");
     assert_eq!(output, "deployment.apps/shared serverside-applied\n");
     let path = "{range .metadata.managedFields[*]}{.manager} {.operation}{\"\\n\"}{end}";
-    let output = console.run(&format!("get deploy shared --show-managed-fields -o jsonpath='{path}'"));
+    let output =
+        console.run(&format!("get deploy shared --show-managed-fields -o jsonpath='{path}'"));
     assert_eq!(output, "team-a Apply\nteam-b Apply\n");
     assert_eq!(console.run(&format!("get deploy shared -o jsonpath='{path}'")), "");
 }
@@ -315,14 +352,18 @@ fn ownership_moves_from_the_client_to_the_server() {
     let mut console = Console::new();
     console.files.insert(
         "one.yaml".into(),
-        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata: {a: \"1\", b: \"2\"}\n".into(),
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata: {a: \"1\", b: \"2\"}\n"
+            .into(),
     );
     console.files.insert(
         "two.yaml".into(),
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\ndata: {a: \"3\"}\n".into(),
     );
     assert_eq!(console.run("apply -f one.yaml"), "configmap/conf created\n");
-    assert_eq!(console.run("apply --server-side -f two.yaml"), "configmap/conf serverside-applied\n");
+    assert_eq!(
+        console.run("apply --server-side -f two.yaml"),
+        "configmap/conf serverside-applied\n"
+    );
     assert_eq!(console.run("get cm conf -o jsonpath='{.data}'"), "{\"a\":\"3\"}");
 }
 
@@ -342,9 +383,14 @@ fn diff_shows_what_apply_would_change() {
     for line in ["diff --server-side -f two.yaml", "diff -f two.yaml"] {
         let output = console.run(line);
         let name = "v1.ConfigMap.default.conf";
-        let head = format!("diff -u -N /tmp/LIVE-1000000001/{name} /tmp/MERGED-1000000002/{name}\n--- /tmp/LIVE-");
+        let head = format!(
+            "diff -u -N /tmp/LIVE-1000000001/{name} /tmp/MERGED-1000000002/{name}\n--- /tmp/LIVE-"
+        );
         assert!(output.starts_with(&head), "{output}");
-        assert!(output.contains("\n data:\n-  a: \"1\"\n+  a: \"2\"\n kind: ConfigMap\n"), "{output}");
+        assert!(
+            output.contains("\n data:\n-  a: \"1\"\n+  a: \"2\"\n kind: ConfigMap\n"),
+            "{output}"
+        );
         assert!(output.ends_with("[exit 1]\n"), "{output}");
     }
 }

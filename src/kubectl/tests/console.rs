@@ -22,7 +22,12 @@ pub(super) struct Console {
 impl Console {
     pub(super) fn new() -> Self {
         let server = Standalone::new(SimTime::from_secs(100));
-        Self { server, files: BTreeMap::new(), editor: VecDeque::new(), defaults: Defaults::admin() }
+        Self {
+            server,
+            files: BTreeMap::new(),
+            editor: VecDeque::new(),
+            defaults: Defaults::admin(),
+        }
     }
 
     /// Returns the output, followed by the exit code if it is not 0.
@@ -42,7 +47,11 @@ impl Console {
     }
 
     pub(super) fn run_with(&mut self, line: &str, stdin: Option<&str>) -> Printed {
-        let workspace = Workspace { files: self.files.clone(), stdin: stdin.map(Arc::from), has_terminal: false };
+        let workspace = Workspace {
+            files: self.files.clone(),
+            stdin: stdin.map(Arc::from),
+            has_terminal: false,
+        };
         let defaults = self.defaults.clone();
         let mut invocation = Invocation::new(line, workspace, defaults);
         let mut call_ids: BTreeMap<CallId, u64> = BTreeMap::new();
@@ -86,9 +95,8 @@ impl Console {
             Step::Exit { code } => printed.1 = Some(code),
             Step::Kubeconfig(kubeconfig) => self.defaults.kubeconfig = kubeconfig,
             Step::Write { file, text } => drop(self.files.insert(file, text.into())),
-            Step::Document { id, .. } => {
-                replies.push_back(Reply::Document { id, body: Err(crate::verbs::get_raw::not_found()) })
-            }
+            Step::Document { id, .. } => replies
+                .push_back(Reply::Document { id, body: Err(crate::verbs::get_raw::not_found()) }),
             Step::Cancel { .. } | Step::Ssh { .. } => {}
             Step::Edit { text } => {
                 let edited = self.editor.pop_front().map(|edit| edit(&text));

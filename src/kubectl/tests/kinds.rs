@@ -21,7 +21,9 @@ spec:
 ";
 
 fn gadget(size: u8) -> String {
-    format!("apiVersion: example.com/v1\nkind: Gadget\nmetadata: {{name: one}}\nspec: {{size: {size}}}\n")
+    format!(
+        "apiVersion: example.com/v1\nkind: Gadget\nmetadata: {{name: one}}\nspec: {{size: {size}}}\n"
+    )
 }
 
 #[test]
@@ -31,7 +33,11 @@ fn custom_resources_follow_their_definition() {
     console.files.insert("one.yaml".into(), gadget(3).into());
     console.files.insert("two.yaml".into(), gadget(4).into());
     console.files.insert("ten.yaml".into(), gadget(10).into());
-    assert!(console.run("apply -f one.yaml").contains("no matches for kind \"Gadget\" in version \"example.com/v1\""));
+    assert!(
+        console
+            .run("apply -f one.yaml")
+            .contains("no matches for kind \"Gadget\" in version \"example.com/v1\"")
+    );
     assert_eq!(
         console.run("apply -f crd.yaml"),
         "customresourcedefinition.apiextensions.k8s.io/gadgets.example.com created\n"
@@ -41,7 +47,11 @@ fn custom_resources_follow_their_definition() {
     assert_eq!(console.run("apply -f two.yaml"), "gadget.example.com/one configured\n");
     assert_eq!(console.run("get gd"), "NAME   SIZE\none    4\n");
     assert_eq!(console.run("label gadget one a=b"), "gadget.example.com/one labeled\n");
-    assert!(console.run("apply -f ten.yaml").contains("spec.size in body should be less than or equal to 9"));
+    assert!(
+        console
+            .run("apply -f ten.yaml")
+            .contains("spec.size in body should be less than or equal to 9")
+    );
     assert_eq!(
         console.run("delete gadgets.example.com one"),
         "gadget.example.com \"one\" deleted from default namespace\n"
@@ -56,10 +66,22 @@ fn create_generates_roles_budgets_and_ingresses() {
             "create role r --verb=get,list --resource=pods,deployments.apps/scale",
             "role.rbac.authorization.k8s.io/r created\n",
         ),
-        ("create role r2 --resource=pods", "error: at least one verb must be specified\n[exit 1]\n"),
-        ("create rolebinding b --role=r --user=jane", "rolebinding.rbac.authorization.k8s.io/b created\n"),
-        ("create rolebinding b --user=jane", "error: exactly one of clusterrole or role must be specified\n[exit 1]\n"),
-        ("create pdb p --selector=app=web --min-available=1", "poddisruptionbudget.policy/p created\n"),
+        (
+            "create role r2 --resource=pods",
+            "error: at least one verb must be specified\n[exit 1]\n",
+        ),
+        (
+            "create rolebinding b --role=r --user=jane",
+            "rolebinding.rbac.authorization.k8s.io/b created\n",
+        ),
+        (
+            "create rolebinding b --user=jane",
+            "error: exactly one of clusterrole or role must be specified\n[exit 1]\n",
+        ),
+        (
+            "create pdb p --selector=app=web --min-available=1",
+            "poddisruptionbudget.policy/p created\n",
+        ),
         ("create ingress i --rule=a.b/x*=web:80", "ingress.networking.k8s.io/i created\n"),
         (
             "create cronjob c --image=busybox --schedule='61 * * * *'",
@@ -71,9 +93,14 @@ fn create_generates_roles_budgets_and_ingresses() {
             "autoscale deployment web --min=6 --max=5",
             "error: --max=MAXPODS must be larger or equal to --min=MINPODS, max: 5, min: 6\n[exit 1]\n",
         ),
-        ("autoscale deployment web --min=2 --max=5 --cpu=60%", "horizontalpodautoscaler.autoscaling/web autoscaled\n"),
+        (
+            "autoscale deployment web --min=2 --max=5 --cpu=60%",
+            "horizontalpodautoscaler.autoscaling/web autoscaled\n",
+        ),
     ] {
         assert_eq!(console.run(line), expected, "{line}");
     }
-    assert!(console.run("get role r -o jsonpath='{.rules[1].resources}'").contains("deployments/scale"));
+    assert!(
+        console.run("get role r -o jsonpath='{.rules[1].resources}'").contains("deployments/scale")
+    );
 }

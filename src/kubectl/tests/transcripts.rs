@@ -111,22 +111,40 @@ fn errors_match_the_real_kubectl() {
             "Error from server (NotFound): deployments.apps \"nobody\" not found\nError from server (NotFound): services \"nobody\" \
              not found\n[exit 1]\n",
         ),
-        ("get spaceships", "error: the server doesn't have a resource type \"spaceships\"\n[exit 1]\n"),
-        ("get pods/a/b", "error: arguments in resource/name form may not have more than one slash\n[exit 1]\n"),
+        (
+            "get spaceships",
+            "error: the server doesn't have a resource type \"spaceships\"\n[exit 1]\n",
+        ),
+        (
+            "get pods/a/b",
+            "error: arguments in resource/name form may not have more than one slash\n[exit 1]\n",
+        ),
         (
             "get pods -l 'a in (b'",
             "Error from server (BadRequest): Unable to find \"/v1, Resource=pods\" that match label selector \"a in (b\", field \
              selector \"\": unable to parse requirement: found '', expected: ',' or ')'\n[exit 1]\n",
         ),
-        ("foo", "error: unknown command \"foo\" for \"kubectl\"\n\nDid you mean this?\n\ttop\n[exit 1]\n"),
-        ("rollout x", "error: unknown command \"x\"\nSee 'kubectl rollout -h' for help and examples\n[exit 1]\n"),
-        ("delete -n default pod", "error: resource(s) were provided, but no name was specified\n[exit 1]\n"),
+        (
+            "foo",
+            "error: unknown command \"foo\" for \"kubectl\"\n\nDid you mean this?\n\ttop\n[exit 1]\n",
+        ),
+        (
+            "rollout x",
+            "error: unknown command \"x\"\nSee 'kubectl rollout -h' for help and examples\n[exit 1]\n",
+        ),
+        (
+            "delete -n default pod",
+            "error: resource(s) were provided, but no name was specified\n[exit 1]\n",
+        ),
         ("apply -f /nosuch.yaml", "error: the path \"/nosuch.yaml\" does not exist\n[exit 1]\n"),
         (
             "logs nosuch",
             "error: error from server (NotFound): pods \"nosuch\" not found in namespace \"default\"\n[exit 1]\n",
         ),
-        ("exec nosuch -- ls", "Error from server (NotFound): pods \"nosuch\" not found\n[exit 1]\n"),
+        (
+            "exec nosuch -- ls",
+            "Error from server (NotFound): pods \"nosuch\" not found\n[exit 1]\n",
+        ),
         ("wait pod/ok", "error: unrecognized condition: []\n[exit 1]\n"),
         ("wait --for=nonsense pod/ok", "error: unrecognized condition: \"nonsense\"\n[exit 1]\n"),
         ("wait --for=delete pod/nosuch --timeout=2s", ""),
@@ -153,21 +171,30 @@ fn errors_match_the_real_kubectl() {
 #[test]
 fn apply_does_a_three_way_merge() {
     let mut console = Console::new();
-    let map = |rest: &str| format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf{rest}\n");
+    let map =
+        |rest: &str| format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf{rest}\n");
     let first = map(", labels: {tier: a}}\ndata: {one: '1', two: '2'}");
     assert_eq!(console.pipe("apply -f -", &first), "configmap/conf created\n");
     assert_eq!(console.pipe("apply -f -", &first), "configmap/conf unchanged\n");
-    assert_eq!(console.pipe("apply -f -", &map("}\ndata: {one: '11'}")), "configmap/conf configured\n");
-    assert_eq!(console.run("get cm conf -o jsonpath='{.data}{.metadata.labels}'"), r#"{"one":"11"}"#);
+    assert_eq!(
+        console.pipe("apply -f -", &map("}\ndata: {one: '11'}")),
+        "configmap/conf configured\n"
+    );
+    assert_eq!(
+        console.run("get cm conf -o jsonpath='{.data}{.metadata.labels}'"),
+        r#"{"one":"11"}"#
+    );
     insta::assert_snapshot!(console.run("get cm conf -o jsonpath='{.metadata.annotations}'"), @r#"
     {"kubectl.kubernetes.io/last-applied-configuration":"{\"apiVersion\":\"v1\",\"data\":{\"one\":\"11\"},\"kind\":\"ConfigMap\",\"metadata\":{\"annotations\":{},\"name\":\"conf\",\"namespace\":\"default\"}}\n"}
     "#);
-    assert_eq!(console.pipe("replace -f -", &map("}\ndata: {three: '3'}")), "configmap/conf replaced\n");
+    assert_eq!(
+        console.pipe("replace -f -", &map("}\ndata: {three: '3'}")),
+        "configmap/conf replaced\n"
+    );
     assert_eq!(console.run("get cm conf -o jsonpath='{.data}'"), r#"{"three":"3"}"#);
     console.files.insert("p.yaml".into(), WEB.into());
     assert_eq!(console.run("create -f p.yaml"), "pod/web created\n");
-    let again =
-        "Error from server (AlreadyExists): error when creating \"p.yaml\": pods \"web\" already exists\n[exit 1]\n";
+    let again = "Error from server (AlreadyExists): error when creating \"p.yaml\": pods \"web\" already exists\n[exit 1]\n";
     assert_eq!(console.run("create -f p.yaml"), again);
     insta::assert_snapshot!(console.run("apply -f p.yaml"), @r#"
     Warning: resource pods/web is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.
@@ -271,11 +298,17 @@ fn create_knows_the_commonest_kinds() {
             "create configmap one --from-literal=a=b",
             "error: failed to create configmap: configmaps \"one\" already exists\n[exit 1]\n",
         ),
-        ("create configmap two --from-literal=a=b --dry-run=server", "configmap/two created (server dry run)\n"),
+        (
+            "create configmap two --from-literal=a=b --dry-run=server",
+            "configmap/two created (server dry run)\n",
+        ),
         ("create secret generic cred --from-literal=user=admin", "secret/cred created\n"),
         ("create quota q --hard=pods=3", "resourcequota/q created\n"),
         ("create sa worker", "serviceaccount/worker created\n"),
-        ("create priorityclass gold --value=1000", "priorityclass.scheduling.k8s.io/gold created\n"),
+        (
+            "create priorityclass gold --value=1000",
+            "priorityclass.scheduling.k8s.io/gold created\n",
+        ),
         ("create ns shop", "namespace/shop created\n"),
         ("create service nodeport one --tcp=80:8080 --node-port=30080", "service/one created\n"),
         (
@@ -283,7 +316,10 @@ fn create_knows_the_commonest_kinds() {
             "error: failed to create NodePort service: Service \"two\" is invalid: spec.ports[0].nodePort: Invalid value: 30080: \
              provided port is already allocated\n[exit 1]\n",
         ),
-        ("create deployment web --image=nginx:1.27 --replicas=2 --port=80", "deployment.apps/web created\n"),
+        (
+            "create deployment web --image=nginx:1.27 --replicas=2 --port=80",
+            "deployment.apps/web created\n",
+        ),
         ("expose deployment web --port=8080 --target-port=80", "service/web exposed\n"),
         (
             "expose deploy web --port=80",

@@ -11,14 +11,23 @@ use podlab_model::{Kind, KindInfo, Scope};
 use podlab_printers::tabwriter::TableWriter;
 
 /// Flags of `api-resources`.
-pub const FLAGS: &[&str] =
-    &[":api-group", "!namespaced", "+verbs", "+categories", "o:output", "!no-headers", ":sort-by", "!cached"];
+pub const FLAGS: &[&str] = &[
+    ":api-group",
+    "!namespaced",
+    "+verbs",
+    "+categories",
+    "o:output",
+    "!no-headers",
+    ":sort-by",
+    "!cached",
+];
 
 /// Flags of `api-versions`.
 pub const VERSION_FLAGS: &[&str] = &[];
 
 /// The verbs listed for every kind.
-const VERBS: [&str; 8] = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
+const VERBS: [&str; 8] =
+    ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 
 /// `kubectl api-resources`.
 pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
@@ -27,11 +36,14 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
     }
     let output = flags.text("output").unwrap_or_default();
     if !matches!(output, "" | "wide" | "name") {
-        let message = format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
+        let message =
+            format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
         return Err(Failure::client(message));
     }
-    let mut kinds: Vec<ApiResource> =
-        Kind::all().flat_map(api_resources_of).filter(|served| matches_filters(flags, served)).collect();
+    let mut kinds: Vec<ApiResource> = Kind::all()
+        .flat_map(api_resources_of)
+        .filter(|served| matches_filters(flags, served))
+        .collect();
     match flags.text("sort-by") {
         None | Some("") => kinds.sort_by_key(|served| (served.group, served.info.plural)),
         Some("name") => kinds.sort_by_key(|served| served.info.plural),
@@ -45,7 +57,8 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
     let mut rows: Vec<Vec<String>> = Vec::new();
     if !flags.is_true("no-headers") {
         let wide = (output == "wide").then_some(["VERBS", "CATEGORIES"]).into_iter().flatten();
-        let headers = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"].into_iter().chain(wide);
+        let headers =
+            ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"].into_iter().chain(wide);
         rows.push(headers.map(str::to_owned).collect());
     }
     for served in kinds {
@@ -75,7 +88,11 @@ struct ApiResource {
 
 impl ApiResource {
     fn api_version(&self) -> String {
-        if self.group.is_empty() { self.version.to_owned() } else { format!("{}/{}", self.group, self.version) }
+        if self.group.is_empty() {
+            self.version.to_owned()
+        } else {
+            format!("{}/{}", self.group, self.version)
+        }
     }
 
     fn group_resource(&self) -> String {
@@ -106,9 +123,11 @@ fn versions_of(kind: Kind) -> impl Iterator<Item = String> {
 fn matches_filters(flags: &Flags, served: &ApiResource) -> bool {
     let info = served.info;
     let group = flags.text("api-group").is_none_or(|group| group == served.group);
-    let scope = !flags.has("namespaced") || flags.is_true("namespaced") == (info.scope == Scope::Namespaced);
+    let scope = !flags.has("namespaced")
+        || flags.is_true("namespaced") == (info.scope == Scope::Namespaced);
     let verbs = flags.list("verbs").iter().all(|verb| VERBS.contains(verb));
-    let categories = flags.list("categories").iter().all(|category| info.categories.contains(category));
+    let categories =
+        flags.list("categories").iter().all(|category| info.categories.contains(category));
     group && scope && verbs && categories
 }
 

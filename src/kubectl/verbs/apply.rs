@@ -1,4 +1,5 @@
-//! Client-side `kubectl apply`: a three-way merge of the manifest, the live object and the last-applied configuration.
+//! Client-side `kubectl apply`: a three-way merge of the manifest, the live object and the
+//! last-applied configuration.
 //!
 //! Source: `kubectl/pkg/cmd/apply/{apply,patcher}.go`, `kubectl/pkg/util/apply.go`.
 
@@ -70,7 +71,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         format: Format::from_flags(flags)?,
         dry_run: DryRun::from_flags(flags)?,
         validation: manifests::field_validation(flags)?,
-        field_manager: flags.text("field-manager").unwrap_or("kubectl-client-side-apply").to_owned(),
+        field_manager: flags
+            .text("field-manager")
+            .unwrap_or("kubectl-client-side-apply")
+            .to_owned(),
         warn_if_never_applied: true,
     };
     let (manifests, mut failures) = manifests::read(session, flags)?;
@@ -100,11 +104,17 @@ fn print_all(
 }
 
 /// Applies one object. Returns its new state if printing is deferred to `print_all`.
-fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manifest) -> Result<Option<Value>, Failure> {
+fn apply_one(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Option<Value>, Failure> {
     if manifest.name.is_empty() {
         let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str);
         return Err(match prefix {
-            Some(prefix) => Failure::client(format!("from {prefix}: cannot use generate name with apply")),
+            Some(prefix) => {
+                Failure::client(format!("from {prefix}: cannot use generate name with apply"))
+            }
             None => Failure::client(format!(
                 "error when retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: \"\", Namespace: \
                  {:?}\nfrom server for: {:?}: resource name may not be empty",
@@ -119,7 +129,9 @@ fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manif
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let (value, operation) = match session.get(&key) {
         Ok(object) => patch(session, options, manifest, &key, object, &modified)?,
-        Err(failure) if failure.is(Reason::NotFound) => (create(session, options, manifest, modified)?, "created"),
+        Err(failure) if failure.is(Reason::NotFound) => {
+            (create(session, options, manifest, modified)?, "created")
+        }
         Err(Failure::Suspended) => return Err(Failure::Suspended),
         Err(failure) => {
             let what = format!(
@@ -134,7 +146,14 @@ fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manif
         }
     };
     if options.format.is_human() || matches!(options.format, Format::Name) {
-        output::print_changed(session, &options.format, manifest.kind, &value, operation, options.dry_run)?;
+        output::print_changed(
+            session,
+            &options.format,
+            manifest.kind,
+            &value,
+            operation,
+            options.dry_run,
+        )?;
         return Ok(None);
     }
     Ok(Some(value))
@@ -150,11 +169,15 @@ fn create(
     if options.dry_run == DryRun::Client {
         return Ok(value);
     }
-    let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace).body(Body::Manifest(value));
+    let mut request = session
+        .request(Verb::Create, manifest.kind, &manifest.namespace)
+        .body(Body::Manifest(value));
     request.options.dry_run = options.dry_run == DryRun::Server;
     request.options.field_validation = options.validation;
     request.options.field_manager = Some(options.field_manager.as_str().into());
-    let response = session.call(request).map_err(|failure| failure.with_source("creating", &manifest.source))?;
+    let response = session
+        .call(request)
+        .map_err(|failure| failure.with_source("creating", &manifest.source))?;
     into_object(response).map(|object| printed::value(&object))
 }
 
@@ -177,7 +200,8 @@ fn patch(
     let schema = Schema::for_kind(key.kind.name());
     for attempt in 1.. {
         let current = printed::value(&object);
-        let original = object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
+        let original =
+            object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
         let original = original.unwrap_or_else(|| json!({}));
         let is_custom = matches!(key.kind, Kind::Custom(_));
         let computed = match is_custom {
@@ -185,19 +209,25 @@ fn patch(
             false => three_way(&original, modified, &current, schema),
         };
         let patch = computed.map_err(|error| {
-            Failure::client(format!("error when creating patch for: {:?}: {error}", manifest.source))
+            Failure::client(format!(
+                "error when creating patch for: {:?}: {error}",
+                manifest.source
+            ))
         })?;
         if patch == json!({}) {
             return Ok((current, "unchanged"));
         }
         if options.dry_run == DryRun::Client {
-            let patched =
-                apply_strategic(&current, &patch, schema).map_err(|error| Failure::client(error.to_string()))?;
+            let patched = apply_strategic(&current, &patch, schema)
+                .map_err(|error| Failure::client(error.to_string()))?;
             return Ok((patched, "configured"));
         }
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         let body = Body::Patch(type_, patch.clone());
-        let mut request = session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone()).body(body);
+        let mut request = session
+            .request(Verb::Patch, key.kind, &key.namespace)
+            .named(key.name.clone())
+            .body(body);
         request.options.dry_run = options.dry_run == DryRun::Server;
         request.options.field_validation = options.validation;
         request.options.field_manager = Some(options.field_manager.as_str().into());
@@ -206,7 +236,9 @@ fn patch(
                 let patched = into_object(response)?;
                 if patched.is_terminating() {
                     let name = format!("{}/{}", key.kind.plural(), key.name);
-                    session.warn(&format!("Detected changes to resource {name} which is currently being deleted."));
+                    session.warn(&format!(
+                        "Detected changes to resource {name} which is currently being deleted."
+                    ));
                 }
                 return Ok((printed::value(&patched), "configured"));
             }
@@ -251,8 +283,12 @@ pub fn server_dry_run(
     let modified = &manifest.value;
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     match session.get(&key) {
-        Ok(object) => patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value),
-        Err(failure) if failure.is(Reason::NotFound) => create(session, &options, manifest, modified.clone()),
+        Ok(object) => {
+            patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value)
+        }
+        Err(failure) if failure.is(Reason::NotFound) => {
+            create(session, &options, manifest, modified.clone())
+        }
         Err(failure) => Err(failure),
     }
 }

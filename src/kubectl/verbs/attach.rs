@@ -1,5 +1,5 @@
-//! `kubectl attach`: connects to the standard streams of a running container. Without a terminal, `-i` sends kubectl's own
-//! standard input.
+//! `kubectl attach`: connects to the standard streams of a running container. Without a terminal,
+//! `-i` sends kubectl's own standard input.
 //!
 //! Source: `kubectl/pkg/cmd/attach/attach.go`.
 
@@ -11,7 +11,8 @@ use podlab_model::{Kind, Meta, Pod};
 
 use super::{containers, exec, target_pods};
 
-pub const FLAGS: &[&str] = &["c:container", "i!stdin", "t!tty", "q!quiet", "~pod-running-timeout", ":detach-keys"];
+pub const FLAGS: &[&str] =
+    &["c:container", "i!stdin", "t!tty", "q!quiet", "~pod-running-timeout", ":detach-keys"];
 
 const RECORDING_NOTICE: &str = "All commands and output from this session will be recorded in container logs, including credentials and \
                         sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing \
@@ -34,13 +35,17 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let key = target_pods::parse_key(session, &target)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "attach to")?;
-    let Some(pod) = target_pods::best(pods) else { return Err(Failure::client("no Pod is there to attach to")) };
+    let Some(pod) = target_pods::best(pods) else {
+        return Err(Failure::client("no Pod is there to attach to"));
+    };
     if pod.is_terminal() {
         let phase = pod.phase();
-        let message = format!("cannot attach a container in a completed pod; current phase is {phase}");
+        let message =
+            format!("cannot attach a container in a completed pod; current phase is {phase}");
         return Err(Failure::client(message));
     }
-    let container = containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
+    let container =
+        containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
     to_container(session, flags, &pod, &container)
 }
 
@@ -57,7 +62,9 @@ pub(super) fn to_container(
     if flags.is_true("tty") && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
     } else if flags.is_true("tty") && !tty && !flags.is_true("quiet") {
-        session.err_line(&format!("error: Unable to use a TTY - container {container} did not allocate one"));
+        session.err_line(&format!(
+            "error: Unable to use a TTY - container {container} did not allocate one"
+        ));
     }
     if !flags.is_true("quiet") {
         session.err_line(RECORDING_NOTICE);
@@ -70,13 +77,16 @@ pub(super) fn to_container(
         tty,
         ..ExecOptions::default()
     };
-    let request = session.request(Verb::Create, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+    let request = session
+        .request(Verb::Create, Kind::Pod, pod.metadata.namespace())
+        .named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Attach).body(Body::Attach(options)));
     exec::stream_output(session, handle)?;
     if tty && !flags.is_true("quiet") {
         let (name, namespace) = (pod.metadata.name(), pod.metadata.namespace());
         let command = format!("'kubectl attach {name} -c {container} -n {namespace} -i -t'");
-        let is_ephemeral = pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container);
+        let is_ephemeral =
+            pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container);
         session.line(&if is_ephemeral {
             format!(
                 "Session ended, the ephemeral container will not be restarted but may be reattached using {command} if it is \

@@ -45,7 +45,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client(message));
     }
     if max < min {
-        let message = format!("--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}");
+        let message = format!(
+            "--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}"
+        );
         return Err(Failure::client(message));
     }
     let metrics = metrics(flags)?;
@@ -53,7 +55,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     for item in &found.items {
         let key = item.object.key();
         if !key.kind.info().subresources.contains(&"scale") {
-            let message = format!("cannot autoscale a {}: could not find the requested resource", key.kind.name());
+            let message = format!(
+                "cannot autoscale a {}: could not find the requested resource",
+                key.kind.name()
+            );
             return Err(Failure::client(message));
         }
         let name = flags.text("name").filter(|name| !name.is_empty()).unwrap_or(&key.name);
@@ -72,7 +77,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     Failure::aggregate(found.failures.clone())
 }
 
-/// The HPA's metrics: `--cpu=60%` is utilization of the request, `--memory=200Mi` an average value per Pod.
+/// The HPA's metrics: `--cpu=60%` is utilization of the request, `--memory=200Mi` an average value
+/// per Pod.
 fn metrics(flags: &Flags) -> Result<Vec<Value>, Failure> {
     let mut metrics = Vec::new();
     if let Some(percent) = flags.number("cpu-percent").filter(|percent| *percent > 0) {

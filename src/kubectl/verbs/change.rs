@@ -15,12 +15,17 @@ use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
 /// Fetches the objects that `args` select.
-pub fn fetch_targets(session: &mut Session<'_>, flags: &Flags, args: &[String]) -> Result<Arc<FetchResult>, Failure> {
+pub fn fetch_targets(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    args: &[String],
+) -> Result<Arc<FetchResult>, Failure> {
     let selection = resources::select(session, flags, args, false)?;
     resources::fetch_once(session, flags, &selection)
 }
 
-/// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when there is none.
+/// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when
+/// there is none.
 pub fn send_diff(
     session: &mut Session<'_>,
     object: &Object,
@@ -44,7 +49,9 @@ pub fn send_diff_to(
     let patch = match is_custom {
         // Custom objects have no merge keys.
         true => merge_two_way(&old, changed),
-        false => two_way(&old, changed, schema).map_err(|error| Failure::client(error.to_string()))?,
+        false => {
+            two_way(&old, changed, schema).map_err(|error| Failure::client(error.to_string()))?
+        }
     };
     if patch == json!({}) {
         return Ok(None);
@@ -66,9 +73,9 @@ pub fn subresource(flags: &Flags) -> Result<Subresource, Failure> {
         Some("status") => Ok(Subresource::Status),
         Some("resize") => Ok(Subresource::Resize),
         Some("scale") => Err(Failure::not_modelled("--subresource=scale")),
-        Some(other) => {
-            Err(Failure::client(format!("invalid subresource value: {other:?}. Must be one of [status scale resize]")))
-        }
+        Some(other) => Err(Failure::client(format!(
+            "invalid subresource value: {other:?}. Must be one of [status scale resize]"
+        ))),
     }
 }
 
@@ -91,7 +98,8 @@ pub fn send_patch_to(
     patch: Value,
     dry_run: DryRun,
 ) -> Result<Value, Failure> {
-    let mut request = session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
+    let mut request =
+        session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
     request.options.dry_run = dry_run == DryRun::Server;
     // The server's default for unknown fields.
     request.options.field_validation = FieldValidation::Warn;
@@ -127,9 +135,12 @@ pub fn patch_each(
 pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
     let pointer = match value.get("kind").and_then(Value::as_str)? {
         "Pod" => "/spec",
-        "Deployment" | "ReplicaSet" | "DaemonSet" | "StatefulSet" | "Job" | "ReplicationController" => {
-            "/spec/template/spec"
-        }
+        "Deployment"
+        | "ReplicaSet"
+        | "DaemonSet"
+        | "StatefulSet"
+        | "Job"
+        | "ReplicationController" => "/spec/template/spec",
         "CronJob" => "/spec/jobTemplate/spec/template/spec",
         _ => return None,
     };
@@ -138,7 +149,9 @@ pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
 
 #[must_use]
 pub fn no_pod_spec_error(value: &Value) -> Failure {
-    let text = |pointer: &str| value.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let text = |pointer: &str| {
+        value.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned()
+    };
     let (kind, name) = (text("/kind").to_lowercase(), text("/metadata/name"));
     Failure::client(format!(
         "error: {kind}s/{name} the object is not a pod or does not have a pod template: {}",
@@ -146,21 +159,31 @@ pub fn no_pod_spec_error(value: &Value) -> Failure {
     ))
 }
 
-/// Splits arguments such as `deploy web a=b c-` into resources and pairs; `what` names the pairs in errors.
+/// Splits arguments such as `deploy web a=b c-` into resources and pairs; `what` names the pairs in
+/// errors.
 ///
 /// # Errors
 /// When a resource follows a pair.
-pub fn split_resources_and_pairs<'a>(args: &'a [String], what: &str) -> Result<(&'a [String], &'a [String]), Failure> {
-    let is_pair = |arg: &String| arg.find('=').is_some_and(|at| at > 0) || arg.len() > 1 && arg.ends_with('-');
+pub fn split_resources_and_pairs<'a>(
+    args: &'a [String],
+    what: &str,
+) -> Result<(&'a [String], &'a [String]), Failure> {
+    let is_pair = |arg: &String| {
+        arg.find('=').is_some_and(|at| at > 0) || arg.len() > 1 && arg.ends_with('-')
+    };
     let cut = args.iter().position(is_pair).unwrap_or(args.len());
     let (resources, pairs) = args.split_at(cut);
     match pairs.iter().find(|arg| !is_pair(arg)) {
-        Some(arg) => Err(Failure::client(format!("all resources must be specified before {what} changes: {arg}"))),
+        Some(arg) => Err(Failure::client(format!(
+            "all resources must be specified before {what} changes: {arg}"
+        ))),
         None => Ok((resources, pairs)),
     }
 }
 
 #[must_use]
 pub fn no_resources_error() -> Failure {
-    Failure::client("one or more resources must be specified as <resource> <name> or <resource>/<name>")
+    Failure::client(
+        "one or more resources must be specified as <resource> <name> or <resource>/<name>",
+    )
 }

@@ -26,7 +26,8 @@ pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
     let (client, server) = (session.defaults().client_version, session.defaults().server_version);
     if !format.is_human() {
         let info = |version: Version| json!({"major": "1", "minor": version.minor.to_string(), "gitVersion": version.to_string()});
-        let mut value = json!({"clientVersion": info(client), "kustomizeVersion": KUSTOMIZE_VERSION});
+        let mut value =
+            json!({"clientVersion": info(client), "kustomizeVersion": KUSTOMIZE_VERSION});
         if !client_only {
             check_server_reachable(session)?;
             value["serverVersion"] = info(server);
@@ -61,14 +62,18 @@ pub fn info(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::not_modelled("cluster-info dump"));
     }
     let server = session.defaults().server.clone();
-    let list = session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "")?;
+    let list =
+        session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "")?;
     session.line(&format!("Kubernetes control plane is running at {server}"));
     for service in &list.items {
         let labels = podlab_model::Meta::label_map(service.meta());
         let name = labels.get("kubernetes.io/name").map_or_else(|| service.name(), String::as_str);
-        let path = format!("{server}/api/v1/namespaces/kube-system/services/{}:dns/proxy", service.name());
+        let path =
+            format!("{server}/api/v1/namespaces/kube-system/services/{}:dns/proxy", service.name());
         session.line(&format!("{name} is running at {path}"));
     }
-    session.out("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n");
+    session.out(
+        "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
+    );
     Ok(())
 }

@@ -27,8 +27,10 @@ pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let contexts = contexts.map(
         |(name, it)| json!({"name": name, "context": {"cluster": CLUSTER, "namespace": it.namespace, "user": it.user}}),
     );
-    let users = config.users.iter().filter(|(name, _)| shows_all || **name == config.current().user);
-    let users = users.map(|(name, user)| json!({"name": name, "user": user_value(user, flags.is_true("raw"))}));
+    let users =
+        config.users.iter().filter(|(name, _)| shows_all || **name == config.current().user);
+    let users = users
+        .map(|(name, user)| json!({"name": name, "user": user_value(user, flags.is_true("raw"))}));
     let value = json!({
         "apiVersion": "v1", "kind": "Config", "current-context": config.current,
         "clusters": [{"name": CLUSTER, "cluster": {"certificate-authority-data": "DATA+OMITTED", "server": server}}],
@@ -73,15 +75,26 @@ pub fn get_contexts(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     if let Some(other) = flags.args.iter().find(|name| !config.contexts.contains_key(*name)) {
         return Err(Failure::client(format!("context {other} not found")));
     }
-    let shown = config.contexts.iter().filter(|(name, _)| flags.args.is_empty() || flags.args.contains(name));
+    let shown = config
+        .contexts
+        .iter()
+        .filter(|(name, _)| flags.args.is_empty() || flags.args.contains(name));
     if flags.text("output") == Some("name") {
         shown.for_each(|(name, _)| session.line(name));
         return Ok(());
     }
-    let header = (!flags.is_true("no-headers")).then_some(["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"]);
-    let rows = shown
-        .map(|(name, it)| [if *name == config.current { "*" } else { "" }, name, CLUSTER, &it.user, &it.namespace]);
-    let rows: Vec<_> = header.into_iter().chain(rows).map(|row| row.map(str::to_owned).to_vec()).collect();
+    let header = (!flags.is_true("no-headers")).then_some([
+        "CURRENT",
+        "NAME",
+        "CLUSTER",
+        "AUTHINFO",
+        "NAMESPACE",
+    ]);
+    let rows = shown.map(|(name, it)| {
+        [if *name == config.current { "*" } else { "" }, name, CLUSTER, &it.user, &it.namespace]
+    });
+    let rows: Vec<_> =
+        header.into_iter().chain(rows).map(|row| row.map(str::to_owned).to_vec()).collect();
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
 }
@@ -102,13 +115,21 @@ pub fn set_context(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failu
         let name = match (flags.args.as_slice(), flags.is_true("current")) {
             ([], true) => config.current.clone(),
             ([name], false) => name.clone(),
-            ([_], true) => return Err(Failure::client("you cannot specify both a context name and --current")),
+            ([_], true) => {
+                return Err(Failure::client(
+                    "you cannot specify both a context name and --current",
+                ));
+            }
             _ => return Err(unexpected_args("set-context", flags)),
         };
-        let message =
-            format!("Context {name:?} {}.", if config.contexts.contains_key(&name) { "modified" } else { "created" });
-        let context =
-            config.contexts.entry(name).or_insert_with(|| Context { user: String::new(), namespace: "default".into() });
+        let message = format!(
+            "Context {name:?} {}.",
+            if config.contexts.contains_key(&name) { "modified" } else { "created" }
+        );
+        let context = config
+            .contexts
+            .entry(name)
+            .or_insert_with(|| Context { user: String::new(), namespace: "default".into() });
         if let Some(namespace) = flags.text("namespace") {
             context.namespace = namespace.into();
         }
@@ -132,8 +153,11 @@ pub fn use_context(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failu
 
 /// A token replaces a password, and the other way round.
 pub fn set_credentials(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let [name] = flags.args.as_slice() else { return Err(unexpected_args("set-credentials", flags)) };
-    let [token, username, password] = ["token", "username", "password"].map(|flag| flags.text(flag).map(str::to_owned));
+    let [name] = flags.args.as_slice() else {
+        return Err(unexpected_args("set-credentials", flags));
+    };
+    let [token, username, password] =
+        ["token", "username", "password"].map(|flag| flags.text(flag).map(str::to_owned));
     update(session, |config| {
         let user = config.users.entry(name.clone()).or_default();
         match (token.is_some(), username.is_some() || password.is_some()) {
@@ -170,7 +194,8 @@ pub fn unset(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 
 fn property<'c>(config: &'c mut Kubeconfig, path: &str) -> Result<&'c mut Option<String>, Failure> {
     let other = || Failure::not_modelled(&format!("the property {path:?}"));
-    let (name, field) = path.strip_prefix("users.").and_then(|rest| rest.rsplit_once('.')).ok_or_else(other)?;
+    let (name, field) =
+        path.strip_prefix("users.").and_then(|rest| rest.rsplit_once('.')).ok_or_else(other)?;
     let user = config.users.entry(name.into()).or_default();
     match field {
         "act-as" => Ok(&mut user.act_as),
@@ -194,5 +219,8 @@ fn update(
 }
 
 fn unexpected_args(command: &str, flags: &Flags) -> Failure {
-    Failure::usage(&format!("config {command}"), &format!("Unexpected args: [{}]", flags.args.join(" ")))
+    Failure::usage(
+        &format!("config {command}"),
+        &format!("Unexpected args: [{}]", flags.args.join(" ")),
+    )
 }

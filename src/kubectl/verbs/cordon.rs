@@ -36,10 +36,16 @@ pub fn uncordon(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure>
 ///
 /// # Errors
 /// When it names none, or one that is not there.
-pub fn fetch_nodes(session: &mut Session<'_>, flags: &Flags, command: &str) -> Result<Arc<[Object]>, Failure> {
+pub fn fetch_nodes(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    command: &str,
+) -> Result<Arc<[Object]>, Failure> {
     let selection = match (flags.args.is_empty(), flags.has("selector")) {
         (false, true) => {
-            return Err(Failure::client("error: cannot specify both a node name and a --selector option"));
+            return Err(Failure::client(
+                "error: cannot specify both a node name and a --selector option",
+            ));
         }
         (true, false) => {
             let usage = format!("USAGE: {command} NODE [flags]");
@@ -72,8 +78,10 @@ pub fn set_unschedulable(
     let verb = if is_cordon { "cordon" } else { "uncordon" };
     session.try_each(nodes, |session, node| {
         let name = node.name();
-        let is_unchanged = node.get::<Node>().is_some_and(|node| node.is_unschedulable()) == is_cordon;
-        let mut operation = if is_unchanged { format!("already {verb}ed") } else { format!("{verb}ed") };
+        let is_unchanged =
+            node.get::<Node>().is_some_and(|node| node.is_unschedulable()) == is_cordon;
+        let mut operation =
+            if is_unchanged { format!("already {verb}ed") } else { format!("{verb}ed") };
         if !is_unchanged && dry_run != DryRun::Client {
             let wanted = if is_cordon { json!(true) } else { json!(null) };
             let patch = json!({"spec": {"unschedulable": wanted}});
@@ -81,7 +89,10 @@ pub fn set_unschedulable(
                 Ok(_) => {}
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
-                    session.err_line(&format!("error: unable to {verb} node {name:?}: {}", failure.message()));
+                    session.err_line(&format!(
+                        "error: unable to {verb} node {name:?}: {}",
+                        failure.message()
+                    ));
                     return Ok(());
                 }
             }

@@ -45,7 +45,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 
 fn parse_file_spec(arg: &str) -> Result<FileSpec, Failure> {
     let Some((pod, path)) = arg.split_once(':') else { return Ok(FileSpec::Local(arg.to_owned())) };
-    let invalid = || Failure::client("filespec must match the canonical format: [[namespace/]pod:]file/path");
+    let invalid =
+        || Failure::client("filespec must match the canonical format: [[namespace/]pod:]file/path");
     let (namespace, pod) = match pod.split_once('/') {
         Some((namespace, pod)) => (Some(namespace.to_owned()), pod),
         None => (None, pod),
@@ -63,10 +64,17 @@ struct RemoteContainer {
 }
 
 impl RemoteContainer {
-    fn find(session: &mut Session<'_>, flags: &Flags, namespace: Option<String>, pod: &str) -> Result<Self, Failure> {
+    fn find(
+        session: &mut Session<'_>,
+        flags: &Flags,
+        namespace: Option<String>,
+        pod: &str,
+    ) -> Result<Self, Failure> {
         let namespace = namespace.map_or_else(|| session.namespace(), Arc::from);
         let object = session.get(&ObjectKey::new(Kind::Pod, Arc::clone(&namespace), pod))?;
-        let Some(found) = object.get::<Pod>() else { return Err(Failure::client("the server answered with no Pod")) };
+        let Some(found) = object.get::<Pod>() else {
+            return Err(Failure::client("the server answered with no Pod"));
+        };
         let container = containers::choose(session, found, flags.text("container"), false)?;
         Ok(Self { namespace, pod: found.metadata.name().to_owned(), container })
     }
@@ -84,16 +92,23 @@ impl RemoteContainer {
             stdin,
             ..ExecOptions::default()
         };
-        let request = session.request(Verb::Create, Kind::Pod, &self.namespace).named(self.pod.as_str());
+        let request =
+            session.request(Verb::Create, Kind::Pod, &self.namespace).named(self.pod.as_str());
         let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
         exec::collect_output(session, handle)
     }
 
-    fn upload(&self, session: &mut Session<'_>, local_path: &str, path: &str) -> Result<(), Failure> {
+    fn upload(
+        &self,
+        session: &mut Session<'_>,
+        local_path: &str,
+        path: &str,
+    ) -> Result<(), Failure> {
         let local_path = local_path.trim_start_matches("./").trim_end_matches('/');
         let folder = format!("{local_path}/");
         let files = &session.workspace().files;
-        let is_selected = |name: &str| name == local_path || name.starts_with(&folder) || local_path == ".";
+        let is_selected =
+            |name: &str| name == local_path || name.starts_with(&folder) || local_path == ".";
         let files: Vec<(String, Arc<str>)> = files
             .iter()
             .filter(|(name, _)| is_selected(name) && !name.ends_with('/'))
@@ -102,15 +117,23 @@ impl RemoteContainer {
         if files.is_empty() {
             return Err(Failure::client(format!("{local_path} doesn't exist in local filesystem")));
         }
-        if let Some((name, _)) = files.iter().find(|(_, held)| crate::file_content::bytes(held) != held.as_bytes()) {
-            return Err(Failure::not_modelled(&format!("copying {name}, which is not UTF-8 text,")));
+        if let Some((name, _)) =
+            files.iter().find(|(_, held)| crate::file_content::bytes(held) != held.as_bytes())
+        {
+            return Err(Failure::not_modelled(&format!(
+                "copying {name}, which is not UTF-8 text,"
+            )));
         }
         let (_, dir_test_code) = self.exec(session, &["test", "-d", path], None)?;
         let base = local_path.rsplit('/').next().unwrap_or(local_path);
-        let destination =
-            if dir_test_code == 0 { format!("{}/{base}", path.trim_end_matches('/')) } else { path.to_owned() };
-        let (parent, name) =
-            destination.rsplit_once('/').map_or((".", destination.as_str()), |(parent, name)| (parent, name));
+        let destination = if dir_test_code == 0 {
+            format!("{}/{base}", path.trim_end_matches('/'))
+        } else {
+            path.to_owned()
+        };
+        let (parent, name) = destination
+            .rsplit_once('/')
+            .map_or((".", destination.as_str()), |(parent, name)| (parent, name));
         let packed = files.iter().map(|(file, text)| {
             let relative = file.strip_prefix(local_path).unwrap_or(file);
             (format!("{name}{relative}"), text.as_bytes())
@@ -118,7 +141,9 @@ impl RemoteContainer {
         let packed: Vec<_> = packed.collect();
         let archive = archive::pack(packed.iter().map(|(name, bytes)| (name.as_str(), *bytes)));
         let archive = archive.and_then(|archive| String::from_utf8(archive).ok());
-        let Some(archive) = archive else { return Err(Failure::client("a path is too long for an archive")) };
+        let Some(archive) = archive else {
+            return Err(Failure::client("a path is too long for an archive"));
+        };
         let parent = if parent.is_empty() { "/" } else { parent };
         match self.exec(session, &["tar", "-xmf", "-", "-C", parent], Some(archive.into()))? {
             (_, 0) => Ok(()),
@@ -126,7 +151,12 @@ impl RemoteContainer {
         }
     }
 
-    fn download(&self, session: &mut Session<'_>, path: &str, local_path: &str) -> Result<(), Failure> {
+    fn download(
+        &self,
+        session: &mut Session<'_>,
+        path: &str,
+        local_path: &str,
+    ) -> Result<(), Failure> {
         let (archive, code) = self.exec(session, &["tar", "cf", "-", path], None)?;
         if code != 0 {
             return Err(exit_failure(session, code));
@@ -140,9 +170,12 @@ impl RemoteContainer {
             other => other.to_owned(),
         };
         for (name, bytes) in archive::unpack(&archive) {
-            let relative = name.trim_start_matches('/').strip_prefix(prefix).unwrap_or(&name).to_owned();
+            let relative =
+                name.trim_start_matches('/').strip_prefix(prefix).unwrap_or(&name).to_owned();
             let Ok(text) = String::from_utf8(bytes) else {
-                return Err(Failure::client(format!("{name} is no text, and podlab keeps only files of text")));
+                return Err(Failure::client(format!(
+                    "{name} is no text, and podlab keeps only files of text"
+                )));
             };
             session.write_file(&format!("{to}{relative}"), &text);
         }

@@ -1,7 +1,8 @@
-//! `kubectl debug`: adds a debug container to a Pod, to a copy of the Pod, or to a new Pod on a node.
+//! `kubectl debug`: adds a debug container to a Pod, to a copy of the Pod, or to a new Pod on a
+//! node.
 //!
-//! Source: `kubectl/pkg/cmd/debug/{debug,profiles}.go`, the profiles `general`, `netadmin` and `sysadmin`. **Not modelled.** Other
-//! profiles and `--custom`.
+//! Source: `kubectl/pkg/cmd/debug/{debug,profiles}.go`, the profiles `general`, `netadmin` and
+//! `sysadmin`. **Not modelled.** Other profiles and `--custom`.
 
 use serde_json::{Value, json};
 
@@ -53,15 +54,22 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
     let (pod, name) = match &object {
         Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
-        Object::Pod(pod) if !flags.text_or_empty("copy-to").is_empty() => debugger.create_pod_copy(session, pod)?,
+        Object::Pod(pod) if !flags.text_or_empty("copy-to").is_empty() => {
+            debugger.create_pod_copy(session, pod)?
+        }
         Object::Pod(pod) => debugger.add_ephemeral_container(session, pod)?,
         other => {
             let message = format!("\"{}\" not supported by debug", other.kind().name());
             return Err(Failure::client(message));
         }
     };
-    let attaches = if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
-    if attaches && !name.is_empty() { attach_when_ready(session, flags, &pod, &name) } else { Ok(()) }
+    let attaches =
+        if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
+    if attaches && !name.is_empty() {
+        attach_when_ready(session, flags, &pod, &name)
+    } else {
+        Ok(())
+    }
 }
 
 fn validate(flags: &Flags, targets: &[String]) -> Result<(), Failure> {
@@ -131,11 +139,14 @@ impl Debugger<'_> {
                 container[field] = true.into();
             }
         }
-        if let Some(policy) = self.flags.text("image-pull-policy").filter(|policy| !policy.is_empty()) {
+        if let Some(policy) =
+            self.flags.text("image-pull-policy").filter(|policy| !policy.is_empty())
+        {
             container["imagePullPolicy"] = policy.into();
         }
         if !self.command.is_empty() {
-            container[if self.flags.is_true("arguments-only") { "args" } else { "command" }] = json!(self.command);
+            container[if self.flags.is_true("arguments-only") { "args" } else { "command" }] =
+                json!(self.command);
         }
         let mut variables = Vec::new();
         for pair in self.flags.all("env").iter().flat_map(|pairs| pairs.split(',')) {
@@ -158,7 +169,11 @@ impl Debugger<'_> {
         }
     }
 
-    fn add_ephemeral_container(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
+    fn add_ephemeral_container(
+        &self,
+        session: &mut Session<'_>,
+        pod: &Pod,
+    ) -> Result<(ObjectKey, String), Failure> {
         let target = self.flags.text_or_empty("target");
         if !target.is_empty() && !self.flags.is_true("quiet") {
             session.line(&format!(
@@ -173,14 +188,22 @@ impl Debugger<'_> {
             container["targetContainerName"] = target.into();
         }
         let patch = json!({"spec": {"ephemeralContainers": [container]}});
-        let request = session.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
-        let request = request.part(Subresource::EphemeralContainers).body(Body::Patch(PatchType::Strategic, patch));
+        let request = session
+            .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
+            .named(pod.metadata.name());
+        let request = request
+            .part(Subresource::EphemeralContainers)
+            .body(Body::Patch(PatchType::Strategic, patch));
         session.call(request)?;
         Ok((key_of(pod), name))
     }
 
     /// A copy of the Pod with one container more, or with other images.
-    fn create_pod_copy(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
+    fn create_pod_copy(
+        &self,
+        session: &mut Session<'_>,
+        pod: &Pod,
+    ) -> Result<(ObjectKey, String), Failure> {
         let old = Object::from(pod.clone()).to_value();
         let copy = self.flags.text_or_empty("copy-to");
         let mut spec = old["spec"].clone();
@@ -207,7 +230,10 @@ impl Debugger<'_> {
                     name = self.name(session);
                     let mut container = self.container(&name)?;
                     container["securityContext"] = self.security_context();
-                    spec["containers"].as_array_mut().into_iter().for_each(|all| all.push(container.clone()));
+                    spec["containers"]
+                        .as_array_mut()
+                        .into_iter()
+                        .for_each(|all| all.push(container.clone()));
                 }
             }
             self.remove_probes(&mut spec);
@@ -224,7 +250,10 @@ impl Debugger<'_> {
         let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec});
         let created = create_pod(session, pod.metadata.namespace(), manifest)?;
         if self.flags.is_true("replace") {
-            let options = podlab_apiserver::DeleteOptions { grace_period_seconds: Some(0), ..Default::default() };
+            let options = podlab_apiserver::DeleteOptions {
+                grace_period_seconds: Some(0),
+                ..Default::default()
+            };
             let request = session.request(Verb::Delete, Kind::Pod, pod.metadata.namespace());
             session.call(request.named(pod.metadata.name()).body(Body::Delete(options)))?;
         }
@@ -247,7 +276,9 @@ impl Debugger<'_> {
 
     /// Without probes, nothing restarts the container that is being debugged.
     fn remove_probes(&self, spec: &mut Value) {
-        for container in spec["containers"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut) {
+        for container in
+            spec["containers"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
+        {
             for (probe, flag) in [
                 ("livenessProbe", "keep-liveness"),
                 ("readinessProbe", "keep-readiness"),
@@ -261,12 +292,18 @@ impl Debugger<'_> {
     }
 
     /// A Pod in the namespaces of a node, with the node's files below `/host`.
-    fn create_node_pod(&self, session: &mut Session<'_>, node: &str) -> Result<(ObjectKey, String), Failure> {
+    fn create_node_pod(
+        &self,
+        session: &mut Session<'_>,
+        node: &str,
+    ) -> Result<(ObjectKey, String), Failure> {
         let given = self.flags.text_or_empty("container");
         let name = if given.is_empty() { "debugger" } else { given };
         let pod = format!("node-debugger-{node}-{}", self.suffix);
         if !self.flags.is_true("quiet") {
-            session.line(&format!("Creating debugging pod {pod} with container {name} on node {node}."));
+            session.line(&format!(
+                "Creating debugging pod {pod} with container {name} on node {node}."
+            ));
         }
         let mut container = self.container(name)?;
         container["volumeMounts"] = json!([{"name": "host-root", "mountPath": "/host"}]);
@@ -291,14 +328,21 @@ fn key_of(pod: &Pod) -> ObjectKey {
     ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
 }
 
-pub(super) fn create_pod(session: &mut Session<'_>, namespace: &str, manifest: Value) -> Result<ObjectKey, Failure> {
-    let request = session.request(Verb::Create, Kind::Pod, namespace).body(Body::Manifest(manifest));
+pub(super) fn create_pod(
+    session: &mut Session<'_>,
+    namespace: &str,
+    manifest: Value,
+) -> Result<ObjectKey, Failure> {
+    let request =
+        session.request(Verb::Create, Kind::Pod, namespace).body(Body::Manifest(manifest));
     let response = session.call(request)?;
-    let object = response.object().ok_or_else(|| Failure::client("the server answered with no Pod"))?;
+    let object =
+        response.object().ok_or_else(|| Failure::client("the server answered with no Pod"))?;
     Ok(object.key())
 }
 
-/// Waits until the container runs and attaches to it; prints its log instead if it has already terminated.
+/// Waits until the container runs and attaches to it; prints its log instead if it has already
+/// terminated.
 pub(super) fn attach_when_ready(
     session: &mut Session<'_>,
     flags: &Flags,
@@ -317,8 +361,12 @@ pub(super) fn attach_when_ready(
         for event in events {
             let Some(pod) = event.object.get::<Pod>() else { continue };
             match container_status(pod, name).and_then(|status| status.state.as_ref()) {
-                Some(state) if state.terminated.is_some() => return print_log(session, &event.object.key(), name),
-                Some(state) if state.running.is_some() => return attach::to_container(session, flags, pod, name),
+                Some(state) if state.terminated.is_some() => {
+                    return print_log(session, &event.object.key(), name);
+                }
+                Some(state) if state.running.is_some() => {
+                    return attach::to_container(session, flags, pod, name);
+                }
                 _ => {}
             }
         }

@@ -43,9 +43,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let selection = resources::select(session, flags, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
     let (targets, failures) = session.once(|session| targets(session, flags, selection.clone()))?;
-    let ignores_missing = flags.is_true("ignore-not-found") || by_selector && !flags.has("ignore-not-found");
+    let ignores_missing =
+        flags.is_true("ignore-not-found") || by_selector && !flags.has("ignore-not-found");
     let warns_at = session.once(|_| {
-        let cluster_scoped = targets.iter().map(|(key, _)| key).find(|key| !key.kind.is_namespaced());
+        let cluster_scoped =
+            targets.iter().map(|(key, _)| key).find(|key| !key.kind.is_namespaced());
         Ok(cluster_scoped.filter(|_| flags.has("namespace")).cloned())
     })?;
     let delete = |session: &mut Session<'_>, (key, source): &(ObjectKey, String)| {
@@ -54,13 +56,19 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         let mut uid = String::new();
         if dry_run != DryRun::Client {
-            let options = DeleteOptions { grace_period_seconds: grace, propagation, ..DeleteOptions::default() };
+            let options = DeleteOptions {
+                grace_period_seconds: grace,
+                propagation,
+                ..DeleteOptions::default()
+            };
             match session
                 .write(Verb::Delete, key, Body::Delete(options), dry_run == DryRun::Server)
                 .map(|it| it.payload)
             {
                 Ok(Payload::Object(object)) => uid = object.uid().to_owned(),
-                Ok(Payload::Status(status)) => uid = status.details.map(|details| details.uid).unwrap_or_default(),
+                Ok(Payload::Status(status)) => {
+                    uid = status.details.map(|details| details.uid).unwrap_or_default()
+                }
                 Ok(_) => {}
                 Err(failure) if ignores_missing && failure.is(Reason::NotFound) => return Ok(None),
                 Err(failure) => return Err(failure.with_source("deleting", source)),
@@ -84,7 +92,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.is_true_or_unset("wait") && dry_run == DryRun::None {
         let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
         let deadline = session.deadline(timeout);
-        session.try_each(&deleted, |session, (key, uid)| wait_deleted(session, key, uid, deadline))?;
+        session
+            .try_each(&deleted, |session, (key, uid)| wait_deleted(session, key, uid, deadline))?;
     }
     Ok(())
 }
@@ -92,21 +101,33 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 /// The objects to delete, each with the file that named it, and the errors from selecting them.
 type Targets = (Arc<[(ObjectKey, String)]>, Vec<Failure>);
 
-fn targets(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<Targets, Failure> {
+fn targets(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    selection: Selection,
+) -> Result<Targets, Failure> {
     Ok(match selection {
-        Selection::Named(keys, _) => (keys.into_iter().map(|key| (key, String::new())).collect(), Vec::new()),
-        Selection::Files(manifests, failures) => {
-            (manifests.iter().map(|manifest| (manifest.key(), manifest.source.clone())).collect(), failures)
+        Selection::Named(keys, _) => {
+            (keys.into_iter().map(|key| (key, String::new())).collect(), Vec::new())
         }
+        Selection::Files(manifests, failures) => (
+            manifests.iter().map(|manifest| (manifest.key(), manifest.source.clone())).collect(),
+            failures,
+        ),
         selection @ Selection::Kinds(_) => {
             let found = resources::fetch(session, flags, selection)?;
-            (found.items.iter().map(|item| (item.object.key(), String::new())).collect(), found.failures)
+            (
+                found.items.iter().map(|item| (item.object.key(), String::new())).collect(),
+                found.failures,
+            )
         }
     })
 }
 
 fn validate(flags: &Flags) -> Result<(), Failure> {
-    if let Some(other) = flags.text("output").filter(|&output| output != "name" && !output.is_empty()) {
+    if let Some(other) =
+        flags.text("output").filter(|&output| output != "name" && !output.is_empty())
+    {
         let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
         return Err(Failure::client(message));
     }
@@ -133,7 +154,8 @@ fn grace_period(session: &mut Session<'_>, flags: &Flags) -> Result<Option<i64>,
         grace = 1;
     }
     if grace == 0 && !is_forced {
-        // Zero would leave the process running behind; kubectl asks for --force before it does that.
+        // Zero would leave the process running behind; kubectl asks for --force before it does
+        // that.
         grace = 1;
     }
     if is_forced && grace < 0 {
@@ -169,7 +191,11 @@ fn deleted_line(flags: &Flags, key: &ObjectKey, grace: Option<i64>, dry_run: Dry
         return format!("{kind}/{}", key.name);
     }
     let operation = if grace == Some(0) { "force deleted" } else { "deleted" };
-    let place = if key.kind.is_namespaced() { format!(" from {} namespace", key.namespace) } else { String::new() };
+    let place = if key.kind.is_namespaced() {
+        format!(" from {} namespace", key.namespace)
+    } else {
+        String::new()
+    };
     format!("{kind} \"{}\" {operation}{place}{}", key.name, dry_run.suffix())
 }
 
@@ -200,10 +226,13 @@ pub fn wait_deleted(
                 Arrival::Timer => {
                     session.cancel(watch);
                     let (resource, name) = (key.kind.plural(), &key.name);
-                    let message = format!("timed out waiting for the condition on {resource}/{name}");
+                    let message =
+                        format!("timed out waiting for the condition on {resource}/{name}");
                     return Err(Failure::client(message));
                 }
-                Arrival::Events(events) if events.iter().any(|event| event.kind == WatchEventKind::Deleted) => {
+                Arrival::Events(events)
+                    if events.iter().any(|event| event.kind == WatchEventKind::Deleted) =>
+                {
                     session.cancel(watch);
                     return Ok(());
                 }

@@ -11,8 +11,15 @@ use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe};
 
-pub const FLAGS: &[&str] =
-    &["A!all-namespaces", "l:selector", "!show-events", "#chunk-size", "f+filename", "k:kustomize", "R!recursive"];
+pub const FLAGS: &[&str] = &[
+    "A!all-namespaces",
+    "l:selector",
+    "!show-events",
+    "#chunk-size",
+    "f+filename",
+    "k:kustomize",
+    "R!recursive",
+];
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.args.is_empty() && !crate::manifests::has_file_flags(flags) {
@@ -29,7 +36,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     };
     let mut found = resources::fetch(session, flags, selection)?;
     let mut by_prefix = false;
-    if let Some(key) = single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound))) {
+    if let Some(key) =
+        single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound)))
+    {
         let named = find_by_prefix(session, &key)?;
         if !named.is_empty() {
             found.failures.clear();
@@ -50,7 +59,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     if found.items.is_empty() && found.failures.is_empty() {
         let namespace = session.namespace();
-        let all_namespaces = flags.is_true("all-namespaces") || found.kinds.iter().any(|kind| !kind.is_namespaced());
+        let all_namespaces =
+            flags.is_true("all-namespaces") || found.kinds.iter().any(|kind| !kind.is_namespaced());
         session.err(&if all_namespaces {
             "No resources found\n".to_owned()
         } else {
@@ -61,18 +71,33 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// The objects whose names begin with the name that was not found.
-fn find_by_prefix(session: &mut Session<'_>, key: &ObjectKey) -> Result<Vec<FetchedObject>, Failure> {
+fn find_by_prefix(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+) -> Result<Vec<FetchedObject>, Failure> {
     let list = session.list(key.kind, &key.namespace, "", "")?;
     let named = list.items.into_iter().filter(|object| object.name().starts_with(&*key.name));
     Ok(named.map(|object| FetchedObject { object, source: String::new() }).collect())
 }
 
-/// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot be read are omitted.
-pub fn description(session: &mut Session<'_>, object: &Object, with_events: bool) -> Result<String, Failure> {
+/// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot
+/// be read are omitted.
+pub fn description(
+    session: &mut Session<'_>,
+    object: &Object,
+    with_events: bool,
+) -> Result<String, Failure> {
     let mut objects = Vec::new();
-    for need in related_queries(object).into_iter().filter(|need| with_events || need.kind != Kind::Event) {
+    for need in
+        related_queries(object).into_iter().filter(|need| with_events || need.kind != Kind::Event)
+    {
         if need.name.is_empty() {
-            match session.list(need.kind, &need.namespace, &need.label_selector, &need.field_selector) {
+            match session.list(
+                need.kind,
+                &need.namespace,
+                &need.label_selector,
+                &need.field_selector,
+            ) {
                 Ok(list) => objects.extend(list.items),
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(_) => {}

@@ -1,7 +1,7 @@
 //! `kubectl diff`: what `apply` would change, as `diff -u -N` shows it.
 //!
-//! Source: `kubectl/pkg/cmd/diff/diff.go`. The real kubectl uses temporary directories with random names; here the names are
-//! fixed.
+//! Source: `kubectl/pkg/cmd/diff/diff.go`. The real kubectl uses temporary directories with random
+//! names; here the names are fixed.
 
 use serde_json::Value;
 
@@ -72,7 +72,11 @@ fn live_and_merged(
 ) -> Result<(Option<Value>, Value), Failure> {
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let to_value = |object: &podlab_model::Object| {
-        if flags.is_true("show-managed-fields") { printed::with_managed_fields(object) } else { printed::value(object) }
+        if flags.is_true("show-managed-fields") {
+            printed::with_managed_fields(object)
+        } else {
+            printed::value(object)
+        }
     };
     let before = match session.get(&key) {
         Ok(object) => Some(to_value(&object)),
@@ -82,7 +86,12 @@ fn live_and_merged(
     let after = if flags.is_true("server-side") {
         to_value(&server_side_apply::server_dry_run(session, flags, manifest)?)
     } else {
-        apply::server_dry_run(session, manifest, FieldValidation::Ignore, flags.text("field-manager"))?
+        apply::server_dry_run(
+            session,
+            manifest,
+            FieldValidation::Ignore,
+            flags.text("field-manager"),
+        )?
     };
     let mut pair = (before, after);
     if manifest.kind == Kind::Secret {
@@ -100,7 +109,8 @@ fn file_name(manifest: &Manifest) -> String {
 }
 
 fn format_diff(name: &str, before: Option<&Value>, after: &Value, now: SimTime) -> String {
-    let lines = |value: &Value| -> Vec<String> { yaml::write(value).lines().map(str::to_owned).collect() };
+    let lines =
+        |value: &Value| -> Vec<String> { yaml::write(value).lines().map(str::to_owned).collect() };
     let hunks = unified_diff::unified(&before.map(lines).unwrap_or_default(), &lines(after));
     if hunks.is_empty() {
         return hunks;

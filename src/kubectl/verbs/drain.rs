@@ -62,7 +62,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         Ok(failure)
     })?;
-    let failed = nodes.iter().zip(failures.iter()).filter_map(|(node, failure)| Some((node.name(), failure.clone()?)));
+    let failed = nodes
+        .iter()
+        .zip(failures.iter())
+        .filter_map(|(node, failure)| Some((node.name(), failure.clone()?)));
     let (remaining, fatal): (Vec<_>, Vec<_>) = failed.unzip();
     if !remaining.is_empty() {
         session.err_line("There are pending nodes to be drained:");
@@ -91,7 +94,12 @@ fn aggregate_message(failure: &Failure) -> String {
 }
 
 /// Evicts the node's Pods and waits until they are gone.
-fn drain_node(session: &mut Session<'_>, flags: &Flags, node: &str, dry_run: DryRun) -> Result<(), Failure> {
+fn drain_node(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    node: &str,
+    dry_run: DryRun,
+) -> Result<(), Failure> {
     let pods = pods_to_evict(session, flags, node, true)?;
     if dry_run != DryRun::None {
         for pod in &pods {
@@ -107,7 +115,9 @@ fn drain_node(session: &mut Session<'_>, flags: &Flags, node: &str, dry_run: Dry
     let pending = pods_to_evict(session, flags, node, false)?;
     if !pending.is_empty() {
         let message = aggregate_message(&failure);
-        session.err_line(&format!("There are pending pods in node {node:?} when an error occurred: {message}"));
+        session.err_line(&format!(
+            "There are pending pods in node {node:?} when an error occurred: {message}"
+        ));
         pending.iter().for_each(|pod| session.err_line(&format!("pod/{}", pod.metadata.name())));
     }
     Err(failure)
@@ -150,8 +160,17 @@ fn pods_to_evict(
     }
     let format_groups = |list: &BTreeMap<&str, Vec<String>>| {
         // In the order of the filters.
-        let known = [STORAGE_FATAL, UNMANAGED_FATAL, DAEMON_FATAL, STORAGE_WARNING, UNMANAGED_WARNING, DAEMON_WARNING];
-        let message = known.iter().filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
+        let known = [
+            STORAGE_FATAL,
+            UNMANAGED_FATAL,
+            DAEMON_FATAL,
+            STORAGE_WARNING,
+            UNMANAGED_WARNING,
+            DAEMON_WARNING,
+        ];
+        let message = known
+            .iter()
+            .filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
         message.collect::<Vec<String>>()
     };
     Failure::aggregate(
@@ -171,7 +190,8 @@ fn drain_action(pod: &Pod, flags: &Flags) -> DrainAction {
     if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
         return DrainAction::Skip;
     }
-    if let (Some(limit), true) = (flags.number("skip-wait-for-delete-timeout"), pod.metadata.is_terminating())
+    if let (Some(limit), true) =
+        (flags.number("skip-wait-for-delete-timeout"), pod.metadata.is_terminating())
         && limit > 0
     {
         return DrainAction::Skip;
@@ -224,18 +244,29 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
     let mut is_timed_out = false;
     let mut evictions = Vec::new();
     for pod in pods {
-        let key = ObjectKey::new(podlab_model::Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+        let key =
+            ObjectKey::new(podlab_model::Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
         let handle = evict(session, flags, &key);
-        evictions.push(Eviction { key, uid: pod.metadata.uid().to_owned(), stage: Stage::Evicting, handle });
+        evictions.push(Eviction {
+            key,
+            uid: pod.metadata.uid().to_owned(),
+            stage: Stage::Evicting,
+            handle,
+        });
     }
     let mut failures = Vec::new();
     while !evictions.is_empty() {
-        let handles: Vec<Handle> =
-            evictions.iter().map(|eviction| eviction.handle).chain(deadline.filter(|_| !is_timed_out)).collect();
+        let handles: Vec<Handle> = evictions
+            .iter()
+            .map(|eviction| eviction.handle)
+            .chain(deadline.filter(|_| !is_timed_out))
+            .collect();
         let (handle, arrival) = session.next(&handles)?;
         if Some(handle) == deadline {
             is_timed_out = true;
-            let waits = |eviction: &Eviction| matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll);
+            let waits = |eviction: &Eviction| {
+                matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll)
+            };
             for eviction in evictions.extract_if(.., |eviction| waits(eviction)) {
                 let (name, namespace) = (&eviction.key.name, &eviction.key.namespace);
                 failures.push(Failure::client(format!(
@@ -244,7 +275,9 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
             }
             continue;
         }
-        let Some(index) = evictions.iter().position(|eviction| eviction.handle == handle) else { continue };
+        let Some(index) = evictions.iter().position(|eviction| eviction.handle == handle) else {
+            continue;
+        };
         let expired_timeout = if is_timed_out { timeout } else { None };
         match advance(session, flags, &mut evictions[index], &arrival, expired_timeout) {
             Ok(true) => {
@@ -284,7 +317,9 @@ fn advance(
 ) -> Result<bool, Failure> {
     let (name, namespace) = (eviction.key.name.clone(), eviction.key.namespace.clone());
     match (&eviction.stage, arrival) {
-        (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => return Ok(true),
+        (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => {
+            return Ok(true);
+        }
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::TooManyRequests) => {
             let message = &status.message;
             session.err_line(&format!(
@@ -293,14 +328,16 @@ fn advance(
             (eviction.stage, eviction.handle) = (Stage::AwaitingRetry, session.timer(RETRY_DELAY));
         }
         (Stage::Evicting, Arrival::Outcome(Err(status))) => {
-            let message = format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
+            let message =
+                format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
             return Err(Failure::client(message));
         }
         (Stage::AwaitingRetry, _) if expired_timeout.is_some() => {
             session.line(&format!("evicting pod {namespace}/{name}"));
             let duration = expired_timeout.unwrap_or_default();
-            let message =
-                format!("error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {duration}");
+            let message = format!(
+                "error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {duration}"
+            );
             return Err(Failure::client(message));
         }
         (Stage::AwaitingRetry, _) => {

@@ -53,7 +53,8 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
     let mut is_reopened = false;
     loop {
         let saved = session.edit(&buffer)?.unwrap_or_else(|| buffer.clone());
-        let body: String = saved.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect();
+        let body: String =
+            saved.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect();
         if body.trim().is_empty() {
             session.err_line("Edit cancelled, saved file was empty.");
             return Ok(());
@@ -72,7 +73,13 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
                 return Ok(());
             }
             Ok(edited) => {
-                match change::send_diff_to(session, &item.object, change::subresource(flags)?, &edited, DryRun::None) {
+                match change::send_diff_to(
+                    session,
+                    &item.object,
+                    change::subresource(flags)?,
+                    &edited,
+                    DryRun::None,
+                ) {
                     Ok(value) => {
                         let operation = if value.is_some() { "edited" } else { "skipped" };
                         let value = value.unwrap_or(edited);
@@ -87,9 +94,17 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
                     }
                     Err(Failure::Suspended) => return Err(Failure::Suspended),
                     Err(failure) => {
-                        let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
+                        let name = format!(
+                            "{} {:?}",
+                            item.object.kind().group_resource(),
+                            item.object.name()
+                        );
                         session.err(&format!("error: {name} is invalid\n"));
-                        let lines: String = failure.stderr_text().lines().map(|line| format!("# {line}\n")).collect();
+                        let lines: String = failure
+                            .stderr_text()
+                            .lines()
+                            .map(|line| format!("# {line}\n"))
+                            .collect();
                         format!("# {name} was not valid:\n{lines}#\n")
                     }
                 }
@@ -102,10 +117,14 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
 
 /// The edited object; its kind and name must be what they were.
 fn parse(session: &mut Session<'_>, body: &str, original: &Value) -> Result<Value, String> {
-    let edited = crate::manifests::first_document(session, "edited", body).map_err(|error| error.to_string())?;
+    let edited = crate::manifests::first_document(session, "edited", body)
+        .map_err(|error| error.to_string())?;
     for field in ["/apiVersion", "/kind", "/metadata/name"] {
         if edited.pointer(field) != original.pointer(field) {
-            return Err(format!("{} must not be changed", field.trim_start_matches('/').replace('/', ".")));
+            return Err(format!(
+                "{} must not be changed",
+                field.trim_start_matches('/').replace('/', ".")
+            ));
         }
     }
     Ok(edited)

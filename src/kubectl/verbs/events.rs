@@ -18,14 +18,16 @@ use podlab_printers::describe::event_age;
 use podlab_printers::manifest as printed;
 use podlab_printers::tabwriter::TableWriter;
 
-pub const FLAGS: &[&str] = &["A!all-namespaces", ":for", "+types", "w!watch", "!no-headers", "o:output", "#chunk-size"];
+pub const FLAGS: &[&str] =
+    &["A!all-namespaces", ":for", "+types", "w!watch", "!no-headers", "o:output", "#chunk-size"];
 
 const EVENT_TYPES: [&str; 2] = ["Normal", "Warning"];
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
     let types: Vec<String> = flags.list("types").into_iter().map(str::to_owned).collect();
-    if types.iter().any(|given| !EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(given))) {
+    if types.iter().any(|given| !EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(given)))
+    {
         return Err(Failure::client("valid --types are Normal or Warning"));
     }
     let all_namespaces = flags.is_true("all-namespaces");
@@ -35,15 +37,21 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         Some(target) => {
             let invalid = || Failure::client("--for must be in resource/name form");
             let (word, name) = target.split_once('/').ok_or_else(invalid)?;
-            format!("involvedObject.kind={},involvedObject.name={name}", resources::builtin_kind(word)?.name())
+            format!(
+                "involvedObject.kind={},involvedObject.name={name}",
+                resources::builtin_kind(word)?.name()
+            )
         }
     };
     let is_wanted = |event: &Event| {
         types.is_empty()
-            || types.iter().any(|given| event.type_.as_deref().is_some_and(|it| it.eq_ignore_ascii_case(given)))
+            || types.iter().any(|given| {
+                event.type_.as_deref().is_some_and(|it| it.eq_ignore_ascii_case(given))
+            })
     };
     let list = session.list(Kind::Event, &namespace, "", &fields)?;
-    let events = list.items.iter().filter_map(Object::get::<Event>).filter(|event| is_wanted(event));
+    let events =
+        list.items.iter().filter_map(Object::get::<Event>).filter(|event| is_wanted(event));
     let mut events: Vec<Arc<Event>> = events.cloned().collect();
     let is_watch = flags.is_true("watch");
     if events.is_empty() && !is_watch {
@@ -55,14 +63,16 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     events.sort_by_key(|event| last_seen(event));
     if !format.is_human() {
-        let values = events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();
+        let values =
+            events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();
         return output::print(session, &format, Kind::Event, &printed::list(values));
     }
     let now = session.now();
     let mut rows: Vec<Vec<String>> = Vec::new();
     if !flags.is_true("no-headers") {
         let namespace = all_namespaces.then_some("NAMESPACE");
-        let headers = namespace.into_iter().chain(["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]);
+        let headers =
+            namespace.into_iter().chain(["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]);
         rows.push(headers.map(str::to_owned).collect());
     }
     rows.extend(events.iter().map(|event| row(event, all_namespaces, now)));
@@ -78,12 +88,15 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let (_, arrival) = session.next(&[handle])?;
         match &*arrival {
             Arrival::Events(watch_events) => {
-                let live = watch_events
-                    .iter()
-                    .filter(|one| matches!(one.kind, WatchEventKind::Added | WatchEventKind::Modified));
-                let events = live.filter_map(|one| one.object.get::<Event>()).filter(|event| is_wanted(event));
+                let live = watch_events.iter().filter(|one| {
+                    matches!(one.kind, WatchEventKind::Added | WatchEventKind::Modified)
+                });
+                let events = live
+                    .filter_map(|one| one.object.get::<Event>())
+                    .filter(|event| is_wanted(event));
                 let now = session.now();
-                let rows: Vec<Vec<String>> = events.map(|event| row(event, all_namespaces, now)).collect();
+                let rows: Vec<Vec<String>> =
+                    events.map(|event| row(event, all_namespaces, now)).collect();
                 let text = table.rows(&rows);
                 session.out(&text);
             }
@@ -111,7 +124,8 @@ fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
 }
 
 fn last_seen(event: &Event) -> Option<jiff::Timestamp> {
-    let series = event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
+    let series =
+        event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
     let last = event.last_timestamp.as_ref().map(|at| at.0);
     series.or(last).or_else(|| event.event_time.as_ref().map(|at| at.0))
 }

@@ -13,14 +13,22 @@ use podlab_model::{Kind, Meta};
 
 use super::{containers, target_pods};
 
-pub const FLAGS: &[&str] =
-    &["c:container", "i!stdin", "t!tty", "q!quiet", "f+filename", "k:kustomize", "~pod-running-timeout"];
+pub const FLAGS: &[&str] = &[
+    "c:container",
+    "i!stdin",
+    "t!tty",
+    "q!quiet",
+    "f+filename",
+    "k:kustomize",
+    "~pod-running-timeout",
+];
 
 /// Exits with the remote command's exit code.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let dash = flags.dash.unwrap_or(flags.args.len());
     if flags.dash.is_none() && flags.args.len() > 1 {
-        let message = "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
+        let message =
+            "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
         return Err(Failure::usage("exec", message));
     }
     let (targets, command) = flags.args.split_at(dash);
@@ -33,13 +41,17 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let key = target_pods::parse_key(session, target)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "attach to")?;
-    let Some(pod) = target_pods::best(pods) else { return Err(Failure::client("no Pod is there to run it in")) };
+    let Some(pod) = target_pods::best(pods) else {
+        return Err(Failure::client("no Pod is there to run it in"));
+    };
     if pod.is_terminal() {
         let phase = pod.phase();
-        let message = format!("cannot exec into a container in a completed pod; current phase is {phase}");
+        let message =
+            format!("cannot exec into a container in a completed pod; current phase is {phase}");
         return Err(Failure::client(message));
     }
-    let container = containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
+    let container =
+        containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
     let has_terminal = flags.is_true("tty") && session.workspace().has_terminal;
     if flags.is_true("tty") && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
@@ -52,7 +64,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         takes_stdin: has_terminal && flags.is_true("stdin"),
         tty: has_terminal,
     };
-    let request = session.request(Verb::Create, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+    let request = session
+        .request(Verb::Create, Kind::Pod, pod.metadata.namespace())
+        .named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
     stream_output(session, handle)
 }
@@ -77,7 +91,10 @@ pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result
 }
 
 /// Returns a command's standard output and exit code.
-pub(super) fn collect_output(session: &mut Session<'_>, handle: Handle) -> Result<(Vec<u8>, i32), Failure> {
+pub(super) fn collect_output(
+    session: &mut Session<'_>,
+    handle: Handle,
+) -> Result<(Vec<u8>, i32), Failure> {
     let mut bytes = Vec::new();
     loop {
         let chunk = next_chunk(session, handle)?;
@@ -90,7 +107,10 @@ pub(super) fn collect_output(session: &mut Session<'_>, handle: Handle) -> Resul
 }
 
 /// The last chunk carries the exit code.
-pub(crate) fn next_chunk(session: &mut Session<'_>, handle: Handle) -> Result<StreamChunk, Failure> {
+pub(crate) fn next_chunk(
+    session: &mut Session<'_>,
+    handle: Handle,
+) -> Result<StreamChunk, Failure> {
     let (_, arrival) = session.next(&[handle])?;
     match &*arrival {
         Arrival::Outcome(Err(status)) => Err(upgrade_error(status)),

@@ -81,10 +81,16 @@ impl<'s> Explainer<'s> {
             self.write(schema, text);
             return true;
         };
-        if let Some(field) = resolved.get("properties").and_then(|properties| properties.get(first)) {
+        if let Some(field) = resolved.get("properties").and_then(|properties| properties.get(first))
+        {
             if rest.is_empty() {
                 // Writing to a String cannot fail.
-                let _ = writeln!(text, "FIELD: {first} <{}>\n{}\n", self.type_of(field), enum_section(field));
+                let _ = writeln!(
+                    text,
+                    "FIELD: {first} <{}>\n{}\n",
+                    self.type_of(field),
+                    enum_section(field)
+                );
             }
             return self.walk(field, rest, text);
         }
@@ -95,7 +101,8 @@ impl<'s> Explainer<'s> {
         let mut description = String::new();
         self.describe(schema, &mut description);
         let description = if description.is_empty() { "<empty>".to_owned() } else { description };
-        let _ = writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
+        let _ =
+            writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
         let mut fields = String::new();
         self.write_fields(schema, 1, &mut BTreeSet::new(), &mut fields);
         if !fields.is_empty() {
@@ -106,7 +113,9 @@ impl<'s> Explainer<'s> {
     /// The description of a field, then that of its type.
     fn describe(&self, schema: &'s Value, text: &mut String) {
         let resolved = self.resolved(schema);
-        let own = |schema: &Value| schema.get("description").and_then(Value::as_str).map(|text| text.to_owned() + "\n");
+        let own = |schema: &Value| {
+            schema.get("description").and_then(Value::as_str).map(|text| text.to_owned() + "\n")
+        };
         text.extend(own(schema));
         if !std::ptr::eq(schema, resolved) {
             text.extend(own(resolved));
@@ -116,13 +125,21 @@ impl<'s> Explainer<'s> {
         }
     }
 
-    fn write_fields(&self, schema: &'s Value, level: usize, seen: &mut BTreeSet<&'s str>, text: &mut String) {
+    fn write_fields(
+        &self,
+        schema: &'s Value,
+        level: usize,
+        seen: &mut BTreeSet<&'s str>,
+        text: &mut String,
+    ) {
         let reference = schema.get("$ref").and_then(Value::as_str);
         if reference.is_some_and(|reference| !seen.insert(reference)) {
             return;
         }
         let resolved = self.resolved(schema);
-        for (name, field) in resolved.get("properties").and_then(Value::as_object).into_iter().flatten() {
+        for (name, field) in
+            resolved.get("properties").and_then(Value::as_object).into_iter().flatten()
+        {
             self.write_field(resolved, name, field, level, text);
             if self.is_recursive {
                 self.write_fields(field, level + 1, seen, text);
@@ -136,10 +153,18 @@ impl<'s> Explainer<'s> {
         }
     }
 
-    fn write_field(&self, owner: &Value, name: &str, field: &'s Value, level: usize, text: &mut String) {
+    fn write_field(
+        &self,
+        owner: &Value,
+        name: &str,
+        field: &'s Value,
+        level: usize,
+        text: &mut String,
+    ) {
         let required = owner.get("required").and_then(Value::as_array);
         // The wire types always have metadata; upstream does not require it.
-        let is_required = name != "metadata" && required.is_some_and(|list| list.iter().any(|one| one == name));
+        let is_required =
+            name != "metadata" && required.is_some_and(|list| list.iter().any(|one| one == name));
         let mark = if is_required { " -required-" } else { "" };
         let depth = level * 2;
         let _ = writeln!(text, "{:depth$}{name}\t<{}>{mark}", "", self.type_of(field));
@@ -148,7 +173,8 @@ impl<'s> Explainer<'s> {
             let _ = writeln!(text, "{:depth$}enum: {allowed}", "");
         }
         if !self.is_recursive {
-            let description = field.get("description").and_then(Value::as_str).unwrap_or("<no description>");
+            let description =
+                field.get("description").and_then(Value::as_str).unwrap_or("<no description>");
             let _ = writeln!(text, "{}\n", indent(&wrap(description, 78 - depth), depth + 2));
         }
     }
@@ -158,14 +184,20 @@ impl<'s> Explainer<'s> {
         if let Some(items) = schema.get("items") {
             return format!("[]{}", self.type_of(items));
         }
-        if let Some(values) = schema.get("additionalProperties").filter(|values| values.is_object()) {
+        if let Some(values) = schema.get("additionalProperties").filter(|values| values.is_object())
+        {
             return format!("map[string]{}", self.type_of(values));
         }
         if let Some(reference) = schema.get("$ref").and_then(Value::as_str) {
             let name = reference.rsplit('.').next().unwrap_or("Object");
-            let type_ = self.resolved(schema).get("type").and_then(Value::as_str).unwrap_or("object");
+            let type_ =
+                self.resolved(schema).get("type").and_then(Value::as_str).unwrap_or("object");
             // A quantity may be written as a number too, so upstream gives it no type.
-            return if type_ == "object" || name == "Quantity" { name.to_owned() } else { type_.to_owned() };
+            return if type_ == "object" || name == "Quantity" {
+                name.to_owned()
+            } else {
+                type_.to_owned()
+            };
         }
         match schema.get("type").and_then(Value::as_str) {
             Some("object") | None => "Object".into(),
@@ -200,7 +232,9 @@ fn enum_summary(field: &Value) -> String {
 
 /// The schema of a list's items or a map's values.
 fn element_schema(schema: &Value) -> Option<&Value> {
-    schema.get("items").or_else(|| schema.get("additionalProperties").filter(|values| values.is_object()))
+    schema
+        .get("items")
+        .or_else(|| schema.get("additionalProperties").filter(|values| values.is_object()))
 }
 
 fn indent(text: &str, depth: usize) -> String {
@@ -212,10 +246,9 @@ fn indent(text: &str, depth: usize) -> String {
 fn wrap(text: &str, width: usize) -> String {
     let wrapped = text.split('\n').map(|line| {
         let (mut out, mut column) = (String::new(), 0);
-        for word in line
-            .split_inclusive(' ')
-            .flat_map(|part| [part.trim_end_matches(' '), &part[part.trim_end_matches(' ').len()..]])
-        {
+        for word in line.split_inclusive(' ').flat_map(|part| {
+            [part.trim_end_matches(' '), &part[part.trim_end_matches(' ').len()..]]
+        }) {
             if word.trim().is_empty() {
                 out.push_str(word);
                 column += word.len();

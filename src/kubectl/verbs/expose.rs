@@ -44,7 +44,8 @@ pub const FLAGS: &[&str] = &[
 const NAME_LENGTH_MAX: usize = 63;
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let selection = crate::resources::select(session, &without_selector(flags), &flags.args, false)?;
+    let selection =
+        crate::resources::select(session, &without_selector(flags), &flags.args, false)?;
     let found = crate::resources::fetch(session, &Flags::default(), selection)?;
     let mut failures = found.failures;
     for item in &found.items {
@@ -78,17 +79,27 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
     let object = &item.object;
     if !matches!(
         object.kind(),
-        Kind::Pod | Kind::Service | Kind::Deployment | Kind::ReplicaSet | Kind::ReplicationController
+        Kind::Pod
+            | Kind::Service
+            | Kind::Deployment
+            | Kind::ReplicaSet
+            | Kind::ReplicationController
     ) {
         let info = object.kind().info();
-        let kind = if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
+        let kind = if info.group.is_empty() {
+            info.name.to_owned()
+        } else {
+            format!("{}.{}", info.name, info.group)
+        };
         return Err(Failure::client(format!("cannot expose a {kind}")));
     }
     let mut value = printed::value(object);
     let selector = match flags.text("selector").filter(|text| !text.is_empty()) {
         Some(text) => parse_labels(text)?,
         None => selector_of(&value, object.kind()).map_err(|why| {
-            Failure::client(format!("couldn't retrieve selectors via --selector flag or introspection: {why}"))
+            Failure::client(format!(
+                "couldn't retrieve selectors via --selector flag or introspection: {why}"
+            ))
         })?,
     };
     let declared_ports = ports_of(&mut value, object.kind());
@@ -106,7 +117,9 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
         spec.insert("ports".into(), json!(ports));
     }
     spec.insert("selector".into(), json!(selector));
-    for (field, flag) in [("type", "type"), ("clusterIP", "cluster-ip"), ("loadBalancerIP", "load-balancer-ip")] {
+    for (field, flag) in
+        [("type", "type"), ("clusterIP", "cluster-ip"), ("loadBalancerIP", "load-balancer-ip")]
+    {
         if let Some(text) = flags.text(flag).filter(|text| !text.is_empty()) {
             spec.insert(field.into(), json!(text));
         }
@@ -121,8 +134,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
         }
         Some(other) => return Err(Failure::client(format!("unknown session affinity: {other}"))),
     }
-    let mut meta =
-        json!({"name": flags.text("name").filter(|name| !name.is_empty()).unwrap_or(truncated_name(object))});
+    let mut meta = json!({"name": flags.text("name").filter(|name| !name.is_empty()).unwrap_or(truncated_name(object))});
     let service_labels = match flags.text("labels").filter(|text| !text.is_empty()) {
         Some(text) => parse_labels(text)?,
         None => object.meta().labels.clone().unwrap_or_default(),
@@ -134,8 +146,12 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
     match flags.text("overrides").filter(|text| !text.is_empty()) {
         None => Ok(value),
         Some(text) => {
-            let read = yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
-            Ok(apply_merge(&value, &read.into_iter().next().map(|document| document.value).unwrap_or_default()))
+            let read =
+                yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
+            Ok(apply_merge(
+                &value,
+                &read.into_iter().next().map(|document| document.value).unwrap_or_default(),
+            ))
         }
     }
 }
@@ -148,15 +164,19 @@ fn parse_labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
     let mut labels = BTreeMap::new();
     for pair in text.split(',') {
         let invalid = || Failure::client(format!("unexpected label spec: {pair}"));
-        let (key, value) =
-            pair.split_once('=').filter(|(key, value)| !key.is_empty() && !value.contains('=')).ok_or_else(invalid)?;
+        let (key, value) = pair
+            .split_once('=')
+            .filter(|(key, value)| !key.is_empty() && !value.contains('='))
+            .ok_or_else(invalid)?;
         labels.insert(key.to_owned(), value.to_owned());
     }
     Ok(labels)
 }
 
 fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, String> {
-    let at = |pointer: &str| value.pointer(pointer).cloned().and_then(|it| podlab_model::from_value(it).ok());
+    let at = |pointer: &str| {
+        value.pointer(pointer).cloned().and_then(|it| podlab_model::from_value(it).ok())
+    };
     match kind {
         Kind::Pod => at("/metadata/labels")
             .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
@@ -166,9 +186,10 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, St
             .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
             .ok_or_else(|| "the service has no pod selector set".into()),
         _ => match value.pointer("/spec/selector/matchExpressions").and_then(Value::as_array) {
-            Some(expressions) if !expressions.is_empty() => {
-                Err("couldn't convert expressions - \"matchExpressions\" to map-based selector format".into())
-            }
+            Some(expressions) if !expressions.is_empty() => Err(
+                "couldn't convert expressions - \"matchExpressions\" to map-based selector format"
+                    .into(),
+            ),
             _ => Ok(at("/spec/selector/matchLabels").unwrap_or_default()),
         },
     }
@@ -179,16 +200,29 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
     let mut ports: BTreeMap<i64, Vec<String>> = BTreeMap::new();
     let mut add = |port: &Value, field: &str| {
         if let Some(number) = port[field].as_i64() {
-            ports.entry(number).or_default().push(port["protocol"].as_str().unwrap_or("TCP").to_owned());
+            ports
+                .entry(number)
+                .or_default()
+                .push(port["protocol"].as_str().unwrap_or("TCP").to_owned());
         }
     };
     if kind == Kind::Service {
-        value.pointer("/spec/ports").and_then(Value::as_array).into_iter().flatten().for_each(|port| add(port, "port"));
+        value
+            .pointer("/spec/ports")
+            .and_then(Value::as_array)
+            .into_iter()
+            .flatten()
+            .for_each(|port| add(port, "port"));
         return ports;
     }
-    let containers = change::pod_spec(value).and_then(|spec| spec.get("containers")).and_then(Value::as_array);
+    let containers =
+        change::pod_spec(value).and_then(|spec| spec.get("containers")).and_then(Value::as_array);
     for container in containers.into_iter().flatten() {
-        container["ports"].as_array().into_iter().flatten().for_each(|port| add(port, "containerPort"));
+        container["ports"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .for_each(|port| add(port, "containerPort"));
     }
     ports
 }

@@ -85,14 +85,18 @@ impl TableOptions {
             row.push(object.namespace().to_owned());
         }
         let name_at = row.len();
-        let shown =
-            cells(object, now).into_iter().zip(columns(kind)).filter(|(_, column)| self.is_wide || !column.wide);
+        let shown = cells(object, now)
+            .into_iter()
+            .zip(columns(kind))
+            .filter(|(_, column)| self.is_wide || !column.wide);
         row.extend(shown.map(|(cell, _)| cell));
         if self.with_kind && columns(kind).first().is_some_and(|column| column.name == "Name") {
             row[name_at] = format!("{}/{}", kind.qualified_singular(), row[name_at]);
         }
         let labels = object.label_map();
-        row.extend(self.label_columns.iter().map(|key| labels.get(key).cloned().unwrap_or_default()));
+        row.extend(
+            self.label_columns.iter().map(|key| labels.get(key).cloned().unwrap_or_default()),
+        );
         row.extend(self.show_labels.then(|| format_labels(labels)));
         row
     }
@@ -108,8 +112,12 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         // The other subresources return the whole object.
         super::change::subresource(flags)?;
     }
-    if let Some(other) = flags.text("output").filter(|_| flags.is_true("show-labels") && !format.is_human()) {
-        return Err(Failure::client(format!("--show-labels option cannot be used with {other} printer")));
+    if let Some(other) =
+        flags.text("output").filter(|_| flags.is_true("show-labels") && !format.is_human())
+    {
+        return Err(Failure::client(format!(
+            "--show-labels option cannot be used with {other} printer"
+        )));
     }
     if flags.is_true("show-managed-fields") {
         session.show_managed_fields();
@@ -145,11 +153,21 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
 }
 
-fn print_scales(session: &mut Session<'_>, flags: &Flags, format: &Format, found: FetchResult) -> Result<(), Failure> {
+fn print_scales(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    format: &Format,
+    found: FetchResult,
+) -> Result<(), Failure> {
     let mut rows = Vec::new();
     for key in found.items.iter().map(|item| item.object.key()) {
-        let request = session.request(Verb::Get, key.kind, &key.namespace).named(key.name).part(Subresource::Scale);
-        let Payload::Scale(scale) = session.call(request)?.payload else { unreachable!("the subresource is a Scale") };
+        let request = session
+            .request(Verb::Get, key.kind, &key.namespace)
+            .named(key.name)
+            .part(Subresource::Scale);
+        let Payload::Scale(scale) = session.call(request)?.payload else {
+            unreachable!("the subresource is a Scale")
+        };
         if format.is_human() {
             rows.push(scale.cells(session.now()));
         } else {
@@ -172,17 +190,22 @@ fn print_tables(
 ) -> Result<(), Failure> {
     match sort(flags, &mut found.items) {
         // A table that cannot be sorted is an empty one.
-        Err(Failure::Client(message)) if message.starts_with(sorting::NO_FIELD) => found.items.clear(),
+        Err(Failure::Client(message)) if message.starts_with(sorting::NO_FIELD) => {
+            found.items.clear()
+        }
         other => other?,
     }
     let mut options = TableOptions::from_flags(flags, format);
     let first = found.items.first().map(|item| item.object.kind());
-    options.with_kind |= found.kinds.len() > 1 || found.items.iter().any(|item| Some(item.object.kind()) != first);
+    options.with_kind |=
+        found.kinds.len() > 1 || found.items.iter().any(|item| Some(item.object.kind()) != first);
     let is_namespaced = found.items.iter().all(|item| item.object.kind().is_namespaced())
         && found.kinds.iter().all(|kind| kind.is_namespaced())
         && !flags.is_true("all-namespaces");
     let now = session.now();
-    for (index, group) in found.items.chunk_by(|one, other| one.object.kind() == other.object.kind()).enumerate() {
+    for (index, group) in
+        found.items.chunk_by(|one, other| one.object.kind() == other.object.kind()).enumerate()
+    {
         let mut rows = Vec::new();
         if !flags.is_true("no-headers") {
             if index > 0 {
@@ -215,7 +238,8 @@ fn print_objects(
     if found.is_single && found.items.is_empty() {
         return Failure::aggregate(found.failures);
     }
-    let mut values: Vec<Value> = found.items.iter().map(|item| value_of(flags, &item.object)).collect();
+    let mut values: Vec<Value> =
+        found.items.iter().map(|item| value_of(flags, &item.object)).collect();
     let kind = found.items.first().map_or(Kind::Pod, |item| item.object.kind());
     match format {
         Format::CustomColumns(columns) if flags.is_true("no-headers") => {
@@ -228,18 +252,29 @@ fn print_objects(
 }
 
 fn value_of(flags: &Flags, object: &Object) -> Value {
-    if flags.is_true("show-managed-fields") { manifest::with_managed_fields(object) } else { manifest::value(object) }
+    if flags.is_true("show-managed-fields") {
+        manifest::with_managed_fields(object)
+    } else {
+        manifest::value(object)
+    }
 }
 
 fn sort(flags: &Flags, items: &mut Vec<FetchedObject>) -> Result<(), Failure> {
     match flags.text("sort-by") {
-        Some(path) if !path.is_empty() => sorting::by_path(items, path, |item| manifest::value(&item.object)),
+        Some(path) if !path.is_empty() => {
+            sorting::by_path(items, path, |item| manifest::value(&item.object))
+        }
         _ => Ok(()),
     }
 }
 
 /// `-w`: prints the existing objects, then every change.
-fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: Selection) -> Result<(), Failure> {
+fn watch(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    format: &Format,
+    selection: Selection,
+) -> Result<(), Failure> {
     let is_single_kind = match &selection {
         Selection::Kinds(kinds) => kinds.len() == 1,
         Selection::Named(keys, is_single) => *is_single || keys.is_empty(),
@@ -267,7 +302,11 @@ fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: S
         }
     }
     let (namespace, fields, revision) = match &single {
-        Some(object) => (object.namespace().into(), format!("metadata.name={}", object.name()), object.revision()),
+        Some(object) => (
+            object.namespace().into(),
+            format!("metadata.name={}", object.name()),
+            object.revision(),
+        ),
         None => {
             let namespace = resources::list_namespace(session, flags, kind);
             (namespace, flags.text_or_empty("field-selector").to_owned(), found.revision)
@@ -322,7 +361,11 @@ impl WatchPrinter {
             }
             return match format {
                 Format::CustomColumns(columns) if self.has_header => {
-                    output::print_columns_without_headers(session, columns, std::slice::from_ref(&value))
+                    output::print_columns_without_headers(
+                        session,
+                        columns,
+                        std::slice::from_ref(&value),
+                    )
                 }
                 _ => {
                     self.has_header = true;
@@ -339,7 +382,10 @@ impl WatchPrinter {
         if with_events {
             let is_header = rows.len() == 2;
             for (index, row) in rows.iter_mut().enumerate() {
-                row.insert(0, if is_header && index == 0 { "EVENT".into() } else { event.to_owned() });
+                row.insert(
+                    0,
+                    if is_header && index == 0 { "EVENT".into() } else { event.to_owned() },
+                );
             }
         }
         let text = self.table.rows(&rows);

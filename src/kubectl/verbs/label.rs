@@ -115,9 +115,14 @@ fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
         }
     }
     if removed.iter().any(|key| set.contains_key(key)) {
-        let message = format!("can not both modify and remove the following {}(s) in the same command", map.singular());
+        let message = format!(
+            "can not both modify and remove the following {}(s) in the same command",
+            map.singular()
+        );
         return Err(Failure::client(match map {
-            MetadataMap::Labels => "can not both modify and remove a label in the same command".to_owned(),
+            MetadataMap::Labels => {
+                "can not both modify and remove a label in the same command".to_owned()
+            }
             MetadataMap::Annotations => message,
         }));
     }
@@ -134,8 +139,9 @@ fn update_object(
 ) -> Result<(), Failure> {
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let meta = item.object.meta();
-    let existing =
-        if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }.clone().unwrap_or_default();
+    let existing = if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }
+        .clone()
+        .unwrap_or_default();
     if !flags.is_true("overwrite") {
         validate_no_overwrites(map, set, &existing)?;
     }
@@ -160,7 +166,8 @@ fn update_object(
         (_, true, true) => "modified",
         (_, true, false) => "labeled",
         (_, false, true) => "unlabeled",
-        // Removing a label from an object without labels creates an empty map, which kubectl counts as a change.
+        // Removing a label from an object without labels creates an empty map, which kubectl counts
+        // as a change.
         (_, false, false) if existing.is_empty() && !removed.is_empty() => "labeled",
         (_, false, false) => "not labeled",
     };
@@ -198,17 +205,26 @@ fn validate_no_overwrites(
     if clashes.is_empty() {
         return Ok(());
     }
-    let describe_clash = |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
+    let describe_clash =
+        |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
     Err(match map {
         MetadataMap::Labels => {
-            let message: Vec<String> =
-                clashes.iter().map(|clash| describe_clash(clash) + ", and --overwrite is false").collect();
-            Failure::client(if message.len() > 1 { format!("[{}]", message.join(", ")) } else { message.concat() })
+            let message: Vec<String> = clashes
+                .iter()
+                .map(|clash| describe_clash(clash) + ", and --overwrite is false")
+                .collect();
+            Failure::client(if message.len() > 1 {
+                format!("[{}]", message.join(", "))
+            } else {
+                message.concat()
+            })
         }
         MetadataMap::Annotations => {
             let message: Vec<String> = clashes.iter().map(describe_clash).collect();
             let list = message.join(", ");
-            Failure::client(format!("--overwrite is false but found the following declared annotation(s): {list}"))
+            Failure::client(format!(
+                "--overwrite is false but found the following declared annotation(s): {list}"
+            ))
         }
     })
 }

@@ -12,19 +12,24 @@ use podlab_model::{Meta, json_text, yaml};
 use super::apply::LAST_APPLIED;
 use super::change;
 
-pub const FLAGS: &[&str] = &["f+filename", "k:kustomize", "R!recursive", "!all", "l:selector", "o:output"];
+pub const FLAGS: &[&str] =
+    &["f+filename", "k:kustomize", "R!recursive", "!all", "l:selector", "o:output"];
 
 /// Objects that were never applied are skipped silently.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let output = flags.text("output").unwrap_or("yaml");
     if !matches!(output, "yaml" | "json") {
-        let message = format!("Unexpected -o output mode: {output}, the flag 'output' must be one of yaml|json");
+        let message = format!(
+            "Unexpected -o output mode: {output}, the flag 'output' must be one of yaml|json"
+        );
         return Err(Failure::usage("apply view-last-applied", &message));
     }
     let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
         let applied = item.object.annotation(LAST_APPLIED);
-        let Some(value) = applied.and_then(|text| serde_json::from_str::<Value>(text).ok()) else { continue };
+        let Some(value) = applied.and_then(|text| serde_json::from_str::<Value>(text).ok()) else {
+            continue;
+        };
         session.out(&match output {
             "json" => json_text::pretty(&value).trim_end().to_owned() + "\n",
             _ => yaml::write(&value),

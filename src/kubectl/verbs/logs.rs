@@ -9,7 +9,9 @@ use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::journal::{Arrival, Handle};
 use crate::session::Session;
-use podlab_apiserver::{Body, LogOptions, Payload, Reason, Request, StreamChunk, Subresource, Verb};
+use podlab_apiserver::{
+    Body, LogOptions, Payload, Reason, Request, StreamChunk, Subresource, Verb,
+};
 use podlab_model::{Kind, Meta, Object, Pod, time};
 
 use super::{containers, target_pods};
@@ -56,7 +58,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             let source = |container| LogSource { pod: Arc::clone(&pod), container };
             sources.extend(containers::in_log_order(&pod).into_iter().map(source));
         } else {
-            let container = containers::choose(session, &pod, container, flags.is_true("all-pods"))?;
+            let container =
+                containers::choose(session, &pod, container, flags.is_true("all-pods"))?;
             sources.push(LogSource { pod, container });
         }
     }
@@ -79,12 +82,16 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 
 fn validate(flags: &Flags) -> Result<(), Failure> {
     if flags.has("since") && flags.has("since-time") {
-        return Err(Failure::client("at most one of `sinceTime` or `sinceSeconds` may be specified"));
+        return Err(Failure::client(
+            "at most one of `sinceTime` or `sinceSeconds` may be specified",
+        ));
     }
     if flags.number("limit-bytes").is_some_and(|bytes| bytes < 1) {
         return Err(Failure::client("--limit-bytes must be greater than 0"));
     }
-    if let Some(text) = flags.text("since-time").filter(|text| text.parse::<time::Timestamp>().is_err()) {
+    if let Some(text) =
+        flags.text("since-time").filter(|text| text.parse::<time::Timestamp>().is_err())
+    {
         return Err(Failure::client(format!(
             "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
         )));
@@ -101,7 +108,8 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
         _ => {}
     }
     if let Some(name) = flags.text("container").filter(|_| flags.is_true("all-containers")) {
-        let message = format!("--all-containers=true should not be specified with container name {name}");
+        let message =
+            format!("--all-containers=true should not be specified with container name {name}");
         return Err(Failure::client(message));
     }
     if flags.number("tail").is_some_and(|tail| tail < -1) {
@@ -157,14 +165,22 @@ fn request(session: &Session<'_>, flags: &Flags, source: &LogSource) -> Request 
         limit_bytes: flags.number("limit-bytes").and_then(|bytes| usize::try_from(bytes).ok()),
     };
     let (namespace, name) = (source.pod.metadata.namespace(), source.pod.metadata.name());
-    session.request(Verb::Get, Kind::Pod, namespace).named(name).part(Subresource::Log).body(Body::Log(options))
+    session
+        .request(Verb::Get, Kind::Pod, namespace)
+        .named(name)
+        .part(Subresource::Log)
+        .body(Body::Log(options))
 }
 
 /// The line prefix and the unfinished last line of each open log stream.
 type OpenStreams = BTreeMap<Handle, (String, String)>;
 
 /// Prints several logs as they arrive.
-fn stream_logs(session: &mut Session<'_>, flags: &Flags, sources: &[LogSource]) -> Result<(), Failure> {
+fn stream_logs(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    sources: &[LogSource],
+) -> Result<(), Failure> {
     let mut open: OpenStreams = BTreeMap::new();
     for source in sources {
         let handle = session.send(request(session, flags, source));
@@ -195,7 +211,8 @@ fn stream_logs(session: &mut Session<'_>, flags: &Flags, sources: &[LogSource]) 
         };
         if is_finished {
             // Flush a last line that has no newline.
-            if let Some((prefix, rest)) = open.remove(&handle).filter(|(_, rest)| !rest.is_empty()) {
+            if let Some((prefix, rest)) = open.remove(&handle).filter(|(_, rest)| !rest.is_empty())
+            {
                 session.out(&format!("{prefix}{rest}"));
             }
         }
@@ -205,11 +222,17 @@ fn stream_logs(session: &mut Session<'_>, flags: &Flags, sources: &[LogSource]) 
 }
 
 /// Prints the complete lines of a chunk. Returns whether the stream has ended.
-fn print_chunk(session: &mut Session<'_>, open: &mut OpenStreams, handle: Handle, chunk: &StreamChunk) -> bool {
+fn print_chunk(
+    session: &mut Session<'_>,
+    open: &mut OpenStreams,
+    handle: Handle,
+    chunk: &StreamChunk,
+) -> bool {
     if let Some((prefix, rest)) = open.get_mut(&handle) {
         rest.push_str(&chunk.stdout_text());
         let whole = rest.rfind('\n').map_or(0, |at| at + 1);
-        let lines: String = rest[..whole].split_inclusive('\n').map(|line| format!("{prefix}{line}")).collect();
+        let lines: String =
+            rest[..whole].split_inclusive('\n').map(|line| format!("{prefix}{line}")).collect();
         rest.drain(..whole);
         session.out(&lines);
     }

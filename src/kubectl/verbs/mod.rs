@@ -1,4 +1,5 @@
-//! The kubectl commands, one module each. The table in [`commands`](super::commands) maps command names to them.
+//! The kubectl commands, one module each. The table in [`commands`](super::commands) maps command
+//! names to them.
 
 pub mod api_resources;
 pub mod apply;

@@ -46,8 +46,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
     };
     let text = patch_text(session, flags)?;
-    let patch =
-        manifests::first_document(session, "patch", &text).map_err(|error| parse_error(&text, &error.message))?;
+    let patch = manifests::first_document(session, "patch", &text)
+        .map_err(|error| parse_error(&text, &error.message))?;
     let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() && found.failures.is_empty() && manifests::has_file_flags(flags) {
         return Err(Failure::client("no objects passed to patch"));
@@ -57,9 +57,17 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     session.each(&found.items, &mut failures, |session, item| {
         let value = match dry_run {
             DryRun::Client => patch_locally(&item.object, type_, &patch)?,
-            _ => change::send_patch_to(session, &item.object.key(), subresource, type_, patch.clone(), dry_run)?,
+            _ => change::send_patch_to(
+                session,
+                &item.object.key(),
+                subresource,
+                type_,
+                patch.clone(),
+                dry_run,
+            )?,
         };
-        let operation = if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
+        let operation =
+            if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
         output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)
@@ -74,9 +82,8 @@ fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Val
             kind.api_version(),
             kind.name()
         )),
-        (PatchType::Strategic, _) => {
-            apply_strategic(&value, patch, Schema::for_kind(kind.name())).map_err(|error| error.to_string())
-        }
+        (PatchType::Strategic, _) => apply_strategic(&value, patch, Schema::for_kind(kind.name()))
+            .map_err(|error| error.to_string()),
         (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(&value, patch)),
     };
     patched.map_err(Failure::client)
@@ -84,20 +91,27 @@ fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Val
 
 fn patch_text(session: &Session<'_>, flags: &Flags) -> Result<String, Failure> {
     match (flags.text("patch"), flags.text("patch-file")) {
-        (Some(_), Some(_)) => Err(Failure::client("cannot specify --patch and --patch-file together")),
+        (Some(_), Some(_)) => {
+            Err(Failure::client("cannot specify --patch and --patch-file together"))
+        }
         (Some(text), None) if !text.is_empty() => Ok(text.to_owned()),
         (None, Some(path)) => {
             let known = session.workspace().file(path);
-            let missing =
-                || Failure::client(format!("unable to read patch file: open {path}: no such file or directory"));
+            let missing = || {
+                Failure::client(format!(
+                    "unable to read patch file: open {path}: no such file or directory"
+                ))
+            };
             file_content::text(path, known.ok_or_else(missing)?).map_err(Failure::client)
         }
-        _ => Err(Failure::client("must specify --patch or --patch-file containing the contents of the patch")),
+        _ => Err(Failure::client(
+            "must specify --patch or --patch-file containing the contents of the patch",
+        )),
     }
 }
 
-/// The real kubectl sends text that looks like JSON unparsed, so the error is the server's. Source: `yaml.ToJSON`,
-/// `hasJSONPrefix`.
+/// The real kubectl sends text that looks like JSON unparsed, so the error is the server's. Source:
+/// `yaml.ToJSON`, `hasJSONPrefix`.
 fn parse_error(text: &str, why: &str) -> Failure {
     match why.split_once("json: offset ").and_then(|(_, rest)| rest.split_once(": ")) {
         Some((_, why)) if text.trim_start().starts_with('{') => {

@@ -1,4 +1,5 @@
-//! `kubectl port-forward`. The in-process kubectl has no local ports, so it validates the command and suggests alternatives.
+//! `kubectl port-forward`. The in-process kubectl has no local ports, so it validates the command
+//! and suggests alternatives.
 //!
 //! Source of the checks: `kubectl/pkg/cmd/portforward/portforward.go`.
 
@@ -14,17 +15,28 @@ pub const FLAGS: &[&str] = &["+address", "~pod-running-timeout"];
 /// Always fails: with kubectl's error if the command is invalid, otherwise with the alternatives.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let [arg, ports @ ..] = &flags.args[..] else {
-        return Err(Failure::usage("port-forward", "TYPE/NAME and list of ports are required for port-forward"));
+        return Err(Failure::usage(
+            "port-forward",
+            "TYPE/NAME and list of ports are required for port-forward",
+        ));
     };
     let Some(port) = ports.first() else {
-        return Err(Failure::usage("port-forward", "TYPE/NAME and list of ports are required for port-forward"));
+        return Err(Failure::usage(
+            "port-forward",
+            "TYPE/NAME and list of ports are required for port-forward",
+        ));
     };
     let key = target_pods::parse_key(session, arg)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "port-forward")?;
-    let Some(pod) = target_pods::best(pods) else { return Err(Failure::client("no Pod is there to forward to")) };
+    let Some(pod) = target_pods::best(pods) else {
+        return Err(Failure::client("no Pod is there to forward to"));
+    };
     if pod.phase() != "Running" {
-        let message = format!("unable to forward port because pod is not running. Current status={}", pod.phase());
+        let message = format!(
+            "unable to forward port because pod is not running. Current status={}",
+            pod.phase()
+        );
         return Err(Failure::client(message));
     }
     let remote = port.rsplit(':').next().unwrap_or_default();
@@ -44,9 +56,13 @@ fn target_port(object: &Object, port: &str) -> String {
     let matches_port = |one: &&podlab_model::core::ServicePort| {
         one.port.to_string() == port || one.name.as_deref().is_some_and(|name| name == port)
     };
-    let found = ports.into_iter().flatten().find(matches_port).and_then(|one| one.target_port.as_ref());
+    let found =
+        ports.into_iter().flatten().find(matches_port).and_then(|one| one.target_port.as_ref());
     found
-        .map_or_else(|| port.to_owned(), |target| serde_json::to_value(target).unwrap_or_default().to_string())
+        .map_or_else(
+            || port.to_owned(),
+            |target| serde_json::to_value(target).unwrap_or_default().to_string(),
+        )
         .trim_matches('"')
         .to_owned()
 }

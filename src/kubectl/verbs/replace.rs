@@ -38,7 +38,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let (manifests, mut failures) = manifests::read(session, flags)?;
     session.each(&manifests, &mut failures, |session, manifest| {
-        replace(session, flags, manifest).map_err(|failure| failure.with_source("replacing", &manifest.source))
+        replace(session, flags, manifest)
+            .map_err(|failure| failure.with_source("replacing", &manifest.source))
     })?;
     Failure::aggregate(failures)
 }
@@ -52,13 +53,16 @@ fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Res
     if flags.is_true("save-config") || has_config {
         value = with_last_applied(&value);
     }
-    let has_revision =
-        value.pointer("/metadata/resourceVersion").and_then(Value::as_str).is_some_and(|it| !it.is_empty());
+    let has_revision = value
+        .pointer("/metadata/resourceVersion")
+        .and_then(Value::as_str)
+        .is_some_and(|it| !it.is_empty());
     if !has_revision {
         value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
     }
     if dry_run != DryRun::Client {
-        let mut request = session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
+        let mut request =
+            session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
         request.options.dry_run = dry_run == DryRun::Server;
         request.options.field_validation = manifests::field_validation(flags)?;
         value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);

@@ -55,21 +55,26 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client("--image is required"));
     }
     if !is_image_reference(image) {
-        return Err(Failure::client(format!("Invalid image name {image:?}: invalid reference format")));
+        return Err(Failure::client(format!(
+            "Invalid image name {image:?}: invalid reference format"
+        )));
     }
     if flags.is_true("expose") && !flags.has("port") {
         return Err(Failure::usage("run", "--port must be set when exposing a service"));
     }
     if flags.is_true("tty") && !flags.is_true("stdin") {
-        return Err(Failure::usage("run", "-i/--stdin is required for containers with -t/--tty=true"));
+        return Err(Failure::usage(
+            "run",
+            "-i/--stdin is required for containers with -t/--tty=true",
+        ));
     }
-    let attaches = if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
+    let attaches =
+        if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
     if flags.is_true("rm") && !attaches {
         return Err(Failure::usage("run", "--rm should only be used for attached containers"));
     }
     if attaches && !matches!(flags.text("dry-run"), None | Some("none")) {
-        let message =
-            "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
+        let message = "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
         return Err(Failure::usage("run", message));
     }
     let mut pod = build_pod(flags, name, image)?;
@@ -122,11 +127,18 @@ fn run_attached(session: &mut Session<'_>, flags: &Flags, pod: Value) -> Result<
 
 /// Waits until the Pod terminates and exits with its container's exit code.
 fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failure> {
-    let watch = session.watch(Kind::Pod, &key.namespace, ["", &format!("metadata.name={}", key.name)], None)?;
+    let watch = session.watch(
+        Kind::Pod,
+        &key.namespace,
+        ["", &format!("metadata.name={}", key.name)],
+        None,
+    )?;
     loop {
         let (_, arrival) = session.next(&[watch])?;
         let Arrival::Events(events) = &*arrival else { return Ok(()) };
-        let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else { continue };
+        let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else {
+            continue;
+        };
         if !pod.is_terminal() {
             continue;
         }
@@ -160,7 +172,8 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     let mut variables = Vec::new();
     for pair in flags.all("env") {
         let invalid = || Failure::client(format!("invalid env: {pair}"));
-        let (key, value) = pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+        let (key, value) =
+            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
         variables.push(json!({"name": key, "value": value}));
     }
     if !variables.is_empty() {
@@ -168,8 +181,12 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     }
     match flags.text("image-pull-policy") {
         None | Some("") => {}
-        Some(policy @ ("Always" | "IfNotPresent" | "Never")) => container["imagePullPolicy"] = json!(policy),
-        Some(other) => return Err(Failure::usage("run", &format!("invalid image pull policy: {other}"))),
+        Some(policy @ ("Always" | "IfNotPresent" | "Never")) => {
+            container["imagePullPolicy"] = json!(policy)
+        }
+        Some(other) => {
+            return Err(Failure::usage("run", &format!("invalid image pull policy: {other}")));
+        }
     }
     if flags.is_true("privileged") {
         container["securityContext"] = json!({"privileged": true});
@@ -177,9 +194,12 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     let restart = match flags.text("restart") {
         None | Some("") => "Always",
         Some(policy @ ("Always" | "OnFailure" | "Never")) => policy,
-        Some(other) => return Err(Failure::usage("run", &format!("invalid restart policy: {other}"))),
+        Some(other) => {
+            return Err(Failure::usage("run", &format!("invalid restart policy: {other}")));
+        }
     };
-    let mut meta = json!({"name": name, "labels": parse_pairs(flags.text_or_empty("labels"), "label")?});
+    let mut meta =
+        json!({"name": name, "labels": parse_pairs(flags.text_or_empty("labels"), "label")?});
     if !flags.has("labels") {
         meta["labels"] = json!({"run": name});
     }
@@ -198,14 +218,16 @@ fn parse_pairs(text: &str, what: &str) -> Result<Value, Failure> {
     let mut pairs = json!({});
     for pair in text.split(',').filter(|_| !text.is_empty()) {
         let invalid = || Failure::client(format!("unexpected {what} spec: {pair}"));
-        let (key, value) = pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+        let (key, value) =
+            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
         pairs[key] = json!(value);
     }
     Ok(pairs)
 }
 
 fn parse_int(text: &str) -> Result<i64, Failure> {
-    text.parse().map_err(|_| Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
+    text.parse()
+        .map_err(|_| Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
 }
 
 fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failure> {
@@ -213,33 +235,44 @@ fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failur
     let patch = read.into_iter().next().map(|document| document.value).unwrap_or_default();
     match type_ {
         "merge" => Ok(apply_merge(pod, &patch)),
-        "strategic" => {
-            apply_strategic(pod, &patch, Schema::for_kind("Pod")).map_err(|error| Failure::client(error.to_string()))
-        }
+        "strategic" => apply_strategic(pod, &patch, Schema::for_kind("Pod"))
+            .map_err(|error| Failure::client(error.to_string())),
         other => Err(Failure::client(format!("invalid override type: {other}"))),
     }
 }
 
-/// Whether a text can be the name of an image: lower case path, optional tag and digest (`distribution/reference`).
+/// Whether a text can be the name of an image: lower case path, optional tag and digest
+/// (`distribution/reference`).
 fn is_image_reference(image: &str) -> bool {
-    let (name, digest) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
+    let (name, digest) =
+        image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
     let slash = name.rfind('/').map_or(0, |at| at + 1);
     let (path, tag) = match name[slash..].rfind(':') {
         Some(at) => (&name[..slash + at], Some(&name[slash + at + 1..])),
         None => (name, None),
     };
     let is_component = |component: &str| {
-        let is_allowed =
-            |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'.' | b'_' | b'-' | b':');
+        let is_allowed = |byte: u8| {
+            byte.is_ascii_lowercase()
+                || byte.is_ascii_digit()
+                || matches!(byte, b'.' | b'_' | b'-' | b':')
+        };
         let ends = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
         component.bytes().all(|byte| {
             is_allowed(byte)
-                || byte.is_ascii_uppercase() && path.split('/').next() == Some(component) && path.contains('/')
+                || byte.is_ascii_uppercase()
+                    && path.split('/').next() == Some(component)
+                    && path.contains('/')
         }) && ends(component.as_bytes().first())
             && ends(component.as_bytes().last())
     };
     let is_tag = |tag: &str| {
-        !tag.is_empty() && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-'))
+        !tag.is_empty()
+            && tag
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-'))
     };
-    path.split('/').all(is_component) && tag.is_none_or(is_tag) && digest.is_none_or(|digest| digest.contains(':'))
+    path.split('/').all(is_component)
+        && tag.is_none_or(is_tag)
+        && digest.is_none_or(|digest| digest.contains(':'))
 }

@@ -32,21 +32,31 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !flags.has("replicas") {
         return Err(Failure::client("required flag(s) \"replicas\" not set"));
     }
-    let replicas = flags.number("replicas").filter(|&count| count >= 0).and_then(|count| i32::try_from(count).ok());
+    let replicas = flags
+        .number("replicas")
+        .filter(|&count| count >= 0)
+        .and_then(|count| i32::try_from(count).ok());
     let Some(replicas) = replicas else {
-        let message = "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
+        let message =
+            "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
         return Err(Failure::client(message));
     };
     let current = flags.number("current-replicas").unwrap_or(-1);
     if current < -1 {
-        return Err(Failure::client("The --current-replicas must specify an integer of -1 or greater"));
+        return Err(Failure::client(
+            "The --current-replicas must specify an integer of -1 or greater",
+        ));
     }
     let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() {
         let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
-        return Err(Failure::client(format!("no objects passed to scale {}", why.join(", ")).trim_end()));
+        return Err(Failure::client(
+            format!("no objects passed to scale {}", why.join(", ")).trim_end(),
+        ));
     }
-    session.try_each(&found.items, |session, item| scale_object(session, flags, item, replicas, current))?;
+    session.try_each(&found.items, |session, item| {
+        scale_object(session, flags, item, replicas, current)
+    })?;
     Failure::aggregate(found.failures.clone())
 }
 
@@ -66,19 +76,25 @@ fn scale_object(
     if let Some(wanted) = flags.text("resource-version").filter(|wanted| !wanted.is_empty()) {
         let actual = item.object.meta().resource_version.as_deref().unwrap_or_default();
         if actual != wanted {
-            return Err(Failure::client(format!("Expected resource version to be {wanted}, was {actual}")));
+            return Err(Failure::client(format!(
+                "Expected resource version to be {wanted}, was {actual}"
+            )));
         }
     }
     if dry_run != DryRun::Client {
         let request = |session: &Session<'_>, verb| {
-            session.request(verb, key.kind, &key.namespace).named(key.name.clone()).part(Subresource::Scale)
+            session
+                .request(verb, key.kind, &key.namespace)
+                .named(key.name.clone())
+                .part(Subresource::Scale)
         };
         if current >= 0 {
             let read = request(session, Verb::Get);
             if let Payload::Scale(scale) = session.call(read)?.payload
                 && i64::from(scale.spec_replicas) != current
             {
-                let message = format!("Expected replicas to be {current}, was {}", scale.spec_replicas);
+                let message =
+                    format!("Expected replicas to be {current}, was {}", scale.spec_replicas);
                 return Err(Failure::client(message));
             }
         }

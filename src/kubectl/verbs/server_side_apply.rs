@@ -1,4 +1,5 @@
-//! `kubectl apply --server-side`: the server merges the manifest into the object and tracks field ownership.
+//! `kubectl apply --server-side`: the server merges the manifest into the object and tracks field
+//! ownership.
 //!
 //! Source: `kubectl/pkg/cmd/apply/apply.go`, `client-go/util/csaupgrade/upgrade.go`.
 
@@ -87,22 +88,36 @@ fn print_all(
     }
     let Some(kind) = applied.first().map(|(kind, _)| *kind) else { return Ok(()) };
     let to_value = |object: &Object| {
-        if flags.is_true("show-managed-fields") { printed::with_managed_fields(object) } else { printed::value(object) }
+        if flags.is_true("show-managed-fields") {
+            printed::with_managed_fields(object)
+        } else {
+            printed::value(object)
+        }
     };
     let mut values: Vec<Value> = applied.iter().map(|(_, object)| to_value(object)).collect();
     let value = if values.len() == 1 { values.remove(0) } else { printed::list(values) };
     output::print(session, &options.format, kind, &value)
 }
 
-fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manifest) -> Result<Object, Failure> {
+fn apply_one(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Object, Failure> {
     if manifest.name.is_empty() {
-        let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str).unwrap_or_default();
+        let prefix = manifest
+            .value
+            .pointer("/metadata/generateName")
+            .and_then(Value::as_str)
+            .unwrap_or_default();
         return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
     }
     let mut object = send(session, options, manifest)?;
     if object.is_terminating() {
         let name = format!("{}/{}", manifest.kind.plural(), manifest.name);
-        session.warn(&format!("Detected changes to resource {name} which is currently being deleted."));
+        session.warn(&format!(
+            "Detected changes to resource {name} which is currently being deleted."
+        ));
     }
     if options.dry_run == DryRun::None && migrate_ownership(session, options, manifest, &object)? {
         // Apply again to remove fields that client-side apply had set and the manifest omits.
@@ -110,13 +125,24 @@ fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manif
     }
     if options.format.is_human() || matches!(options.format, Format::Name) {
         let value = printed::value(&object);
-        output::print_changed(session, &options.format, manifest.kind, &value, "serverside-applied", options.dry_run)?;
+        output::print_changed(
+            session,
+            &options.format,
+            manifest.kind,
+            &value,
+            "serverside-applied",
+            options.dry_run,
+        )?;
     }
     Ok(object)
 }
 
 /// The object as apply would leave it, computed by a server-side dry run.
-pub fn server_dry_run(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Result<Object, Failure> {
+pub fn server_dry_run(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    manifest: &Manifest,
+) -> Result<Object, Failure> {
     let options = ApplyOptions {
         format: Format::Human,
         dry_run: DryRun::Server,
@@ -127,9 +153,15 @@ pub fn server_dry_run(session: &mut Session<'_>, flags: &Flags, manifest: &Manif
     send(session, &options, manifest)
 }
 
-fn send(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manifest) -> Result<Object, Failure> {
+fn send(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Object, Failure> {
     let body = Body::Patch(PatchType::Apply, manifest.value.clone());
-    let mut request = session.request(Verb::Patch, manifest.kind, &manifest.namespace).named(manifest.name.as_str());
+    let mut request = session
+        .request(Verb::Patch, manifest.kind, &manifest.namespace)
+        .named(manifest.name.as_str());
     request.body = body;
     request.options.field_manager = Some(options.manager.as_str().into());
     request.options.force = options.force;
@@ -145,7 +177,8 @@ fn send(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manifest) 
     }
 }
 
-/// Transfers the fields owned by client-side apply to this manager. Returns whether any were transferred.
+/// Transfers the fields owned by client-side apply to this manager. Returns whether any were
+/// transferred.
 fn migrate_ownership(
     session: &mut Session<'_>,
     options: &ApplyOptions,
@@ -156,13 +189,16 @@ fn migrate_ownership(
     for _ in 0..MAX_MIGRATION_ATTEMPTS {
         let value = object.to_value();
         let Some(entries) = value["metadata"]["managedFields"].as_array() else { return Ok(false) };
-        let Some(upgraded) = upgrade_managed_fields(entries, &options.manager) else { return Ok(false) };
+        let Some(upgraded) = upgrade_managed_fields(entries, &options.manager) else {
+            return Ok(false);
+        };
         let operations = json!([
             {"op": "replace", "path": "/metadata/managedFields", "value": upgraded},
             {"op": "replace", "path": "/metadata/resourceVersion", "value": value["metadata"]["resourceVersion"]},
         ]);
-        let mut request =
-            session.request(Verb::Patch, manifest.kind, &manifest.namespace).named(manifest.name.as_str());
+        let mut request = session
+            .request(Verb::Patch, manifest.kind, &manifest.namespace)
+            .named(manifest.name.as_str());
         request.body = Body::Patch(PatchType::Json, operations);
         request.options.field_manager = Some(options.manager.as_str().into());
         match session.call(request) {
@@ -194,9 +230,13 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     let is_main = |entry: &Value| entry["subresource"].as_str().unwrap_or_default().is_empty();
     let is_client_side = |entry: &Value| {
         let by_name = entry["manager"] == CLIENT_SIDE_MANAGER;
-        entry["operation"] == "Update" && is_main(entry) && (by_name || set(entry).contains(&annotation))
+        entry["operation"] == "Update"
+            && is_main(entry)
+            && (by_name || set(entry).contains(&annotation))
     };
-    let is_own_apply = |entry: &Value| entry["operation"] == "Apply" && entry["manager"] == manager && is_main(entry);
+    let is_own_apply = |entry: &Value| {
+        entry["operation"] == "Apply" && entry["manager"] == manager && is_main(entry)
+    };
     let client_side: Vec<&Value> = entries.iter().filter(|entry| is_client_side(entry)).collect();
     let first = client_side.first()?;
     let mut merged = entries.iter().find(|entry| is_own_apply(entry)).map_or_else(
@@ -210,6 +250,7 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     );
     let all = client_side.iter().fold(set(&merged), |all, entry| all.union(&set(entry)));
     merged["fieldsV1"] = all.to_value();
-    let others = entries.iter().filter(|entry| !is_client_side(entry) && !is_own_apply(entry)).cloned();
+    let others =
+        entries.iter().filter(|entry| !is_client_side(entry) && !is_own_apply(entry)).cloned();
     Some(std::iter::once(merged).chain(others).collect())
 }

@@ -12,14 +12,19 @@ use podlab_model::jsonpath::Template;
 
 /// The prefix of the error when no object has the field.
 pub const NO_FIELD: &str = "couldn't find any field";
-/// Go uses insertion sort up to this length, which affects the order of objects that lack the field.
+/// Go uses insertion sort up to this length, which affects the order of objects that lack the
+/// field.
 const INSERTION_SORT_MAX: usize = 12;
 
 /// Sorts `items` by the field at `path`; those without it come first.
 ///
 /// # Errors
 /// When the path is invalid, or no object has the field.
-pub fn by_path<T>(items: &mut Vec<T>, path: &str, value_of: impl Fn(&T) -> Value) -> Result<(), Failure> {
+pub fn by_path<T>(
+    items: &mut Vec<T>,
+    path: &str,
+    value_of: impl Fn(&T) -> Value,
+) -> Result<(), Failure> {
     let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
     let template = Template::parse(&relaxed_json_path(path)).map_err(|error| to_failure(&error))?;
     let mut keyed = Vec::new();
@@ -71,10 +76,12 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
             (Some(one), Some(other)) => one.cmp(&other),
             _ => one.as_f64().partial_cmp(&other.as_f64()).unwrap_or(Ordering::Equal),
         },
-        (Value::String(one), Value::String(other)) => match (Quantity::parse(one), Quantity::parse(other)) {
-            (Ok(one), Ok(other)) => one.cmp(&other),
-            _ => compare_natural(one, other),
-        },
+        (Value::String(one), Value::String(other)) => {
+            match (Quantity::parse(one), Quantity::parse(other)) {
+                (Ok(one), Ok(other)) => one.cmp(&other),
+                _ => compare_natural(one, other),
+            }
+        }
         (Value::Bool(one), Value::Bool(other)) => one.cmp(other),
         _ => one.to_string().cmp(&other.to_string()),
     }
@@ -84,10 +91,13 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
 fn compare_natural(one: &str, other: &str) -> Ordering {
     let (mut one, mut other) = (one, other);
     loop {
-        let digits = |text: &str| text.len() - text.trim_start_matches(|letter: char| letter.is_ascii_digit()).len();
+        let digits = |text: &str| {
+            text.len() - text.trim_start_matches(|letter: char| letter.is_ascii_digit()).len()
+        };
         let (left, right) = (digits(one), digits(other));
         if left > 0 && right > 0 {
-            let number = |text: &str, length: usize| text[..length].trim_start_matches('0').to_owned();
+            let number =
+                |text: &str, length: usize| text[..length].trim_start_matches('0').to_owned();
             let (first, second) = (number(one, left), number(other, right));
             let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(&second));
             if ordering != Ordering::Equal {

@@ -15,8 +15,15 @@ use podlab_printers::manifest as printed;
 
 use super::change;
 
-pub const FLAGS: &[&str] =
-    &["!all", "l:selector", "!overwrite", "o:output", "?dry-run=unchanged", "?validate=strict", ":field-manager"];
+pub const FLAGS: &[&str] = &[
+    "!all",
+    "l:selector",
+    "!overwrite",
+    "o:output",
+    "?dry-run=unchanged",
+    "?validate=strict",
+    ":field-manager",
+];
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let is_taint = |arg: &&String| arg.contains(['=', ':']) || arg.ends_with('-');
@@ -27,24 +34,35 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client(message));
     }
     let Some((type_, names)) = resource_args.split_first() else {
-        return Err(Failure::client("one or more resources must be specified as <resource> <name>"));
+        return Err(Failure::client(
+            "one or more resources must be specified as <resource> <name>",
+        ));
     };
     if specs.is_empty() {
         return Err(Failure::client("at least one taint update is required"));
     }
-    let (added, removed) = parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
+    let (added, removed) =
+        parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
     if resources::builtin_kind(type_)? != Kind::Node {
-        let message = format!("invalid resource type {}, only node types are supported", type_.to_lowercase());
+        let message = format!(
+            "invalid resource type {}, only node types are supported",
+            type_.to_lowercase()
+        );
         return Err(Failure::client(message));
     }
     let selects_many = flags.is_true("all") || flags.has("selector");
     if names.is_empty() && !selects_many {
-        return Err(Failure::client("at least one resource name must be specified since 'all' parameter is not set"));
+        return Err(Failure::client(
+            "at least one resource name must be specified since 'all' parameter is not set",
+        ));
     }
     let selection = if selects_many {
         Selection::Kinds(vec![Kind::Node])
     } else {
-        Selection::Named(names.iter().map(|name| ObjectKey::new(Kind::Node, "", name.as_str())).collect(), false)
+        Selection::Named(
+            names.iter().map(|name| ObjectKey::new(Kind::Node, "", name.as_str())).collect(),
+            false,
+        )
     };
     let found = resources::fetch_once(session, flags, &selection)?;
     let mut failures = found.failures.clone();
@@ -66,10 +84,14 @@ fn update_taints(
     added: &[Taint],
     removed: &[Taint],
 ) -> Result<&'static str, Failure> {
-    let old: Vec<Taint> = podlab_model::from_value(value["spec"]["taints"].clone()).unwrap_or_default();
+    let old: Vec<Taint> =
+        podlab_model::from_value(value["spec"]["taints"].clone()).unwrap_or_default();
     let same = |one: &Taint, other: &Taint| one.key == other.key && one.effect == other.effect;
-    let known: Vec<&str> =
-        added.iter().filter(|new| old.iter().any(|old| same(new, old))).map(|new| new.key.as_str()).collect();
+    let known: Vec<&str> = added
+        .iter()
+        .filter(|new| old.iter().any(|old| same(new, old)))
+        .map(|new| new.key.as_str())
+        .collect();
     if !known.is_empty() && !flags.is_true("overwrite") {
         return Err(Failure::client(format!(
             "node {node} already has {} taint(s) with same effect(s) and --overwrite is false",
@@ -84,7 +106,8 @@ fn update_taints(
     for to_remove in removed {
         let before = taints.len();
         taints.retain(|taint| {
-            taint.key != to_remove.key || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
+            taint.key != to_remove.key
+                || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
         });
         has_removed = taints.len() != before;
         if !has_removed {
@@ -123,7 +146,9 @@ fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
         if added.iter().any(|known| known.key == taint.key && known.effect == taint.effect) {
             let Taint { key, value, effect, .. } = &taint;
             let value = value.as_deref().unwrap_or_default();
-            let message = format!("duplicated taints with the same key and effect: {{{key} {value} {effect} <nil>}}");
+            let message = format!(
+                "duplicated taints with the same key and effect: {{{key} {value} {effect} <nil>}}"
+            );
             return Err(Failure::client(message));
         }
         added.push(taint);
@@ -138,7 +163,9 @@ fn parse_taint(spec: &str) -> Result<Taint, Failure> {
     if spec.contains(':') && !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") {
         return Err(match effect.contains(':') {
             true => invalid(""),
-            false => Failure::client(format!("invalid taint effect: {effect}, unsupported taint effect")),
+            false => {
+                Failure::client(format!("invalid taint effect: {effect}, unsupported taint effect"))
+            }
         });
     }
     // Without an effect, all of it is the key.

@@ -1,6 +1,7 @@
 //! Resolves `pod/web`, `deploy/web` or `svc/web` to Pods, for commands such as logs and exec.
 //!
-//! Source: `kubectl/pkg/polymorphichelpers/{attachablepodforobject,helpers}.go`, `kubectl/pkg/util/podutils`.
+//! Source:
+//! `kubectl/pkg/polymorphichelpers/{attachablepodforobject,helpers}.go`, `kubectl/pkg/util/podutils`.
 
 use std::sync::Arc;
 
@@ -15,7 +16,9 @@ pub fn parse_key(session: &Session<'_>, arg: &str) -> Result<ObjectKey, Failure>
     let (kind, name) = match arg.split_once('/') {
         None => (Kind::Pod, arg),
         Some((_, name)) if name.contains('/') => {
-            return Err(Failure::client("arguments in resource/name form may not have more than one slash"));
+            return Err(Failure::client(
+                "arguments in resource/name form may not have more than one slash",
+            ));
         }
         Some((type_, name)) => (resources::builtin_kind(type_)?, name),
     };
@@ -27,14 +30,28 @@ pub fn parse_key(session: &Session<'_>, arg: &str) -> Result<ObjectKey, Failure>
 ///
 /// # Errors
 /// When it selects none.
-pub fn for_object(session: &mut Session<'_>, object: &Object, action: &str) -> Result<Vec<Arc<Pod>>, Failure> {
+pub fn for_object(
+    session: &mut Session<'_>,
+    object: &Object,
+    action: &str,
+) -> Result<Vec<Arc<Pod>>, Failure> {
     let selector = match object {
         Object::Pod(pod) => return Ok(vec![Arc::clone(pod)]),
-        Object::Deployment(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
-        Object::ReplicaSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
-        Object::StatefulSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
-        Object::DaemonSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
-        Object::Job(it) => Selector::from_typed(it.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok(),
+        Object::Deployment(it) => {
+            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        }
+        Object::ReplicaSet(it) => {
+            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        }
+        Object::StatefulSet(it) => {
+            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        }
+        Object::DaemonSet(it) => {
+            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        }
+        Object::Job(it) => {
+            Selector::from_typed(it.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok()
+        }
         Object::ReplicationController(it) => {
             it.spec.as_ref().and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels)
         }
@@ -57,10 +74,13 @@ pub fn for_object(session: &mut Session<'_>, object: &Object, action: &str) -> R
     Ok(pods)
 }
 
-/// Picks a Pod, preferring: bound to a node, running, ready, few restarts, old (`ActivePods` reversed).
+/// Picks a Pod, preferring: bound to a node, running, ready, few restarts, old (`ActivePods`
+/// reversed).
 #[must_use]
 pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
-    let restarts = |pod: &Pod| pod.container_statuses().iter().map(|status| status.restart_count).max().unwrap_or(0);
+    let restarts = |pod: &Pod| {
+        pod.container_statuses().iter().map(|status| status.restart_count).max().unwrap_or(0)
+    };
     let phase = |pod: &Pod| match pod.phase() {
         "Running" => 2,
         "Pending" => 0,
@@ -68,7 +88,12 @@ pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
     };
     pods.sort_by_key(|pod| {
         let rank = (!pod.node_name().is_empty(), phase(pod), pod.is_ready());
-        (std::cmp::Reverse(rank), restarts(pod), pod.metadata.created_at(), pod.metadata.name().to_owned())
+        (
+            std::cmp::Reverse(rank),
+            restarts(pod),
+            pod.metadata.created_at(),
+            pod.metadata.name().to_owned(),
+        )
     });
     pods.into_iter().next()
 }

@@ -1,7 +1,7 @@
 //! `kubectl top node` and `kubectl top pod`.
 //!
-//! Source: `kubectl/pkg/cmd/top`, `kubectl/pkg/metricsutil/metrics_printer.go`. Where upstream's order is unspecified (ties
-//! under `--sort-by`, nodes without metrics), rows are sorted by name.
+//! Source: `kubectl/pkg/cmd/top`, `kubectl/pkg/metricsutil/metrics_printer.go`. Where upstream's
+//! order is unspecified (ties under `--sort-by`, nodes without metrics), rows are sorted by name.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -17,8 +17,14 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Quantity, time};
 use podlab_printers::tabwriter::{Spacing, align};
 
 /// Flags of `top node`.
-pub const NODE_FLAGS: &[&str] =
-    &["l:selector", "!no-headers", ":sort-by", "!show-capacity", "!show-swap", "!use-protocol-buffers"];
+pub const NODE_FLAGS: &[&str] = &[
+    "l:selector",
+    "!no-headers",
+    ":sort-by",
+    "!show-capacity",
+    "!show-swap",
+    "!use-protocol-buffers",
+];
 /// Flags of `top pod`.
 pub const POD_FLAGS: &[&str] = &[
     "A!all-namespaces",
@@ -40,7 +46,8 @@ const UNKNOWN: &str = "<unknown>";
 pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     validate(flags, "node [NAME | -l label]", "only one of NAME or --selector can be provided")?;
     let items = fetch_metrics(session, flags, metrics::node_metrics(), "")?;
-    let mut measured: Vec<NodeMetrics> = items.iter().filter_map(NodeMetrics::from_object).collect();
+    let mut measured: Vec<NodeMetrics> =
+        items.iter().filter_map(NodeMetrics::from_object).collect();
     if measured.is_empty() {
         return Err(Failure::client("metrics not available yet"));
     }
@@ -58,7 +65,12 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         };
         capacities.insert(node.metadata.name().to_owned(), capacity.unwrap_or_default());
     }
-    sort(&mut measured, flags, |node| (String::new(), node.metadata.name().to_owned()), |node| node.usage);
+    sort(
+        &mut measured,
+        flags,
+        |node| (String::new(), node.metadata.name().to_owned()),
+        |node| node.usage,
+    );
     let mut text = String::new();
     if !flags.is_true("no-headers") {
         text += "NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n";
@@ -68,10 +80,12 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let capacity = capacities.remove(name).unwrap_or_default();
         let [cpu, memory] = format_usage(node.usage);
         let share = |resource: &str, used: Quantity| {
-            let capacity = capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
+            let capacity =
+                capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
             capacity.map_or_else(String::new, |capacity| format!("{}%\t", percent(used, capacity)))
         };
-        let (cpu_percent, memory_percent) = (share("cpu", node.usage.cpu), share("memory", node.usage.memory));
+        let (cpu_percent, memory_percent) =
+            (share("cpu", node.usage.cpu), share("memory", node.usage.memory));
         text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
     }
     for name in capacities.keys() {
@@ -99,25 +113,38 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let by_container = flags.is_true("containers");
     let mut text = String::new();
     if !flags.is_true("no-headers") {
-        let (namespace, pod) =
-            (if all_namespaces { "NAMESPACE\t" } else { "" }, if by_container { "POD\t" } else { "" });
+        let (namespace, pod) = (
+            if all_namespaces { "NAMESPACE\t" } else { "" },
+            if by_container { "POD\t" } else { "" },
+        );
         text += &format!("{namespace}{pod}NAME\tCPU(cores)\tMEMORY(bytes)\t\n");
     }
     for pod in &measured {
-        let mut prefix = if all_namespaces { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
+        let mut prefix =
+            if all_namespaces { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
         prefix += &format!("{}\t", pod.metadata.name());
         if !by_container {
             text += &line(&prefix, pod.total());
             continue;
         }
         let mut containers: Vec<_> = pod.containers.iter().collect();
-        sort(&mut containers, flags, |(name, _)| (String::new(), (*name).clone()), |(_, usage)| **usage);
-        containers.iter().for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
+        sort(
+            &mut containers,
+            flags,
+            |(name, _)| (String::new(), (*name).clone()),
+            |(_, usage)| **usage,
+        );
+        containers
+            .iter()
+            .for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
     }
     if flags.is_true("sum") {
         let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
         let zero = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
-        let add = |all: Usage, one: Usage| Usage { cpu: all.cpu + one.cpu, memory: all.memory + one.memory };
+        let add = |all: Usage, one: Usage| Usage {
+            cpu: all.cpu + one.cpu,
+            memory: all.memory + one.memory,
+        };
         text += &format!("{empty}________\t________\t\n");
         text += &line(&empty, measured.iter().map(PodMetrics::total).fold(zero, add));
     }
@@ -159,7 +186,8 @@ fn fetch_metrics(
     Ok(session.list(kind, namespace, labels, fields)?.items)
 }
 
-/// Why there are no metrics: there are no Pods, or they are too young. Source: `verifyEmptyMetrics`.
+/// Why there are no metrics: there are no Pods, or they are too young. Source:
+/// `verifyEmptyMetrics`.
 fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let namespace = session.namespace();
     let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
@@ -169,7 +197,9 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
         let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
         if age > CREATION_DELAY {
             let name = format!("{}/{}", pod.namespace(), pod.name());
-            return Err(Failure::client(format!("Metrics not available for pod {name}, age: {age}")));
+            return Err(Failure::client(format!(
+                "Metrics not available for pod {name}, age: {age}"
+            )));
         }
     }
     if !found.is_empty() {
@@ -184,7 +214,12 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
 }
 
 /// By name, or the largest first.
-fn sort<T>(items: &mut [T], flags: &Flags, name: impl Fn(&T) -> (String, String), usage: impl Fn(&T) -> Usage) {
+fn sort<T>(
+    items: &mut [T],
+    flags: &Flags,
+    name: impl Fn(&T) -> (String, String),
+    usage: impl Fn(&T) -> Usage,
+) {
     items.sort_by_cached_key(name);
     match flags.text_or_empty("sort-by") {
         "cpu" => items.sort_by_key(|item| Reverse(usage(item).cpu.milli_value())),

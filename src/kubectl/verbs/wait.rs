@@ -49,7 +49,8 @@ enum WaitFor {
 }
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let conditions = flags.all("for").iter().map(|text| parse_condition(text)).collect::<Result<Vec<_>, _>>()?;
+    let conditions =
+        flags.all("for").iter().map(|text| parse_condition(text)).collect::<Result<Vec<_>, _>>()?;
     if conditions.is_empty() {
         return Err(Failure::client("unrecognized condition: []"));
     }
@@ -66,17 +67,29 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         resources::fetch(session, flags, selection)?
     };
     let mut failures = found.failures;
-    let waits_for_deletion = conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
+    let waits_for_deletion =
+        conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
     if waits_for_deletion {
         failures.retain(|failure| !failure.is(Reason::NotFound));
     }
     if found.items.is_empty() && failures.is_empty() {
-        return if waits_for_deletion { Ok(()) } else { Err(Failure::client("no matching resources found")) };
+        return if waits_for_deletion {
+            Ok(())
+        } else {
+            Err(Failure::client("no matching resources found"))
+        };
     }
     session.each(&found.items, &mut failures, |session, item| {
         wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
         let (format, value) = (Format::from_flags(flags)?, printed::value(&item.object));
-        output::print_changed(session, &format, item.object.kind(), &value, "condition met", DryRun::None)
+        output::print_changed(
+            session,
+            &format,
+            item.object.kind(),
+            &value,
+            "condition met",
+            DryRun::None,
+        )
     })?;
     Failure::aggregate(failures)
 }
@@ -123,12 +136,17 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
             "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
         ));
     }
-    let template = Template::parse(&relaxed_json_path(path)).map_err(|error| Failure::client(error.to_string()))?;
+    let template = Template::parse(&relaxed_json_path(path))
+        .map_err(|error| Failure::client(error.to_string()))?;
     Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
 }
 
 /// Polls until the selection matches an object.
-fn wait_created(session: &mut Session<'_>, flags: &Flags, deadline: Handle) -> Result<FetchResult, Failure> {
+fn wait_created(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    deadline: Handle,
+) -> Result<FetchResult, Failure> {
     loop {
         let selection: Selection = resources::select(session, flags, &flags.args, false)?;
         let found = resources::fetch(session, flags, selection)?;
@@ -179,17 +197,21 @@ fn wait_for_condition(
             return Ok(());
         }
         let fields = format!("metadata.name={}", key.name);
-        let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
+        let watch =
+            session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
         loop {
             let (_, arrival) = session.next(&[watch, deadline])?;
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
                     let (resource, name) = (key.kind.plural(), &key.name);
-                    let message = format!("timed out waiting for the condition on {resource}/{name}");
+                    let message =
+                        format!("timed out waiting for the condition on {resource}/{name}");
                     return Err(Failure::client(message));
                 }
-                Arrival::Events(events) if events.iter().any(|event| is_met(condition, &event.object)) => {
+                Arrival::Events(events)
+                    if events.iter().any(|event| is_met(condition, &event.object)) =>
+                {
                     session.cancel(watch);
                     return Ok(());
                 }
@@ -206,17 +228,26 @@ fn is_met(condition: &WaitFor, object: &Object) -> bool {
         WaitFor::Delete | WaitFor::Create => true,
         WaitFor::Condition { name, status } => {
             let conditions = value.pointer("/status/conditions").and_then(Value::as_array);
-            let text = |condition: &Value, field: &str| condition[field].as_str().unwrap_or_default().to_lowercase();
-            let found = conditions.into_iter().flatten().find(|one| text(one, "type") == name.to_lowercase());
+            let text = |condition: &Value, field: &str| {
+                condition[field].as_str().unwrap_or_default().to_lowercase()
+            };
+            let found = conditions
+                .into_iter()
+                .flatten()
+                .find(|one| text(one, "type") == name.to_lowercase());
             let observed = |one: &Value| {
                 let at = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64);
-                let observed = one["observedGeneration"].as_i64().or_else(|| at("/status/observedGeneration"));
-                observed.zip(at("/metadata/generation")).is_none_or(|(observed, wanted)| observed >= wanted)
+                let observed =
+                    one["observedGeneration"].as_i64().or_else(|| at("/status/observedGeneration"));
+                observed
+                    .zip(at("/metadata/generation"))
+                    .is_none_or(|(observed, wanted)| observed >= wanted)
             };
             found.is_some_and(|one| text(one, "status") == status.to_lowercase() && observed(one))
         }
         WaitFor::JsonPath { template, value: wanted } => {
-            let found: Vec<Value> = template.find(&value).unwrap_or_default().into_iter().flatten().collect();
+            let found: Vec<Value> =
+                template.find(&value).unwrap_or_default().into_iter().flatten().collect();
             match found.as_slice() {
                 [one] => wanted.is_empty() || format_value(one) == *wanted,
                 _ => false,

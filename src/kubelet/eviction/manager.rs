@@ -15,7 +15,8 @@ use crate::image_gc;
 use crate::pod_worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
-/// The grace period, in seconds, at a hard threshold. Source: `immediateEvictionGracePeriodSeconds`.
+/// The grace period, in seconds, at a hard threshold. Source:
+/// `immediateEvictionGracePeriodSeconds`.
 const HARD_GRACE: u64 = 1;
 /// How long the next eviction waits for the last victim to end. Source: `podCleanupTimeout`.
 const CLEANUP: SimDuration = SimDuration::from_secs(30);
@@ -42,11 +43,17 @@ type MetThreshold = (Threshold, Observation);
 
 impl EvictionManager {
     /// Updates the pressure conditions, and returns the Pods to evict.
-    pub fn synchronize(&mut self, workers: &mut Workers, scope: &mut Scope<'_, '_>) -> Vec<(PodNumber, Termination)> {
+    pub fn synchronize(
+        &mut self,
+        workers: &mut Workers,
+        scope: &mut Scope<'_, '_>,
+    ) -> Vec<(PodNumber, Termination)> {
         let now = scope.now();
-        let mut met = self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
+        let mut met =
+            self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
         self.update_pressure(scope);
-        let over_limit = workers.values().filter_map(|worker| local_storage::over_limit(worker, scope.machine));
+        let over_limit =
+            workers.values().filter_map(|worker| local_storage::over_limit(worker, scope.machine));
         let over_limit: Vec<_> = over_limit.collect();
         if !over_limit.is_empty() {
             return over_limit;
@@ -59,7 +66,9 @@ impl EvictionManager {
         let resource = threshold.signal.resource();
         let text = format!("Attempting to reclaim {}", resource.as_str());
         scope.node_event(EventType::Warning, "EvictionThresholdMet", text);
-        if matches!(resource, Resource::EphemeralStorage | Resource::Inodes) && reclaim(workers, &threshold, scope) {
+        if matches!(resource, Resource::EphemeralStorage | Resource::Inodes)
+            && reclaim(workers, &threshold, scope)
+        {
             return Vec::new();
         }
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
@@ -75,7 +84,12 @@ impl EvictionManager {
     }
 
     /// The thresholds that have been met for their whole grace period.
-    fn thresholds_met(&mut self, machine: &Machine, thresholds: &[Threshold], now: SimTime) -> Vec<MetThreshold> {
+    fn thresholds_met(
+        &mut self,
+        machine: &Machine,
+        thresholds: &[Threshold],
+        now: SimTime,
+    ) -> Vec<MetThreshold> {
         let mut met = Vec::new();
         for (index, threshold) in thresholds.iter().enumerate() {
             let seen = threshold.signal.observe(machine);
@@ -92,7 +106,8 @@ impl EvictionManager {
         met
     }
 
-    /// A pressure condition stays for a while after the pressure is gone, so that Pods do not come and go.
+    /// A pressure condition stays for a while after the pressure is gone, so that Pods do not come
+    /// and go.
     fn update_pressure(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         let transition_period = scope.shared.config.settings.pressure_transition;
@@ -107,7 +122,8 @@ impl EvictionManager {
 
     fn waits_for_victim(&mut self, workers: &Workers, now: SimTime) -> bool {
         self.victim = self.victim.filter(|(number, since)| {
-            let is_there = workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
+            let is_there =
+                workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
             is_there && now.since(*since) < CLEANUP
         });
         self.victim.is_some()

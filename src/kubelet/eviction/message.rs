@@ -18,12 +18,15 @@ pub fn eviction_message(
 ) -> String {
     let name = resource.as_str();
     let mut message = format!("The node was low on resource: {name}. ");
-    if let Some((threshold, seen)) = met.iter().find(|(threshold, _)| threshold.signal.resource() == resource) {
+    if let Some((threshold, seen)) =
+        met.iter().find(|(threshold, _)| threshold.signal.resource() == resource)
+    {
         let is_counted = matches!(resource, Resource::Inodes | Resource::Pids);
         let wanted = threshold.amount.of(seen.capacity);
         // Percentages become quantities with binary suffixes, whatever they measure.
         let is_share = matches!(threshold.amount, Amount::Share(_));
-        let (wanted, left) = (quantity(wanted, is_counted && !is_share), quantity(seen.available, is_counted));
+        let (wanted, left) =
+            (quantity(wanted, is_counted && !is_share), quantity(seen.available, is_counted));
         message += &format!("Threshold quantity: {wanted}, available: {left}. ");
     }
     if matches!(resource, Resource::Inodes | Resource::Pids) {

@@ -1,6 +1,7 @@
 //! The order in which Pods are evicted.
 //!
-//! Models `rankMemoryPressure`, `rankDiskPressureFunc` and `rankPIDPressure` in `pkg/kubelet/eviction/helpers.go`.
+//! Models `rankMemoryPressure`, `rankDiskPressureFunc` and `rankPIDPressure` in
+//! `pkg/kubelet/eviction/helpers.go`.
 
 use std::cmp::Reverse;
 
@@ -12,25 +13,30 @@ use crate::container_config::amount;
 use crate::pod_worker::{PodWorker, Source, Stage};
 use crate::qos::SYSTEM_CRITICAL;
 
-/// The Pod with the highest rank is evicted first: usage above its requests, then low priority, then how much it
-/// exceeds them.
+/// The Pod with the highest rank is evicted first: usage above its requests, then low priority,
+/// then how much it exceeds them.
 pub type Rank = (bool, Reverse<i32>, i64);
 
 /// Static and critical Pods are never evicted.
 #[must_use]
 pub fn is_evictable(worker: &PodWorker) -> bool {
-    worker.stage == Stage::Sync && worker.source == Source::Api && worker.pod.priority() < SYSTEM_CRITICAL
+    worker.stage == Stage::Sync
+        && worker.source == Source::Api
+        && worker.pod.priority() < SYSTEM_CRITICAL
 }
 
 #[must_use]
 pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
     let (used, name) = match resource {
-        Resource::Memory => {
-            (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).memory_bytes), "memory")
-        }
+        Resource::Memory => (
+            worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).memory_bytes),
+            "memory",
+        ),
         Resource::EphemeralStorage => (disk_of(worker, machine), "ephemeral-storage"),
         Resource::Inodes => (inodes_of(worker, machine), ""),
-        Resource::Pids => (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).processes), ""),
+        Resource::Pids => {
+            (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).processes), "")
+        }
     };
     let used = i64::try_from(used).unwrap_or(i64::MAX);
     let priority = Reverse(worker.pod.priority());
@@ -39,7 +45,8 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
         return (false, priority, used);
     }
     let of = |container| amount(container, false, name).map_or(0, Quantity::value);
-    let requests = worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));
+    let requests =
+        worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));
     let requested = requests.fold(0, i64::saturating_add);
     (used > requested, priority, used - requested)
 }
@@ -47,14 +54,20 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
 /// The disk usage of a Pod: writable layers, logs and local volumes.
 #[must_use]
 pub fn disk_of(worker: &PodWorker, machine: &Machine) -> u64 {
-    let containers: u64 =
-        worker.slots.iter().filter_map(|slot| slot.current).map(|id| machine.container_usage(id).disk_bytes).sum();
+    let containers: u64 = worker
+        .slots
+        .iter()
+        .filter_map(|slot| slot.current)
+        .map(|id| machine.container_usage(id).disk_bytes)
+        .sum();
     containers + local_volumes(worker, machine).map(|volume| volume.used()).sum::<u64>()
 }
 
 fn inodes_of(worker: &PodWorker, machine: &Machine) -> u64 {
-    let containers: u64 = worker.slots.iter().filter_map(|slot| slot.current).map(|id| machine.inodes_of(id)).sum();
-    containers + local_volumes(worker, machine).map(|volume| volume.directory.inode_count()).sum::<u64>()
+    let containers: u64 =
+        worker.slots.iter().filter_map(|slot| slot.current).map(|id| machine.inodes_of(id)).sum();
+    containers
+        + local_volumes(worker, machine).map(|volume| volume.directory.inode_count()).sum::<u64>()
 }
 
 fn local_volumes<'a>(

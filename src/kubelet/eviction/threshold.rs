@@ -1,6 +1,7 @@
 //! Eviction signals and thresholds.
 //!
-//! Models `pkg/kubelet/eviction/api/types.go` and `parseThresholdStatement` in `pkg/kubelet/eviction/helpers.go`.
+//! Models `pkg/kubelet/eviction/api/types.go` and `parseThresholdStatement` in
+//! `pkg/kubelet/eviction/helpers.go`.
 
 use podlab_engine::SimDuration;
 use podlab_machine::Machine;
@@ -94,7 +95,10 @@ impl Signal {
 
     #[must_use]
     pub fn observe(self, machine: &Machine) -> Observation {
-        let left = |used: u64, capacity: u64| Observation { available: capacity.saturating_sub(used), capacity };
+        let left = |used: u64, capacity: u64| Observation {
+            available: capacity.saturating_sub(used),
+            capacity,
+        };
         match self.resource() {
             Resource::Memory => left(machine.memory_used(), machine.config().memory_bytes),
             Resource::EphemeralStorage => left(machine.disk_used(), machine.config().disk_bytes),
@@ -122,11 +126,13 @@ impl Amount {
         if let Some(percent) = text.strip_suffix('%') {
             return match percent.parse::<f32>() {
                 Ok(percent) if (0.0..100.0).contains(&percent) => Ok(Self::Share(percent / 100.0)),
-                _ => Err(format!("eviction percentage threshold {text} must be from 0% to less than 100%")),
+                _ => Err(format!(
+                    "eviction percentage threshold {text} must be from 0% to less than 100%"
+                )),
             };
         }
-        let quantity =
-            Quantity::parse(text).map_err(|_| format!("\"{text}\" is no amount; write it like 500Mi or 10%"))?;
+        let quantity = Quantity::parse(text)
+            .map_err(|_| format!("\"{text}\" is no amount; write it like 500Mi or 10%"))?;
         u64::try_from(quantity.value())
             .map(Self::Absolute)
             .map_err(|_| format!("eviction threshold {text} must be positive"))

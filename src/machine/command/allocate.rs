@@ -19,7 +19,8 @@ pub(super) fn parse_size(text: &str) -> Option<u64> {
     parse_bytes(&format!("{digits}{unit}"))
 }
 
-/// `fallocate -l size file`, `truncate -s size file…`. podlab has no sparse files, so `truncate` also allocates the space.
+/// `fallocate -l size file`, `truncate -s size file…`. podlab has no sparse files, so `truncate`
+/// also allocates the space.
 pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
     let is_fallocate = context.name() == "fallocate";
     let arguments = Arguments::parse(&context.argv[1..], "lso");
@@ -50,8 +51,11 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
             let missing = size.saturating_sub(length);
             view.write_zeros(&file, missing).map(|written| written == missing)
         });
-        if let Some(error) = result.map_or_else(Some, |is_done| (!is_done).then_some(Errno::NoSpace)) {
-            let text = if is_fallocate { "fallocate failed".to_owned() } else { operand.to_string() };
+        if let Some(error) =
+            result.map_or_else(Some, |is_done| (!is_done).then_some(Errno::NoSpace))
+        {
+            let text =
+                if is_fallocate { "fallocate failed".to_owned() } else { operand.to_string() };
             context.print_error(&format!("{text}: {error}"));
             status = 1;
         }
@@ -59,12 +63,17 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
     status
 }
 
-/// `dd if=/dev/zero of=file bs=1M count=10`: only zeros are modelled, which is what filling a disk needs.
+/// `dd if=/dev/zero of=file bs=1M count=10`: only zeros are modelled, which is what filling a disk
+/// needs.
 pub fn dd(context: &mut Context<'_, '_>) -> i32 {
-    let value = |name: &str| context.argv[1..].iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='));
+    let value = |name: &str| {
+        context.argv[1..].iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='))
+    };
     let size = value("bs").map_or(Some(512), parse_size);
     let count = value("count").and_then(|count| count.parse::<u64>().ok());
-    let (Some("/dev/zero" | "/dev/urandom"), Some(target), Some(size)) = (value("if"), value("of"), size) else {
+    let (Some("/dev/zero" | "/dev/urandom"), Some(target), Some(size)) =
+        (value("if"), value("of"), size)
+    else {
         context.print_error("podlab models dd from /dev/zero and /dev/urandom only");
         return 1;
     };

@@ -1,9 +1,12 @@
-//! The connection of a client: resolves the server's name, then sends requests and receives replies.
+//! The connection of a client: resolves the server's name, then sends requests and receives
+//! replies.
 
 use std::net::{IpAddr, SocketAddr};
 
 use super::resolve::{Resolution, Resolver, resolve_locally};
-use crate::cri::{HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, resolved_address};
+use crate::cri::{
+    HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, resolved_address,
+};
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
@@ -58,7 +61,14 @@ enum State {
 
 impl Connection {
     pub(crate) fn new(name: &str, port: u16, protocol: &'static str) -> Self {
-        Self { name: name.to_owned(), port, protocol, timeout: CONNECT_TIMEOUT, address: None, state: State::Idle }
+        Self {
+            name: name.to_owned(),
+            port,
+            protocol,
+            timeout: CONNECT_TIMEOUT,
+            address: None,
+            state: State::Idle,
+        }
     }
 
     /// The resolved address, once known.
@@ -68,31 +78,55 @@ impl Connection {
 
     /// Resolves the name if necessary and sends bytes; [`Connection::receive`] returns the reply.
     pub(crate) fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
-        self.send_request(Some(HttpRequest::with_protocol(self.port, self.protocol, bytes)), host, kernel);
+        self.send_request(
+            Some(HttpRequest::with_protocol(self.port, self.protocol, bytes)),
+            host,
+            kernel,
+        );
     }
 
     /// Without a request it only connects.
-    pub(crate) fn send_request(&mut self, request: Option<HttpRequest>, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn send_request(
+        &mut self,
+        request: Option<HttpRequest>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
             Some(address) => self.send_to(address, request, host, kernel),
             None => {
-                self.state = State::Resolving(Box::new(Resolver::new(&self.name, host, kernel)), request.map(Box::new))
+                self.state = State::Resolving(
+                    Box::new(Resolver::new(&self.name, host, kernel)),
+                    request.map(Box::new),
+                )
             }
         }
     }
 
-    fn send_to(&mut self, address: IpAddr, request: Option<HttpRequest>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn send_to(
+        &mut self,
+        address: IpAddr,
+        request: Option<HttpRequest>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         self.address = Some(address);
         let to = SocketAddr::new(address, self.port);
-        let outgoing = request.map_or(Outgoing::Tcp { to }, |request| Outgoing::Http { to, request });
-        self.state = State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
+        let outgoing =
+            request.map_or(Outgoing::Tcp { to }, |request| Outgoing::Http { to, request });
+        self.state =
+            State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
     }
 
     /// Polls for the reply.
     ///
     /// # Errors
     /// The wait step to return while the reply is pending.
-    pub(crate) fn receive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Received, Step> {
+    pub(crate) fn receive(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Received, Step> {
         Ok(match self.receive_response(host, kernel)? {
             Ok(Some(response)) => Received::Bytes(response.body.to_vec()),
             Ok(None) => Received::Closed,
@@ -101,7 +135,11 @@ impl Connection {
     }
 
     /// Like [`Self::receive`], with status and headers.
-    pub(crate) fn receive_response(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Outcome, Step> {
+    pub(crate) fn receive_response(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Outcome, Step> {
         if let State::Resolving(resolver, unsent) = &mut self.state {
             let resolution = resolver.step(host, kernel);
             if let Resolution::Waiting(request, deadline) = resolution {
@@ -118,14 +156,18 @@ impl Connection {
             };
             self.send_to(address, unsent, host, kernel);
         }
-        let State::AwaitingReply(request, deadline) = self.state else { return Ok(Err(Received::Closed)) };
+        let State::AwaitingReply(request, deadline) = self.state else {
+            return Ok(Err(Received::Closed));
+        };
         let received = match kernel.take_response(request) {
             Some(OutgoingResult::Http(response)) => Ok(Some(response)),
             Some(OutgoingResult::Connected) => Ok(None),
             Some(OutgoingResult::Refused) => Err(Received::Refused),
             Some(OutgoingResult::NoRoute) => Err(Received::NoRoute),
             Some(_) => Err(Received::Closed),
-            None if kernel.now < deadline => return Err(Step::Wait(WaitReason::Response(request), Some(deadline))),
+            None if kernel.now < deadline => {
+                return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
+            }
             None => {
                 kernel.cancel_request(request);
                 Err(Received::TimedOut)

@@ -18,7 +18,8 @@ pub fn mv(context: &mut Context<'_, '_>) -> i32 {
 
 fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
     let (letters, operands) = context.options();
-    let Some((target, sources)) = operands.split_last().filter(|(_, sources)| !sources.is_empty()) else {
+    let Some((target, sources)) = operands.split_last().filter(|(_, sources)| !sources.is_empty())
+    else {
         context.print_error("missing file operand");
         return 1;
     };
@@ -63,11 +64,18 @@ fn transfer(
     }
     let to = destination(context, source, target);
     let is_inside = to != context.path(target);
-    let name =
-        if is_inside { format!("{}/{}", target.trim_end_matches('/'), path::base_name(source)) } else { target.into() };
+    let name = if is_inside {
+        format!("{}/{}", target.trim_end_matches('/'), path::base_name(source))
+    } else {
+        target.into()
+    };
     if from == to {
         // rename(2) onto itself succeeds, and busybox's mv makes no check of its own.
-        return if is_move && !is_gnu { Ok(name) } else { Err(format!("'{source}' and '{name}' are the same file")) };
+        return if is_move && !is_gnu {
+            Ok(name)
+        } else {
+            Err(format!("'{source}' and '{name}' are the same file"))
+        };
     }
     if is_directory && to.starts_with(&format!("{from}/")) {
         return Err(match (is_gnu, is_move) {
@@ -77,9 +85,11 @@ fn transfer(
             (false, false) => format!("recursion detected, omitting directory '{source}'"),
         });
     }
-    let placed =
-        context.view().and_then(|mut view| if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) });
-    let moved = placed.and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
+    let placed = context.view().and_then(|mut view| {
+        if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) }
+    });
+    let moved = placed
+        .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
     moved.map(|()| name.clone()).map_err(|error| match (is_gnu, is_move) {
         (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
         (true, false) => format!("cannot create regular file '{name}': {error}"),
@@ -91,7 +101,9 @@ fn transfer(
 fn copy(view: &mut View<'_>, to: &str, node: Node) -> Result<(), Errno> {
     match node {
         Node::Directory(directory) if matches!(view.find(to), Ok(NodeRef::Directory(_))) => {
-            directory.iter().try_for_each(|(name, node)| copy(view, &path::absolute(to, name), node.clone()))
+            directory
+                .iter()
+                .try_for_each(|(name, node)| copy(view, &path::absolute(to, name), node.clone()))
         }
         node => view.put_node(to, node),
     }

@@ -57,13 +57,22 @@ fn short_id(id: &str) -> String {
 /// Aligns columns like Go's tabwriter.
 fn print_table(context: &mut Context<'_, '_>, rows: &[Vec<String>]) {
     let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len))
-        .map(|at| rows.iter().map(|row| row[at].len() + COLUMN_PADDING).max().unwrap_or(0).max(COLUMN_WIDTH_MIN))
+        .map(|at| {
+            rows.iter()
+                .map(|row| row[at].len() + COLUMN_PADDING)
+                .max()
+                .unwrap_or(0)
+                .max(COLUMN_WIDTH_MIN)
+        })
         .collect();
     let cell = |(at, cell): (usize, &String), last: usize| match at == last {
         true => format!("{cell}\n"),
         false => format!("{cell:<width$}", width = widths[at]),
     };
-    let text: String = rows.iter().flat_map(|row| row.iter().enumerate().map(|it| cell(it, row.len() - 1))).collect();
+    let text: String = rows
+        .iter()
+        .flat_map(|row| row.iter().enumerate().map(|it| cell(it, row.len() - 1)))
+        .collect();
     context.print(&text);
 }
 
@@ -73,21 +82,37 @@ fn header_row(names: &[&str]) -> Vec<String> {
 
 fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
     let shows_all = arguments.letters.contains('a');
-    let name = arguments.value('n').map(|name| Regex::new(&name)).transpose().map_err(|error| error.to_string())?;
+    let name = arguments
+        .value('n')
+        .map(|name| Regex::new(&name))
+        .transpose()
+        .map_err(|error| error.to_string())?;
     let mut found: Vec<(&Sandbox, &Container)> = sandboxes(context)
         .flat_map(|sandbox| sandbox.containers.values().map(move |container| (sandbox, container)))
         .filter(|(_, container)| shows_all || container.state == ContainerState::Running)
-        .filter(|(_, container)| name.as_ref().is_none_or(|name| name.is_match(&container.config.name)))
+        .filter(|(_, container)| {
+            name.as_ref().is_none_or(|name| name.is_match(&container.config.name))
+        })
         .collect();
     found.sort_by_key(|(_, container)| std::cmp::Reverse((container.created_at, container.id)));
     if arguments.letters.contains('q') {
-        let ids: String = found.iter().map(|(_, container)| format!("{}\n", container.id)).collect();
+        let ids: String =
+            found.iter().map(|(_, container)| format!("{}\n", container.id)).collect();
         context.print(&ids);
         return Ok(());
     }
     let now = context.kernel.now;
-    let mut rows =
-        vec![header_row(&["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"])];
+    let mut rows = vec![header_row(&[
+        "CONTAINER",
+        "IMAGE",
+        "CREATED",
+        "STATE",
+        "NAME",
+        "ATTEMPT",
+        "POD ID",
+        "POD",
+        "NAMESPACE",
+    ])];
     rows.extend(found.iter().map(|(sandbox, container)| {
         vec![
             short_id(&container.id.to_string()),
@@ -114,7 +139,15 @@ fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
         return Ok(());
     }
     let now = context.kernel.now;
-    let mut rows = vec![header_row(&["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"])];
+    let mut rows = vec![header_row(&[
+        "POD ID",
+        "CREATED",
+        "STATE",
+        "NAME",
+        "NAMESPACE",
+        "ATTEMPT",
+        "RUNTIME",
+    ])];
     rows.extend(found.iter().map(|sandbox| {
         vec![
             short_id(&sandbox.id.to_string()),
@@ -137,7 +170,13 @@ fn images(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), St
         vec![image.reference.name(), tag, short_id(&image.info.id), format_size(image.info.size)]
     }));
     if arguments.letters.contains('q') {
-        let ids: String = context.kernel.shared.images.iter().map(|image| format!("{}\n", image.info.id)).collect();
+        let ids: String = context
+            .kernel
+            .shared
+            .images
+            .iter()
+            .map(|image| format!("{}\n", image.info.id))
+            .collect();
         context.print(&ids);
     } else {
         print_table(context, &rows);
@@ -154,9 +193,11 @@ fn find_container<'c>(context: &'c Context<'_, '_>, id: &str) -> Result<&'c Cont
 }
 
 fn logs(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let container = find_container(context, arguments.operands.first().ok_or("ID cannot be empty")?)?;
+    let container =
+        find_container(context, arguments.operands.first().ok_or("ID cannot be empty")?)?;
     let last = arguments.number('n').unwrap_or(usize::MAX);
-    let lines: Vec<String> = container.log.lines().rev().take(last).map(|line| format!("{}\n", line.text)).collect();
+    let lines: Vec<String> =
+        container.log.lines().rev().take(last).map(|line| format!("{}\n", line.text)).collect();
     let text: String = lines.into_iter().rev().collect();
     context.print(&text);
     Ok(())
@@ -173,8 +214,12 @@ fn stop(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
 fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), String> {
     let container = find_container(context, id)?;
     let (id, init) = (container.id, container.init);
-    let cause =
-        context.kernel.sandbox.processes.get(&context.host).map_or_else(Default::default, |caller| caller.cause);
+    let cause = context
+        .kernel
+        .sandbox
+        .processes
+        .get(&context.host)
+        .map_or_else(Default::default, |caller| caller.cause);
     if let Some(init) = init {
         context.kernel.signal_any(init, Signal::Kill, SignalSender::Runtime, cause);
     }
@@ -214,6 +259,7 @@ fn format_size(bytes: u64) -> String {
         _ => 2,
     };
     let text = format!("{:.digits$}", bytes as f64 / size as f64);
-    let text = if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
+    let text =
+        if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
     format!("{text}{name}")
 }

@@ -25,10 +25,14 @@ fn set_date(context: &mut Context<'_, '_>) -> i32 {
 /// `date [-u] [-R] [-I[unit]] [-d time] [+format]`
 pub fn date(context: &mut Context<'_, '_>) -> i32 {
     let micros = i64::try_from(context.kernel.now.as_micros()).unwrap_or(0);
-    let now = Timestamp::from_microsecond(START_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();
+    let now =
+        Timestamp::from_microsecond(START_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();
     // The unit of `-I` is part of the same argument.
-    let iso = context.argv[1..].iter().find_map(|arg| arg.strip_prefix("-I").or(arg.strip_prefix("--iso-8601")));
-    let words: Vec<String> = context.argv[1..].iter().filter(|arg| !arg.starts_with("-I")).cloned().collect();
+    let iso = context.argv[1..]
+        .iter()
+        .find_map(|arg| arg.strip_prefix("-I").or(arg.strip_prefix("--iso-8601")));
+    let words: Vec<String> =
+        context.argv[1..].iter().filter(|arg| !arg.starts_with("-I")).cloned().collect();
     let arguments = Arguments::parse(&words, "ds");
     if arguments.value('s').is_some() {
         return set_date(context);
@@ -71,8 +75,11 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
 
 fn format_time(format: &str, time: Timestamp) -> Option<String> {
     let nanos = format!("{:09}", time.subsec_nanosecond());
-    let format =
-        format.replace("%3N", &nanos[..3]).replace("%6N", &nanos[..6]).replace("%9N", &nanos).replace("%N", &nanos);
+    let format = format
+        .replace("%3N", &nanos[..3])
+        .replace("%6N", &nanos[..6])
+        .replace("%9N", &nanos)
+        .replace("%N", &nanos);
     jiff::fmt::strtime::format(format.as_bytes(), &time.to_zoned(TimeZone::UTC)).ok()
 }
 

@@ -31,18 +31,22 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
     let (mut status, mut total) = (0, 0);
     for operand in operands {
         let file = context.path(operand);
-        let size_of_file: fn(&FileInfo) -> u64 = if has('b') { |row| row.size } else { FileInfo::disk_usage };
+        let size_of_file: fn(&FileInfo) -> u64 =
+            if has('b') { |row| row.size } else { FileInfo::disk_usage };
         match context.view().and_then(|view| walk(&view, &file, operand, size_of_file)) {
             Ok(entries) => {
                 total += entries.last().map_or(0, |entry| entry.bytes);
-                let is_shown =
-                    |entry: &&Entry| entry.depth == 0 || (entry.depth <= max_depth && (entry.is_directory || has('a')));
+                let is_shown = |entry: &&Entry| {
+                    entry.depth == 0
+                        || (entry.depth <= max_depth && (entry.is_directory || has('a')))
+                };
                 for entry in entries.iter().filter(is_shown) {
                     context.print_line(&format!("{}\t{}", size(entry.bytes), entry.name));
                 }
             }
             Err(error) => {
-                let text = if is_gnu { format!("cannot access '{operand}'") } else { operand.clone() };
+                let text =
+                    if is_gnu { format!("cannot access '{operand}'") } else { operand.clone() };
                 context.print_error(&format!("{text}: {error}"));
                 status = 1;
             }
@@ -55,7 +59,12 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// Lists a tree in post-order. The size of a directory includes its contents.
-fn walk(view: &View<'_>, file: &str, name: &str, size_of_file: fn(&FileInfo) -> u64) -> Result<Vec<Entry>, Errno> {
+fn walk(
+    view: &View<'_>,
+    file: &str,
+    name: &str,
+    size_of_file: fn(&FileInfo) -> u64,
+) -> Result<Vec<Entry>, Errno> {
     let mut pending = vec![(file.to_owned(), name.to_owned(), 0)];
     let mut found = Vec::new();
     while let Some((file, name, depth)) = pending.pop() {
@@ -69,7 +78,9 @@ fn walk(view: &View<'_>, file: &str, name: &str, size_of_file: fn(&FileInfo) -> 
         if is_directory {
             let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
             let inner = view.list(&file).unwrap_or_default();
-            pending.extend(inner.iter().map(|inner| (below(&file, inner), below(&name, inner), depth + 1)));
+            pending.extend(
+                inner.iter().map(|inner| (below(&file, inner), below(&name, inner), depth + 1)),
+            );
         }
         found.push(Entry { bytes: size_of_file(&row), name, depth, is_directory });
     }

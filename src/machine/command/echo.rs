@@ -4,7 +4,8 @@ use super::Context;
 use crate::image::Dialect;
 use crate::shell::escape::unescape_with;
 
-/// `echo`: dash always interprets escapes and supports only `-n`; the others interpret them with `-e`.
+/// `echo`: dash always interprets escapes and supports only `-n`; the others interpret them with
+/// `-e`.
 pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     let mut args = &context.argv[1..];
     let is_dash = context.shell == Some(Dialect::Dash);

@@ -1,7 +1,7 @@
 //! `expr`: evaluates arithmetic, comparison and string expressions.
 //!
-//! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and `length` are GNU and busybox
-//! extensions).
+//! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and
+//! `length` are GNU and busybox extensions).
 
 use regex::Regex;
 
@@ -28,7 +28,11 @@ pub fn expr(context: &mut Context<'_, '_>) -> i32 {
             i32::from(is_false(&value))
         }
         Err(ExprError::Syntax(what)) => {
-            context.print_error(&if is_gnu { format!("syntax error: {what}") } else { "syntax error".to_owned() });
+            context.print_error(&if is_gnu {
+                format!("syntax error: {what}")
+            } else {
+                "syntax error".to_owned()
+            });
             2
         }
         Err(ExprError::Value(what)) => {
@@ -77,7 +81,8 @@ impl<'w> Parser<'w> {
 
     /// Consumes the next argument if it is one of `operators`.
     fn take(&mut self, operators: &[&str]) -> Option<&'w str> {
-        let word = self.args.get(self.at).map(String::as_str).filter(|word| operators.contains(word))?;
+        let word =
+            self.args.get(self.at).map(String::as_str).filter(|word| operators.contains(word))?;
         self.at += 1;
         Some(word)
     }
@@ -187,7 +192,11 @@ impl<'w> Parser<'w> {
                 let value = self.or_expression()?;
                 match self.args.get(self.at) {
                     Some(word) if word == ")" => self.at += 1,
-                    Some(word) => return Err(ExprError::Syntax(format!("expecting ')' instead of '{word}'"))),
+                    Some(word) => {
+                        return Err(ExprError::Syntax(format!(
+                            "expecting ')' instead of '{word}'"
+                        )));
+                    }
                     None => {
                         let last = self.args.last().map_or("", String::as_str);
                         return Err(ExprError::Syntax(format!("expecting ')' after '{last}'")));
@@ -205,15 +214,30 @@ impl<'w> Parser<'w> {
             }
             "index" => {
                 let (text, characters) = (self.primary_expression()?, self.primary_expression()?);
-                Ok(text.chars().position(|c| characters.contains(c)).map_or(0, |at| at + 1).to_string())
+                Ok(text
+                    .chars()
+                    .position(|c| characters.contains(c))
+                    .map_or(0, |at| at + 1)
+                    .to_string())
             }
             "substr" => {
-                let (text, from, count) =
-                    (self.primary_expression()?, self.primary_expression()?, self.primary_expression()?);
-                let place =
-                    |text: &str| parse_integer(text).ok().and_then(|number| usize::try_from(number).ok()).unwrap_or(0);
+                let (text, from, count) = (
+                    self.primary_expression()?,
+                    self.primary_expression()?,
+                    self.primary_expression()?,
+                );
+                let place = |text: &str| {
+                    parse_integer(text)
+                        .ok()
+                        .and_then(|number| usize::try_from(number).ok())
+                        .unwrap_or(0)
+                };
                 let from = place(&from);
-                Ok(if from == 0 { String::new() } else { text.chars().skip(from - 1).take(place(&count)).collect() })
+                Ok(if from == 0 {
+                    String::new()
+                } else {
+                    text.chars().skip(from - 1).take(place(&count)).collect()
+                })
             }
             word => Ok(word.to_owned()),
         }
@@ -224,7 +248,8 @@ fn format_integer(number: Option<i128>) -> EvalResult {
     number.map(|number| number.to_string()).ok_or(ExprError::Value("Numerical result out of range"))
 }
 
-/// Matches at the start of the text. Returns the first capture group or, if the pattern has none, the length of the match.
+/// Matches at the start of the text. Returns the first capture group or, if the pattern has none,
+/// the length of the match.
 fn match_pattern(text: &str, pattern: &str) -> EvalResult {
     let pattern = Regex::new(&format!("^(?:{})", translate_regex(pattern, Syntax::Basic)));
     let pattern = pattern.map_err(|_| ExprError::Value("Invalid regular expression"))?;

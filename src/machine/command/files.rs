@@ -88,27 +88,35 @@ pub fn rm(context: &mut Context<'_, '_>) -> i32 {
     let (letters, mut operands) = context.options();
     let (is_recursive, is_forced) = (letters.contains(['r', 'R']), letters.contains('f'));
     operands.retain(|operand| !is_forced || !operand.is_empty());
-    for_each_path(&operands, context, ("can't remove '{}'", "cannot remove '{}'"), |context, file| {
-        let mut view = context.view()?;
-        let place = view.resolve_link(file)?;
-        match view.node_at(&place) {
-            Some(NodeRef::Directory(_)) if !is_recursive => Err(Errno::IsDirectory),
-            Some(_) => view.remove(file).map(|_| ()),
-            None if is_forced => Ok(()),
-            None => Err(Errno::NotFound),
-        }
-    })
+    for_each_path(
+        &operands,
+        context,
+        ("can't remove '{}'", "cannot remove '{}'"),
+        |context, file| {
+            let mut view = context.view()?;
+            let place = view.resolve_link(file)?;
+            match view.node_at(&place) {
+                Some(NodeRef::Directory(_)) if !is_recursive => Err(Errno::IsDirectory),
+                Some(_) => view.remove(file).map(|_| ()),
+                None if is_forced => Ok(()),
+                None => Err(Errno::NotFound),
+            }
+        },
+    )
 }
 
 /// `touch path…`
 pub fn touch(context: &mut Context<'_, '_>) -> i32 {
-    for_each_operand(context, "{}", "cannot touch '{}'", |context, file| context.view()?.touch(file))
+    for_each_operand(context, "{}", "cannot touch '{}'", |context, file| {
+        context.view()?.touch(file)
+    })
 }
 
 /// Where `cp`, `mv` and `ln` put a file: into a folder under its own name, or at the path itself.
 pub(super) fn destination(context: &mut Context<'_, '_>, source: &str, target: &str) -> String {
     let file = context.path(target);
-    let is_directory = context.view().is_ok_and(|view| matches!(view.find(&file), Ok(NodeRef::Directory(_))));
+    let is_directory =
+        context.view().is_ok_and(|view| matches!(view.find(&file), Ok(NodeRef::Directory(_))));
     if is_directory { path::absolute(&file, path::base_name(source)) } else { file }
 }
 
@@ -122,7 +130,9 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     }
     let file = destination(context, target, name);
     let result = context.view().and_then(|mut view| {
-        if letters.contains('f') && view.resolve_link(&file).is_ok_and(|place| view.node_at(&place).is_some()) {
+        if letters.contains('f')
+            && view.resolve_link(&file).is_ok_and(|place| view.node_at(&place).is_some())
+        {
             view.remove(&file)?;
         }
         view.make_link(&file, target)
@@ -144,9 +154,9 @@ pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
     let (letters, _) = context.options();
     let number = context.kernel.shared.allocate_id();
     let file = format!("/tmp/tmp.{:06}", number % 1_000_000);
-    let result = context
-        .view()
-        .and_then(|mut view| if letters.contains('d') { view.make_directory(&file, 0o700) } else { view.touch(&file) });
+    let result = context.view().and_then(|mut view| {
+        if letters.contains('d') { view.make_directory(&file, 0o700) } else { view.touch(&file) }
+    });
     match result {
         Ok(()) => {
             context.print_line(&file);

@@ -41,7 +41,9 @@ pub(super) fn sign_prefix(is_negative: bool, spec: &Spec) -> &'static str {
 pub(super) fn zero_pad(sign: &str, digits: &str, spec: &Spec) -> String {
     let zeros = match spec.precision {
         Some(precision) => precision,
-        None if spec.flags.contains('0') && !spec.flags.contains('-') => spec.width.saturating_sub(sign.len()),
+        None if spec.flags.contains('0') && !spec.flags.contains('-') => {
+            spec.width.saturating_sub(sign.len())
+        }
         None => 0,
     };
     format!("{sign}{digits:0>zeros$}")
@@ -61,17 +63,26 @@ pub(super) fn format_float(number: f64, letter: char, precision: Option<usize>) 
         _ => {
             let places = places.max(1);
             let scientific = format_exponential(number, places - 1);
-            let exponent: i32 = scientific.split_once('e').and_then(|(_, exponent)| exponent.parse().ok()).unwrap_or(0);
+            let exponent: i32 = scientific
+                .split_once('e')
+                .and_then(|(_, exponent)| exponent.parse().ok())
+                .unwrap_or(0);
             let text = if exponent < -4 || exponent >= i32::try_from(places).unwrap_or(i32::MAX) {
                 scientific
             } else {
-                let behind = usize::try_from(i32::try_from(places).unwrap_or(0) - 1 - exponent).unwrap_or(0);
+                let behind =
+                    usize::try_from(i32::try_from(places).unwrap_or(0) - 1 - exponent).unwrap_or(0);
                 format!("{number:.behind$}")
             };
-            let (digits, tail) = text
-                .split_once('e')
-                .map_or((text.as_str(), String::new()), |(digits, tail)| (digits, format!("e{tail}")));
-            let digits = if digits.contains('.') { digits.trim_end_matches('0').trim_end_matches('.') } else { digits };
+            let (digits, tail) =
+                text.split_once('e').map_or((text.as_str(), String::new()), |(digits, tail)| {
+                    (digits, format!("e{tail}"))
+                });
+            let digits = if digits.contains('.') {
+                digits.trim_end_matches('0').trim_end_matches('.')
+            } else {
+                digits
+            };
             format!("{digits}{tail}")
         }
     }
@@ -80,6 +91,7 @@ pub(super) fn format_float(number: f64, letter: char, precision: Option<usize>) 
 fn format_exponential(number: f64, places: usize) -> String {
     let text = format!("{number:.places$e}");
     let Some((digits, exponent)) = text.split_once('e') else { return text };
-    let (sign, exponent) = exponent.strip_prefix('-').map_or(("+", exponent), |exponent| ("-", exponent));
+    let (sign, exponent) =
+        exponent.strip_prefix('-').map_or(("+", exponent), |exponent| ("-", exponent));
     format!("{digits}e{sign}{exponent:0>2}")
 }

@@ -27,7 +27,15 @@ pub(super) struct Interface {
 impl Interface {
     fn new(index: u32, name: &str, address: Ipv4Addr, mtu: u32) -> Self {
         let mac = mac("0a:58", address);
-        Self { index, name: name.to_owned(), peer: None, master: "", mtu, mac, address: Some(address) }
+        Self {
+            index,
+            name: name.to_owned(),
+            peer: None,
+            master: "",
+            mtu,
+            mac,
+            address: Some(address),
+        }
     }
 
     /// As `ip` names it: `eth0@if5`.
@@ -52,7 +60,10 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     let (mtu, bridge) = (kernel.shared.pod_mtu, kernel.shared.system.bridge);
     let veth_index = |pod: Ipv4Addr| u32::from(pod.octets()[3]) + 3;
     if !kernel.sandbox.config.host_network {
-        return vec![Interface { peer: Some(veth_index(own)), ..Interface::new(2, "eth0", own, mtu) }];
+        return vec![Interface {
+            peer: Some(veth_index(own)),
+            ..Interface::new(2, "eth0", own, mtu)
+        }];
     }
     let (mut all, veths) = (vec![Interface::new(2, "eth0", own, ETHERNET_MTU)], kernel.veths());
     // The plugin creates the bridge for the first Pod.
@@ -80,13 +91,17 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
     let is_gnu = context.flavour == Flavour::Gnu;
     let (describe, loopback): (fn(&Interface) -> String, _) =
         if is_gnu { (net_tools, NET_TOOLS_LOOPBACK) } else { (busybox, BUSYBOX_LOOPBACK) };
-    let mut all: Vec<_> = interfaces(context.kernel).iter().map(|one| (one.name.clone(), describe(one))).collect();
+    let mut all: Vec<_> =
+        interfaces(context.kernel).iter().map(|one| (one.name.clone(), describe(one))).collect();
     all.push(("lo".to_owned(), loopback.to_owned()));
     all.retain(|(name, _)| operands.first().is_none_or(|wanted| wanted == name));
     all.sort();
     if let ([], [name]) = (&all[..], &operands[..]) {
         let prefix = if is_gnu { "" } else { "ifconfig: " };
-        context.err.extend(format!("{prefix}{name}: error fetching interface information: Device not found\n").bytes());
+        context.err.extend(
+            format!("{prefix}{name}: error fetching interface information: Device not found\n")
+                .bytes(),
+        );
         return 1;
     }
     all.iter().for_each(|(_, text)| context.print_line(text));
@@ -104,16 +119,16 @@ const BUSYBOX_LOOPBACK: &str = "lo        Link encap:Local Loopback
 
 fn net_tools(Interface { name, mtu, mac, address, .. }: &Interface) -> String {
     let mut text = format!("{name}: flags=4163<UP,BROADCAST,RUNNING,MULTICAST>  mtu {mtu}\n");
-    text.extend(
-        address.map(|ip| format!("        inet {ip}  netmask 255.255.255.0  broadcast {}\n", in_subnet(ip, 255))),
-    );
+    text.extend(address.map(|ip| {
+        format!("        inet {ip}  netmask 255.255.255.0  broadcast {}\n", in_subnet(ip, 255))
+    }));
     format!("{text}        ether {mac}  txqueuelen 1000  (Ethernet)\n")
 }
 
 fn busybox(Interface { name, mtu, mac, address, .. }: &Interface) -> String {
     let mut text = format!("{name:<9} Link encap:Ethernet  HWaddr {}\n", mac.to_uppercase());
-    text.extend(
-        address.map(|ip| format!("          inet addr:{ip}  Bcast:{}  Mask:255.255.255.0\n", in_subnet(ip, 255))),
-    );
+    text.extend(address.map(|ip| {
+        format!("          inet addr:{ip}  Bcast:{}  Mask:255.255.255.0\n", in_subnet(ip, 255))
+    }));
     format!("{text}          UP BROADCAST RUNNING MULTICAST  MTU:{mtu}  Metric:1\n")
 }

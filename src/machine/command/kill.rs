@@ -17,7 +17,8 @@ fn dialect(context: &Context<'_, '_>) -> Dialect {
     }
 }
 
-/// Sends a signal to processes of the same namespace; a negative number means a process and its children.
+/// Sends a signal to processes of the same namespace; a negative number means a process and its
+/// children.
 pub fn kill(context: &mut Context<'_, '_>) -> i32 {
     let mut signal = Some(Some(Signal::Term));
     let mut operands: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
@@ -45,7 +46,9 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
         return if kind == Dialect::Ash { 1 } else { 2 };
     }
     // All are tried; the last failure is the status.
-    operands.iter().fold(0, |status, operand| send(context, operand, signal).map_or_else(|code| code, |()| status))
+    operands.iter().fold(0, |status, operand| {
+        send(context, operand, signal).map_or_else(|code| code, |()| status)
+    })
 }
 
 /// `kill -l [status…]`
@@ -65,7 +68,9 @@ fn list_signals(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
         // An exit status above 128 also identifies a signal.
         let number = operand.parse::<i32>().ok();
         let found = match number {
-            Some(number) => Signal::from_number(number & 127).map(|signal| signal.short_name().to_owned()),
+            Some(number) => {
+                Signal::from_number(number & 127).map(|signal| signal.short_name().to_owned())
+            }
             None if kind == Dialect::Dash => None,
             None => operand.parse::<Signal>().ok().map(|signal| signal.number().to_string()),
         };
@@ -103,7 +108,8 @@ fn parse_signal(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Sign
 /// The exit code, if the operand is invalid or names no process.
 fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) -> Result<(), i32> {
     let Some(caller) = context.kernel.sandbox.processes.get(&context.host) else { return Err(1) };
-    let (namespace, own_pid, own_host, cause) = (caller.namespace, caller.pid, caller.host, caller.cause);
+    let (namespace, own_pid, own_host, cause) =
+        (caller.namespace, caller.pid, caller.host, caller.cause);
     let kind = dialect(context);
     let Ok(number) = operand.parse::<i64>() else {
         let (text, code) = match kind {
@@ -122,15 +128,30 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         context.print_error(&error);
         return Err(1);
     }
-    let target = context.kernel.sandbox.find(namespace, pid).filter(|process| process.is_alive()).map(|p| p.host);
-    let others = context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
-    let target = target.or_else(|| others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host));
+    let target = context
+        .kernel
+        .sandbox
+        .find(namespace, pid)
+        .filter(|process| process.is_alive())
+        .map(|p| p.host);
+    let others =
+        context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
+    let target = target.or_else(|| {
+        others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host)
+    });
     let targets: Vec<HostPid> = match (target, number) {
         // `kill 0`: the whole group.
         (_, 0) => context.kernel.process_group(own_host),
         (Some(target), 1..) => vec![target],
         // Only the PID of a group leader is a process group ID.
-        (Some(target), _) if context.kernel.sandbox.processes.get(&target).is_some_and(|it| it.group == target) => {
+        (Some(target), _)
+            if context
+                .kernel
+                .sandbox
+                .processes
+                .get(&target)
+                .is_some_and(|it| it.group == target) =>
+        {
             context.kernel.process_group(target)
         }
         (_, -1) => context.kernel.broadcast_targets(own_host),

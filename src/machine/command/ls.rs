@@ -1,6 +1,7 @@
 //! `ls`.
 //!
-//! **Not modelled.** Columns and colours on a terminal: names are printed one per line, as to a pipe.
+//! **Not modelled.** Columns and colours on a terminal: names are printed one per line, as to a
+//! pipe.
 
 use std::cmp::Reverse;
 
@@ -44,26 +45,32 @@ struct Listing {
 /// `ls [-aAdhlLnrRStU1] path…`
 pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
-    let container = context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
-    let (users, groups) = match container.filter(|_| letters.contains('l') && !letters.contains('n')) {
-        Some(container) => {
-            (system_info::user_names(container, context.kernel), system_info::group_names(container, context.kernel))
-        }
-        None => Default::default(),
-    };
+    let container =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
+    let (users, groups) =
+        match container.filter(|_| letters.contains('l') && !letters.contains('n')) {
+            Some(container) => (
+                system_info::user_names(container, context.kernel),
+                system_info::group_names(container, context.kernel),
+            ),
+            None => Default::default(),
+        };
     let listing = Listing { letters, flavour: context.flavour, users, groups };
     let operands = if operands.is_empty() { vec!["."] } else { operands };
     let is_one_of_many = operands.len() > 1;
     let (mut files, mut directories, mut status) = (Vec::new(), Vec::new(), 0);
     for operand in operands {
         let full = context.path(operand);
-        match context
-            .view()
-            .and_then(|view| Ok((listing.file_info(&view, &full, operand)?, view.find(&full).is_ok_and(is_directory))))
-        {
+        match context.view().and_then(|view| {
+            Ok((
+                listing.file_info(&view, &full, operand)?,
+                view.find(&full).is_ok_and(is_directory),
+            ))
+        }) {
             // The long format shows a link itself; the short format follows it.
             Ok((row, true))
-                if !listing.has('d') && (row.kind == 'd' || !listing.has('l') || operand.ends_with('/')) =>
+                if !listing.has('d')
+                    && (row.kind == 'd' || !listing.has('l') || operand.ends_with('/')) =>
             {
                 directories.push((full, operand.to_owned()));
             }
@@ -81,14 +88,24 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     context.print(&listing.format_rows(&files));
     directories.sort_by(|one, other| other.1.cmp(&one.1));
     while let Some((full, name)) = directories.pop() {
-        let title = if has_title { format!("{}{name}:\n", if is_first { "" } else { "\n" }) } else { String::new() };
+        let title = if has_title {
+            format!("{}{name}:\n", if is_first { "" } else { "\n" })
+        } else {
+            String::new()
+        };
         is_first = false;
         match context.view().and_then(|view| listing.read_directory(&view, &full)) {
             Ok(rows) => {
                 if listing.has('R') {
-                    let inner = rows.iter().rev().filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
-                    let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
-                    directories.extend(inner.map(|row| (below(&full, &row.name), below(&name, &row.name))));
+                    let inner = rows
+                        .iter()
+                        .rev()
+                        .filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
+                    let below =
+                        |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
+                    directories.extend(
+                        inner.map(|row| (below(&full, &row.name), below(&name, &row.name))),
+                    );
                 }
                 context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
             }
@@ -115,22 +132,30 @@ impl Listing {
         match (self.flavour, error) {
             (Flavour::Busybox, Errno::Denied) => (1, format!("can't open '{name}': {error}")),
             (Flavour::Busybox, _) => (1, format!("{name}: {error}")),
-            (Flavour::Gnu, Errno::Denied) => (2, format!("cannot open directory '{name}': {error}")),
+            (Flavour::Gnu, Errno::Denied) => {
+                (2, format!("cannot open directory '{name}': {error}"))
+            }
             (Flavour::Gnu, _) => (2, format!("cannot access '{name}': {error}")),
         }
     }
 
     /// Follows symbolic links only with `-L`.
     fn file_info(&self, view: &View<'_>, file: &str, name: &str) -> Result<FileInfo, Errno> {
-        if self.has('L') { view.find(file).map(|found| to_file_info(found, name)) } else { lstat(view, file, name) }
+        if self.has('L') {
+            view.find(file).map(|found| to_file_info(found, name))
+        } else {
+            lstat(view, file, name)
+        }
     }
 
     /// The sorted entries of a directory.
     fn read_directory(&self, view: &View<'_>, directory: &str) -> Result<Vec<FileInfo>, Errno> {
         let names = view.list(directory)?;
         let dot_entries = [".", ".."].into_iter().filter(|_| self.has('a'));
-        let visible =
-            names.iter().map(|name| &**name).filter(|name| self.has('a') || self.has('A') || !name.starts_with('.'));
+        let visible = names
+            .iter()
+            .map(|name| &**name)
+            .filter(|name| self.has('a') || self.has('A') || !name.starts_with('.'));
         let mut rows: Vec<FileInfo> = dot_entries
             .chain(visible)
             .map(|name| self.file_info(view, &path::absolute(directory, name), name))
@@ -144,11 +169,14 @@ impl Listing {
             () if self.has('U') => {}
             () if self.has('t') => {
                 rows.sort_by(|one, other| {
-                    (Reverse(one.meta.modified), &one.name).cmp(&(Reverse(other.meta.modified), &other.name))
+                    (Reverse(one.meta.modified), &one.name)
+                        .cmp(&(Reverse(other.meta.modified), &other.name))
                 });
             }
             () if self.has('S') => {
-                rows.sort_by(|one, other| (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name)));
+                rows.sort_by(|one, other| {
+                    (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name))
+                });
             }
             () => rows.sort_by(|one, other| one.name.cmp(&other.name)),
         }
@@ -162,7 +190,9 @@ impl Listing {
         let disk_usage: u64 = rows.iter().map(FileInfo::disk_usage).sum();
         match (self.has('l') || self.has('n'), self.has('h')) {
             (false, _) => String::new(),
-            (true, true) => format!("total {}\n", human_size(disk_usage, self.flavour == Flavour::Gnu)),
+            (true, true) => {
+                format!("total {}\n", human_size(disk_usage, self.flavour == Flavour::Gnu))
+            }
             (true, false) => format!("total {}\n", disk_usage / 1_024),
         }
     }
@@ -171,7 +201,9 @@ impl Listing {
         if !self.has('l') && !self.has('n') {
             return rows.iter().map(|row| format!("{}\n", row.name)).collect();
         }
-        let name = |names: &NamesById, number: u32| names.get(&number).cloned().unwrap_or_else(|| number.to_string());
+        let name = |names: &NamesById, number: u32| {
+            names.get(&number).cloned().unwrap_or_else(|| number.to_string())
+        };
         let cells: Vec<[String; 3]> = rows
             .iter()
             .map(|row| {
@@ -188,11 +220,15 @@ impl Listing {
             Flavour::Gnu => cells.iter().map(|cells| cells[at].len()).max().unwrap_or(0),
             Flavour::Busybox => fixed,
         };
-        let (users, groups, sizes) = (width(0, 8), width(1, 8), width(2, if self.has('h') { 7 } else { 9 }));
+        let (users, groups, sizes) =
+            (width(0, 8), width(1, 8), width(2, if self.has('h') { 7 } else { 9 }));
         let links = if self.flavour == Flavour::Gnu { "1" } else { "   1" };
         let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
-            let (bits, time, name, target) = (format_mode(row), format_mtime(row), &row.name, &row.target);
-            format!("{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n")
+            let (bits, time, name, target) =
+                (format_mode(row), format_mtime(row), &row.name, &row.target);
+            format!(
+                "{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"
+            )
         };
         rows.iter().zip(&cells).map(line).collect()
     }
@@ -200,8 +236,11 @@ impl Listing {
 
 fn format_mtime(row: &FileInfo) -> String {
     let seconds = START_UNIX_SECONDS + i64::try_from(row.meta.modified.as_secs()).unwrap_or(0);
-    let time = jiff::Timestamp::from_second(seconds).map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
-    time.ok().and_then(|time| jiff::fmt::strtime::format("%b %e %H:%M", &time).ok()).unwrap_or_default()
+    let time =
+        jiff::Timestamp::from_second(seconds).map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
+    time.ok()
+        .and_then(|time| jiff::fmt::strtime::format("%b %e %H:%M", &time).ok())
+        .unwrap_or_default()
 }
 
 /// Does not follow a final symbolic link.
@@ -213,13 +252,23 @@ pub(super) fn lstat(view: &View<'_>, file: &str, name: &str) -> Result<FileInfo,
 fn to_file_info(found: NodeRef<'_>, name: &str) -> FileInfo {
     let name = name.to_owned();
     match found {
-        NodeRef::File(file) if file.meta.is_device() => {
-            FileInfo { name, kind: 'c', meta: Meta::root(file.meta.mode & 0o777), size: 0, target: String::new() }
+        NodeRef::File(file) if file.meta.is_device() => FileInfo {
+            name,
+            kind: 'c',
+            meta: Meta::root(file.meta.mode & 0o777),
+            size: 0,
+            target: String::new(),
+        },
+        NodeRef::File(file) => {
+            FileInfo { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() }
         }
-        NodeRef::File(file) => FileInfo { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() },
-        NodeRef::Directory(directory) => {
-            FileInfo { name, kind: 'd', meta: directory.meta, size: BLOCK_SIZE, target: String::new() }
-        }
+        NodeRef::Directory(directory) => FileInfo {
+            name,
+            kind: 'd',
+            meta: directory.meta,
+            size: BLOCK_SIZE,
+            target: String::new(),
+        },
         NodeRef::Link(target) => FileInfo {
             name,
             kind: 'l',

@@ -1,4 +1,5 @@
-//! `free`: the memory of the whole machine; a limit of the container does not show here, as on Linux.
+//! `free`: the memory of the whole machine; a limit of the container does not show here, as on
+//! Linux.
 
 use super::Context;
 use crate::image::executable::Flavour;

@@ -1,7 +1,8 @@
 //! Unix tools, each as a small function or a small state machine over virtual time.
 //!
-//! Messages are those of busybox 1.36 or GNU, depending on the image. **Not modelled.** Options that a tool's file does not
-//! name are ignored if they have no visible effect, and rejected otherwise.
+//! Messages are those of busybox 1.36 or GNU, depending on the image. **Not modelled.** Options
+//! that a tool's file does not name are ignored if they have no visible effect, and rejected
+//! otherwise.
 
 pub mod allocate;
 mod awk;
@@ -61,7 +62,8 @@ use super::kernel::Kernel;
 use super::kernel::container::Environment;
 use super::kernel::process::HostPid;
 
-/// Placeholder for a newline inside an error message, so that the shell prefixes only the first line with its name.
+/// Placeholder for a newline inside an error message, so that the shell prefixes only the first
+/// line with its name.
 pub const INNER_NEWLINE: &str = "\u{1}";
 
 /// The exit code and error message of a tool that cannot start.
@@ -96,7 +98,17 @@ impl<'a, 'm> Context<'a, 'm> {
         flavour: Flavour,
         env: Environment,
     ) -> Self {
-        Self { kernel, host, argv, flavour, env, shell: None, variable: None, out: Vec::new(), err: Vec::new() }
+        Self {
+            kernel,
+            host,
+            argv,
+            flavour,
+            env,
+            shell: None,
+            variable: None,
+            out: Vec::new(),
+            err: Vec::new(),
+        }
     }
 
     /// Makes the tool run as a shell builtin.
@@ -121,11 +133,15 @@ impl<'a, 'm> Context<'a, 'm> {
         self.out.push(b'\n');
     }
 
-    /// Writes `name: text` to stderr. A builtin writes only the text, because the shell adds the prefix.
+    /// Writes `name: text` to stderr. A builtin writes only the text, because the shell adds the
+    /// prefix.
     pub fn print_error(&mut self, text: &str) {
         let name = self.name();
-        let line =
-            if self.shell.is_some() { text.replace('\n', INNER_NEWLINE) + "\n" } else { format!("{name}: {text}\n") };
+        let line = if self.shell.is_some() {
+            text.replace('\n', INNER_NEWLINE) + "\n"
+        } else {
+            format!("{name}: {text}\n")
+        };
         self.err.extend_from_slice(line.as_bytes());
     }
 
@@ -153,7 +169,11 @@ impl<'a, 'm> Context<'a, 'm> {
 
     #[must_use]
     pub fn cwd(&self) -> Arc<str> {
-        self.kernel.sandbox.processes.get(&self.host).map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+        self.kernel
+            .sandbox
+            .processes
+            .get(&self.host)
+            .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
     }
 
     /// The file system as the process sees it.

@@ -13,7 +13,9 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("permission denied (are you root?)");
         return 1;
     }
-    for MountEntry { device, target, kind, options, .. } in mount_table(context.host, context.kernel) {
+    for MountEntry { device, target, kind, options, .. } in
+        mount_table(context.host, context.kernel)
+    {
         if arguments.value('t').is_none_or(|kinds| kinds.split(',').any(|wanted| wanted == kind)) {
             context.print_line(&format!("{device} on {target} type {kind} ({options})"));
         }
@@ -25,8 +27,10 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
 pub fn df(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let (is_human, is_gnu) = (letters.contains('h'), context.flavour == Flavour::Gnu);
-    let mut shown: Vec<MountEntry> =
-        mount_table(context.host, context.kernel).into_iter().filter(|row| row.space.is_some()).collect();
+    let mut shown: Vec<MountEntry> = mount_table(context.host, context.kernel)
+        .into_iter()
+        .filter(|row| row.space.is_some())
+        .collect();
     if operands.is_empty() {
         // Only the first mount point of the disk is listed.
         let mut seen = false;
@@ -40,7 +44,9 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         };
         let mut all = shown;
         let best = |file: &String| {
-            (0..all.len()).filter(|at| contains_path(&all[*at], file)).max_by_key(|at| all[*at].target.len())
+            (0..all.len())
+                .filter(|at| contains_path(&all[*at], file))
+                .max_by_key(|at| all[*at].target.len())
         };
         let mut indices: Vec<usize> = files.iter().filter_map(best).collect();
         indices.dedup();
@@ -48,7 +54,8 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         all.retain(|_| (indices.contains(&index), index += 1).0);
         shown = all;
     }
-    let size = |bytes: u64| if is_human { human_size(bytes, is_gnu) } else { (bytes / 1_024).to_string() };
+    let size =
+        |bytes: u64| if is_human { human_size(bytes, is_gnu) } else { (bytes / 1_024).to_string() };
     let mut lines: Vec<[String; 6]> = vec![[
         "Filesystem".into(),
         if is_human { "Size" } else { "1K-blocks" }.into(),
@@ -61,11 +68,20 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         let (total, used) = row.space.unwrap_or_default();
         let percent = if total == 0 { 0 } else { (u128::from(used) * 100).div_ceil(total.into()) };
         let free = total.saturating_sub(used);
-        lines.push([row.device.into(), size(total), size(used), size(free), format!("{percent}%"), row.target]);
+        lines.push([
+            row.device.into(),
+            size(total),
+            size(used),
+            size(free),
+            format!("{percent}%"),
+            row.target,
+        ]);
     }
     // busybox has fixed columns, GNU's are as wide as they must be.
-    let min_widths = if is_gnu { [14, if is_human { 5 } else { 0 }, 5, 5, 4] } else { [20, 9, 9, 9, 4] };
-    let width = |at: usize| lines.iter().map(|line| line[at].len()).max().unwrap_or(0).max(min_widths[at]);
+    let min_widths =
+        if is_gnu { [14, if is_human { 5 } else { 0 }, 5, 5, 4] } else { [20, 9, 9, 9, 4] };
+    let width =
+        |at: usize| lines.iter().map(|line| line[at].len()).max().unwrap_or(0).max(min_widths[at]);
     let [one, two, three, four, five] = [0, 1, 2, 3, 4].map(width);
     let text: String = lines
         .iter()

@@ -23,7 +23,10 @@ fn listeners(context: &Context<'_, '_>) -> Vec<Listener> {
         Listener {
             address: if is_loopback { "127.0.0.1" } else { "0.0.0.0" }.to_owned(),
             port: *port,
-            name: process.and_then(|it| it.argv.first()).map_or("", |name| path::base_name(name)).to_owned(),
+            name: process
+                .and_then(|it| it.argv.first())
+                .map_or("", |name| path::base_name(name))
+                .to_owned(),
             // Processes of other containers are visible only if the Pod shares its PID namespace.
             pid: process.filter(|it| Some(it.namespace) == own_namespace).map_or(0, |it| it.pid),
         }
@@ -34,10 +37,12 @@ fn listeners(context: &Context<'_, '_>) -> Vec<Listener> {
 /// `ss -ltnp`
 pub fn ss(context: &mut Context<'_, '_>) -> i32 {
     let (letters, _) = context.options();
-    let shows_listeners = letters.contains(['l', 'a']) && (letters.contains('t') || !letters.contains('u'));
+    let shows_listeners =
+        letters.contains(['l', 'a']) && (letters.contains('t') || !letters.contains('u'));
     let found = if shows_listeners { listeners(context) } else { Vec::new() };
     let port_width = found.iter().map(|it| it.port.to_string().len()).max().unwrap_or(0).max(4);
-    let address_width = "Local Address".len().max(found.iter().map(|it| it.address.len()).max().unwrap_or(0));
+    let address_width =
+        "Local Address".len().max(found.iter().map(|it| it.address.len()).max().unwrap_or(0));
     let mut text = format!(
         "{:<6} Recv-Q Send-Q {:>address_width$}:{:<port_width$} Peer Address:PortProcess\n",
         "State", "Local Address", "Port"
@@ -86,7 +91,10 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
             (true, pid) => format!("{:<20}", format!("{pid}/{}", it.name)),
         };
         let local = format!("{}:{}", it.address, it.port);
-        text += &format!("tcp   {:>6} {:>6} {local:<23} {:<23} {:<state$}{process}\n", 0, 0, "0.0.0.0:*", "LISTEN");
+        text += &format!(
+            "tcp   {:>6} {:>6} {local:<23} {:<23} {:<state$}{process}\n",
+            0, 0, "0.0.0.0:*", "LISTEN"
+        );
     }
     context.print(&text);
     0

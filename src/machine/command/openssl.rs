@@ -4,8 +4,7 @@ use super::Context;
 use crate::cri::Certificate;
 use crate::data::context::format_time;
 
-const USAGE: &str =
-    "podlab models only: openssl x509 -in FILE -noout [-subject] [-issuer] [-dates] [-startdate] [-enddate]";
+const USAGE: &str = "podlab models only: openssl x509 -in FILE -noout [-subject] [-issuer] [-dates] [-startdate] [-enddate]";
 
 pub(super) fn openssl(context: &mut Context<'_, '_>) -> i32 {
     match x509(context) {
@@ -26,13 +25,17 @@ fn x509(context: &mut Context<'_, '_>) -> Result<String, String> {
     let file = options.windows(2).find(|pair| pair[0] == "-in").ok_or(USAGE)?[1];
     let path = context.path(file);
     let pem = context.view().and_then(|view| view.read(&path));
-    let pem = pem.map_err(|_| format!("Could not open file or uri for loading certificate from {file}"))?;
+    let pem =
+        pem.map_err(|_| format!("Could not open file or uri for loading certificate from {file}"))?;
     let certificate = Certificate::parse_chain(&pem)
         .into_iter()
         .next()
         .ok_or_else(|| format!("Could not read certificate from {file}"))?;
-    let date = |name: &str, seconds: i64| format!("{name}={}\n", format_time(seconds * 1_000, "%b %e %H:%M:%S %Y GMT"));
-    let (start, end) = (date("notBefore", certificate.valid.0), date("notAfter", certificate.valid.1));
+    let date = |name: &str, seconds: i64| {
+        format!("{name}={}\n", format_time(seconds * 1_000, "%b %e %H:%M:%S %Y GMT"))
+    };
+    let (start, end) =
+        (date("notBefore", certificate.valid.0), date("notAfter", certificate.valid.1));
     let field = |option: &&str| match *option {
         "-subject" => Ok(format!("subject={}\n", certificate.subject.replace('=', " = "))),
         "-issuer" => Ok(format!("issuer={}\n", certificate.issuer.replace('=', " = "))),

@@ -14,7 +14,9 @@ pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
     let (is_recursive, args) = parse_args(context);
     let Some((mode, files)) = args.split_first() else { return 1 };
     let change = |meta: &mut Meta| meta.mode = apply_mode(meta.mode, mode);
-    change_each(context, files, is_recursive, "permissions", &|view, file| view.set_meta(file, change))
+    change_each(context, files, is_recursive, "permissions", &|view, file| {
+        view.set_meta(file, change)
+    })
 }
 
 /// `chown [-R] user[:group] path…`, by number or by name.
@@ -28,17 +30,24 @@ pub fn chown(context: &mut Context<'_, '_>) -> i32 {
             return 1;
         }
     };
-    change_each(context, files, is_recursive, "ownership", &|view, file| view.set_owner(file, user, group))
+    change_each(context, files, is_recursive, "ownership", &|view, file| {
+        view.set_owner(file, user, group)
+    })
 }
 
-/// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary group.
-fn parse_owner(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32>, Option<u32>), String> {
+/// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary
+/// group.
+fn parse_owner(
+    context: &mut Context<'_, '_>,
+    owner: &str,
+) -> Result<(Option<u32>, Option<u32>), String> {
     let mut text = |file: &str| {
         let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     };
     let (users, groups) = (text("/etc/passwd"), text("/etc/group"));
-    let (user, group) = owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
+    let (user, group) =
+        owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
     let has_own_group = group == Some("") && !user.is_empty();
     let uid = lookup_id(&users, user, 2);
     let gid = match has_own_group {
@@ -49,7 +58,9 @@ fn parse_owner(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32
         return Ok((uid, gid));
     }
     Err(match (context.flavour, uid) {
-        (Flavour::Busybox, _) if group.is_some() && !user.is_empty() => format!("unknown user/group {owner}"),
+        (Flavour::Busybox, _) if group.is_some() && !user.is_empty() => {
+            format!("unknown user/group {owner}")
+        }
         (Flavour::Busybox, Err(())) => format!("unknown user {user}"),
         (Flavour::Busybox, _) => format!("unknown group {}", group.unwrap_or_default()),
         (Flavour::Gnu, _) if has_own_group => format!("invalid spec: '{owner}'"),
@@ -67,14 +78,18 @@ fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
         _ => {}
     }
     let mut lines = text.lines().map(|line| line.split(':').collect::<Vec<_>>());
-    let found = lines.find(|fields| fields.first() == Some(&name)).and_then(|fields| fields.get(field)?.parse().ok());
+    let found = lines
+        .find(|fields| fields.first() == Some(&name))
+        .and_then(|fields| fields.get(field)?.parse().ok());
     found.or_else(|| name.parse().ok()).map(Some).ok_or(())
 }
 
 /// Returns whether `-R` is given, and the operands.
 fn parse_args<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
     let is_option = |arg: &&String| match arg.strip_prefix('-') {
-        Some(letters) => letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter)),
+        Some(letters) => {
+            letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter))
+        }
         None => false,
     };
     let (options, args): (Vec<_>, Vec<_>) = context.argv[1..].iter().partition(is_option);
@@ -95,7 +110,10 @@ fn change_each(
             let files = if is_recursive { walk(&view, &absolute) } else { vec![absolute.clone()] };
             files.into_iter().map(|file| (change(&mut view, &file), file)).collect::<Vec<_>>()
         });
-        for (error, file) in result.unwrap_or_default().into_iter().filter_map(|(done, file)| Some((done.err()?, file)))
+        for (error, file) in result
+            .unwrap_or_default()
+            .into_iter()
+            .filter_map(|(done, file)| Some((done.err()?, file)))
         {
             let name = file.replacen(&absolute, operand, 1);
             context.print_error(&match (context.flavour, error) {
@@ -112,13 +130,16 @@ fn change_each(
 /// A path and all its descendants, except symbolic links.
 fn walk(view: &View<'_>, path: &str) -> Vec<String> {
     let is_link = |path: &String| {
-        view.resolve_link(path).is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
+        view.resolve_link(path)
+            .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
     };
     let mut all = vec![path.to_owned()];
     let mut next = 0;
     while let Some(folder) = all.get(next).map(|path| path.trim_end_matches('/').to_owned()) {
         let names = view.list(&all[next]).unwrap_or_default();
-        all.extend(names.iter().map(|name| format!("{folder}/{name}")).filter(|path| !is_link(path)));
+        all.extend(
+            names.iter().map(|name| format!("{folder}/{name}")).filter(|path| !is_link(path)),
+        );
         next += 1;
     }
     all
@@ -146,10 +167,15 @@ fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
         }
     });
     let is_selected = |letter: &char| who.is_empty() || who.contains('a') || who.contains(*letter);
-    let shifts: Vec<u16> =
-        [('u', 6), ('g', 3), ('o', 0)].into_iter().filter(|(it, _)| is_selected(it)).map(|it| it.1).collect();
+    let shifts: Vec<u16> = [('u', 6), ('g', 3), ('o', 0)]
+        .into_iter()
+        .filter(|(it, _)| is_selected(it))
+        .map(|it| it.1)
+        .collect();
     let mask = |bits: u16| shifts.iter().fold(0, |mask, shift| mask | bits << shift);
-    let set_ids = [('u', SETUID), ('g', SETGID)].into_iter().filter(|(it, _)| change.contains('s') && is_selected(it));
+    let set_ids = [('u', SETUID), ('g', SETGID)]
+        .into_iter()
+        .filter(|(it, _)| change.contains('s') && is_selected(it));
     let named = set_ids.fold(mask(bits), |named, (_, bit)| named | bit);
     match &change[at..=at] {
         "-" => mode & !named,

@@ -1,6 +1,7 @@
 //! Translates POSIX basic and extended regular expressions to the syntax of the `regex` crate.
 //!
-//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins), and backreferences such as `\1`.
+//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins), and
+//! backreferences such as `\1`.
 
 use std::iter::Peekable;
 use std::str::Chars;
@@ -87,7 +88,8 @@ fn translate_escape(escaped: Option<char>, out: &mut String) {
     }
 }
 
-/// Copies up to the closing bracket, and escapes characters that are special only to the `regex` crate.
+/// Copies up to the closing bracket, and escapes characters that are special only to the `regex`
+/// crate.
 fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
     out.push('[');
     if chars.next_if_eq(&'^').is_some() {
@@ -125,10 +127,17 @@ mod tests {
 
     #[test]
     fn metacharacters_depend_on_the_syntax() {
-        let matches =
-            |pattern, text: &str| regex::Regex::new(&translate_regex(pattern, Syntax::Basic)).unwrap().is_match(text);
-        assert!(matches(r"a\(b\|c\)\{2\}$", "abc") && !matches("a(b", "ab") && matches("a(b", "a(b"));
-        assert!(matches("*a", "*a") && matches("[[:digit:]]x[^]]", "1xa") && matches(r"\<ab\>", "x ab y"));
+        let matches = |pattern, text: &str| {
+            regex::Regex::new(&translate_regex(pattern, Syntax::Basic)).unwrap().is_match(text)
+        };
+        assert!(
+            matches(r"a\(b\|c\)\{2\}$", "abc") && !matches("a(b", "ab") && matches("a(b", "a(b")
+        );
+        assert!(
+            matches("*a", "*a")
+                && matches("[[:digit:]]x[^]]", "1xa")
+                && matches(r"\<ab\>", "x ab y")
+        );
         assert!(matches("a$b", "a$b") && matches(r"^\(a\)", "ab") && matches("a^b", "a^b"));
         assert_eq!(translate_regex("a{2}", Syntax::WithoutBraces), r"a\{2\}");
     }

@@ -39,11 +39,11 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
         context.variable = Some(args[1].clone());
         args = &args[2..];
     }
-    if let Some(word) = args
-        .first()
-        .filter(|word| kind == Implementation::Dash && word.len() > 1 && word.starts_with('-') && *word != "--")
-    {
-        context.print_error(&format!("Illegal option -{}", word[1..].chars().next().unwrap_or('-')));
+    if let Some(word) = args.first().filter(|word| {
+        kind == Implementation::Dash && word.len() > 1 && word.starts_with('-') && *word != "--"
+    }) {
+        context
+            .print_error(&format!("Illegal option -{}", word[1..].chars().next().unwrap_or('-')));
         return 2;
     }
     if args.first().is_some_and(|word| word == "--") {
@@ -58,7 +58,8 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
         return 2;
     };
     let now = START_UNIX_SECONDS + i64::try_from(context.kernel.now.as_secs()).unwrap_or(0);
-    let mut formatter = Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
+    let mut formatter =
+        Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
     loop {
         let before = formatter.rest.len();
         formatter.format_once(format);
@@ -91,10 +92,17 @@ impl Printf<'_> {
                 return self.stop_at_limit(too_wide());
             }
             if self.out.len() > OUTPUT_BYTES {
-                return self.stop_at_limit(format!("podlab prints at most {} MiB at once", OUTPUT_BYTES >> 20));
+                return self.stop_at_limit(format!(
+                    "podlab prints at most {} MiB at once",
+                    OUTPUT_BYTES >> 20
+                ));
             }
             // `%ld` is `%d`.
-            let sizes: &[char] = if self.kind == Implementation::Dash { &[] } else { &['l', 'h', 'j', 'z', 't', 'L'] };
+            let sizes: &[char] = if self.kind == Implementation::Dash {
+                &[]
+            } else {
+                &['l', 'h', 'j', 'z', 't', 'L']
+            };
             let after = after.trim_start_matches(sizes);
             let Some(letter) = after.chars().next() else {
                 self.reject_directive(&format!("%{rest}"), "");
@@ -102,7 +110,9 @@ impl Printf<'_> {
             };
             rest = &after[letter.len_utf8()..];
             if letter == '(' && self.kind == Implementation::Bash {
-                let Some((format, after)) = rest.split_once(")T") else { return self.reject_directive("(", "(") };
+                let Some((format, after)) = rest.split_once(")T") else {
+                    return self.reject_directive("(", "(");
+                };
                 rest = after;
                 let text = self.format_time(format);
                 self.out += &pad_to_width(&text, &spec);
@@ -156,7 +166,8 @@ impl Printf<'_> {
         }
         if let Some(after) = rest.strip_prefix('.') {
             let (precision, after) = self.parse_count(after);
-            spec.precision = Some(usize::try_from(precision.unwrap_or(0).max(0)).unwrap_or(usize::MAX));
+            spec.precision =
+                Some(usize::try_from(precision.unwrap_or(0).max(0)).unwrap_or(usize::MAX));
             rest = after;
         }
         (spec, rest)
@@ -179,19 +190,39 @@ impl Printf<'_> {
                 zero_pad(sign_prefix(number < 0, spec), &number.unsigned_abs().to_string(), spec)
             }
             'u' => self.next_integer().to_string(),
-            'x' => format!("{}{:x}", if spec.flags.contains('#') { "0x" } else { "" }, self.next_integer()),
-            'X' => format!("{}{:X}", if spec.flags.contains('#') { "0X" } else { "" }, self.next_integer()),
+            'x' => format!(
+                "{}{:x}",
+                if spec.flags.contains('#') { "0x" } else { "" },
+                self.next_integer()
+            ),
+            'X' => format!(
+                "{}{:X}",
+                if spec.flags.contains('#') { "0X" } else { "" },
+                self.next_integer()
+            ),
             'o' => format!("{:o}", self.next_integer()),
             'e' | 'E' | 'f' | 'F' | 'g' | 'G' => {
                 let number = self.next_float();
                 let digits = format_float(number.abs(), letter, spec.precision);
-                zero_pad(sign_prefix(number.is_sign_negative(), spec), &digits, &spec.without_precision())
+                zero_pad(
+                    sign_prefix(number.is_sign_negative(), spec),
+                    &digits,
+                    &spec.without_precision(),
+                )
             }
             'c' => self.next_arg().unwrap_or_default().chars().take(1).collect(),
-            's' => self.next_arg().unwrap_or_default().chars().take(spec.precision.unwrap_or(usize::MAX)).collect(),
+            's' => self
+                .next_arg()
+                .unwrap_or_default()
+                .chars()
+                .take(spec.precision.unwrap_or(usize::MAX))
+                .collect(),
             'b' => {
-                let (text, is_cut) =
-                    unescape_with(&self.next_arg().unwrap_or_default(), true, self.kind != Implementation::Dash);
+                let (text, is_cut) = unescape_with(
+                    &self.next_arg().unwrap_or_default(),
+                    true,
+                    self.kind != Implementation::Dash,
+                );
                 self.is_done = is_cut;
                 text
             }
@@ -224,19 +255,29 @@ impl Printf<'_> {
             return letter.chars().next().map_or(0, |letter| i64::from(u32::from(letter)));
         }
         let text = word.trim_start();
-        let (sign, digits) =
-            text.strip_prefix('-').map_or((1, text.strip_prefix('+').unwrap_or(text)), |digits| (-1, digits));
-        let (radix, digits) = match digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X")) {
+        let (sign, digits) = text
+            .strip_prefix('-')
+            .map_or((1, text.strip_prefix('+').unwrap_or(text)), |digits| (-1, digits));
+        let (radix, digits) = match digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X"))
+        {
             Some(hex) => (16, hex),
             None if digits.len() > 1 && digits.starts_with('0') => (8, &digits[1..]),
             None => (10, digits),
         };
         let length = digits.chars().take_while(|c| c.is_digit(radix)).count();
-        let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(if length > 0 { i64::MAX } else { 0 });
+        let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(if length > 0 {
+            i64::MAX
+        } else {
+            0
+        });
         if length < digits.len() || length == 0 {
             self.report_invalid_number(&word, length > 0);
         }
-        if self.kind == Implementation::Busybox && length < digits.len() { 0 } else { value.wrapping_mul(sign) }
+        if self.kind == Implementation::Busybox && length < digits.len() {
+            0
+        } else {
+            value.wrapping_mul(sign)
+        }
     }
 
     fn next_float(&mut self) -> f64 {
@@ -253,7 +294,9 @@ impl Printf<'_> {
         }
         self.status = 1;
         self.err.push(match self.kind {
-            Implementation::Dash if has_numeric_prefix => format!("{word}: not completely converted"),
+            Implementation::Dash if has_numeric_prefix => {
+                format!("{word}: not completely converted")
+            }
             Implementation::Dash => format!("{word}: expected numeric value"),
             Implementation::Bash => format!("{word}: invalid number"),
             Implementation::Busybox => format!("invalid number '{word}'"),
@@ -262,16 +305,22 @@ impl Printf<'_> {
 
     /// `%(…)T`
     fn format_time(&mut self, format: &str) -> String {
-        let requested = self.next_arg().and_then(|word| word.parse::<i64>().ok()).filter(|seconds| *seconds >= 0);
+        let requested = self
+            .next_arg()
+            .and_then(|word| word.parse::<i64>().ok())
+            .filter(|seconds| *seconds >= 0);
         let time = jiff::Timestamp::from_second(requested.unwrap_or(self.now))
             .map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
-        time.ok().and_then(|time| jiff::fmt::strtime::format(format, &time).ok()).unwrap_or_default()
+        time.ok()
+            .and_then(|time| jiff::fmt::strtime::format(format, &time).ok())
+            .unwrap_or_default()
     }
 }
 
 /// A backslash before everything special: `%q`.
 fn shell_escape(word: &str) -> String {
     let is_plain = |c: char| c.is_alphanumeric() || "_-./:=+@%,".contains(c);
-    word.chars()
-        .fold(String::new(), |out, c| if is_plain(c) { out + &c.to_string() } else { out + "\\" + &c.to_string() })
+    word.chars().fold(String::new(), |out, c| {
+        if is_plain(c) { out + &c.to_string() } else { out + "\\" + &c.to_string() }
+    })
 }

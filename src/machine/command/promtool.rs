@@ -6,19 +6,21 @@ use super::Context;
 use crate::kernel::Body;
 use crate::program::prometheus::configuration::{Configuration, parse_rules};
 
-const USAGE: &str =
-    "usage: promtool query instant <server> <expr> | promtool check rules <file>... | promtool check config <file>";
+const USAGE: &str = "usage: promtool query instant <server> <expr> | promtool check rules <file>... | promtool check config <file>";
 
 /// `promtool query instant …`, `promtool check …`.
 pub fn promtool(context: &mut Context<'_, '_>) -> i32 {
     let args: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
     match args.as_slice() {
         ["query", "instant", _server, query] => query_instant(context, query),
-        ["check", "rules", files @ ..] if !files.is_empty() => check(context, files, |name, text| {
-            parse_rules(name, text).map(|rules| format!("{} rules found", rules.len()))
-        }),
+        ["check", "rules", files @ ..] if !files.is_empty() => {
+            check(context, files, |name, text| {
+                parse_rules(name, text).map(|rules| format!("{} rules found", rules.len()))
+            })
+        }
         ["check", "config", file] => check(context, &[file], |name, text| {
-            Configuration::read(name, text).map(|_| format!("{name} is valid prometheus config file syntax"))
+            Configuration::read(name, text)
+                .map(|_| format!("{name} is valid prometheus config file syntax"))
         }),
         _ => {
             context.print_error(USAGE);
@@ -29,10 +31,11 @@ pub fn promtool(context: &mut Context<'_, '_>) -> i32 {
 
 fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
     let now = context.kernel.now;
-    let monitors = context.kernel.sandbox.processes.values().filter_map(|process| match &process.body {
-        Body::Program(program) if process.is_alive() => program.monitor(),
-        _ => None,
-    });
+    let monitors =
+        context.kernel.sandbox.processes.values().filter_map(|process| match &process.body {
+            Body::Program(program) if process.is_alive() => program.monitor(),
+            _ => None,
+        });
     let response = monitors.into_iter().next().map(|monitor| monitor.promtool_query(query, now));
     match response {
         Some(Ok(text)) => {
@@ -40,7 +43,9 @@ fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
             0
         }
         Some(Err(error)) => {
-            context.print_error(&format!("query error: bad_data: invalid parameter \"query\": {error}"));
+            context.print_error(&format!(
+                "query error: bad_data: invalid parameter \"query\": {error}"
+            ));
             1
         }
         None => {
@@ -50,7 +55,11 @@ fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
     }
 }
 
-fn check(context: &mut Context<'_, '_>, files: &[&str], read: impl Fn(&str, &str) -> Result<String, String>) -> i32 {
+fn check(
+    context: &mut Context<'_, '_>,
+    files: &[&str],
+    read: impl Fn(&str, &str) -> Result<String, String>,
+) -> i32 {
     let mut status = 0;
     for file in files {
         let path = context.path(file);

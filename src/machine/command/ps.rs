@@ -32,13 +32,19 @@ pub(super) struct ProcessRow {
 pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<ProcessRow> {
     let Some(caller) = kernel.sandbox.processes.get(&host) else { return Vec::new() };
     let namespace = caller.namespace;
-    let names = caller.container.map(|container| system_info::user_names(container, kernel)).unwrap_or_default();
+    let names = caller
+        .container
+        .map(|container| system_info::user_names(container, kernel))
+        .unwrap_or_default();
     let mut rows: Vec<ProcessRow> = Vec::new();
-    let add = |sandbox: &Sandbox, rows: &mut Vec<ProcessRow>, is_visible: &dyn Fn(&Process) -> bool| {
+    let add = |sandbox: &Sandbox,
+               rows: &mut Vec<ProcessRow>,
+               is_visible: &dyn Fn(&Process) -> bool| {
         let parent_of = |host: HostPid| sandbox.processes.get(&host).map_or(0, |parent| parent.pid);
         for process in sandbox.processes.values().filter(|process| is_visible(process)) {
             let name = process.name().to_owned();
-            let cpu_milli = if process.is_alive() { process.cpu_milli(&sandbox.config.hostname) } else { 0 };
+            let cpu_milli =
+                if process.is_alive() { process.cpu_milli(&sandbox.config.hostname) } else { 0 };
             let state = match process.state {
                 ProcessState::Zombie(_) => 'Z',
                 ProcessState::Stopped => 'T',
@@ -50,13 +56,18 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
                 pid: process.pid,
                 parent: process.parent.map_or(0, parent_of),
                 user: names.get(&process.user).cloned().unwrap_or_else(|| process.user.to_string()),
-                command: if process.is_alive() { process.command().to_string() } else { format!("[{name}]") },
+                command: if process.is_alive() {
+                    process.command().to_string()
+                } else {
+                    format!("[{name}]")
+                },
                 name,
                 state,
                 cpu_milli,
                 cpu_micros: process.cpu_spent(kernel.now, &sandbox.config.hostname),
                 memory: process.memory,
-                started_at: START_UNIX_SECONDS + i64::try_from(process.started_at.as_secs()).unwrap_or(0),
+                started_at: START_UNIX_SECONDS
+                    + i64::try_from(process.started_at.as_secs()).unwrap_or(0),
             });
         }
     };
@@ -93,7 +104,8 @@ fn daemon_row(daemon: Daemon) -> ProcessRow {
     }
 }
 
-/// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux` and `-o`.
+/// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux`
+/// and `-o`.
 pub fn ps(context: &mut Context<'_, '_>) -> i32 {
     let rows = process_rows(context.host, context.kernel);
     let arguments = Arguments::parse(&context.argv[1..], "o");
@@ -110,7 +122,14 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
     } else if context.flavour == Flavour::Busybox {
         let line = |row: &ProcessRow| {
             let seconds = row.cpu_micros / 1_000_000;
-            format!("{:>5} {:<8} {:>2}:{:02} {}\n", row.pid, row.user, seconds / 60, seconds % 60, row.command)
+            format!(
+                "{:>5} {:<8} {:>2}:{:02} {}\n",
+                row.pid,
+                row.user,
+                seconds / 60,
+                seconds % 60,
+                row.command
+            )
         };
         "PID   USER     TIME  COMMAND\n".to_owned() + &rows.iter().map(line).collect::<String>()
     } else if is_bsd {
@@ -118,14 +137,20 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n".to_owned()
             + &rows.iter().map(|row| user_format_line(row, total)).collect::<String>()
     } else if has('f') && has('l') {
-        "F S UID          PID    PPID  C PRI  NI ADDR SZ WCHAN  STIME TTY          TIME CMD\n".to_owned()
+        "F S UID          PID    PPID  C PRI  NI ADDR SZ WCHAN  STIME TTY          TIME CMD\n"
+            .to_owned()
             + &rows.iter().map(long_format_line).collect::<String>()
     } else if has('f') {
         "UID          PID    PPID  C STIME TTY          TIME CMD\n".to_owned()
             + &rows.iter().map(full_format_line).collect::<String>()
     } else {
         let line = |row: &ProcessRow| {
-            format!("{:>7} ?        {} {}\n", row.pid, format_cpu_time(row.cpu_micros), mark_defunct(row, &row.name))
+            format!(
+                "{:>7} ?        {} {}\n",
+                row.pid,
+                format_cpu_time(row.cpu_micros),
+                mark_defunct(row, &row.name)
+            )
         };
         "    PID TTY          TIME CMD\n".to_owned() + &rows.iter().map(line).collect::<String>()
     };
@@ -145,21 +170,33 @@ fn format_cpu_time(micros: u64) -> String {
 
 fn format_start_time(seconds: i64) -> String {
     let time = jiff::Timestamp::from_second(seconds);
-    time.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M").to_string()).unwrap_or_default()
+    time.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M").to_string())
+        .unwrap_or_default()
 }
 
 fn full_format_line(row: &ProcessRow) -> String {
     let percent = row.cpu_milli / 10;
-    let (start, time, command) =
-        (format_start_time(row.started_at), format_cpu_time(row.cpu_micros), mark_defunct(row, &row.command));
-    format!("{:<8} {:>7} {:>7} {percent:>2} {start} ?        {time} {command}\n", short_user(row), row.pid, row.parent)
+    let (start, time, command) = (
+        format_start_time(row.started_at),
+        format_cpu_time(row.cpu_micros),
+        mark_defunct(row, &row.command),
+    );
+    format!(
+        "{:<8} {:>7} {:>7} {percent:>2} {start} ?        {time} {command}\n",
+        short_user(row),
+        row.pid,
+        row.parent
+    )
 }
 
 fn long_format_line(row: &ProcessRow) -> String {
     let ProcessRow { state, pid, parent, .. } = row;
     let (user, percent, pages) = (short_user(row), row.cpu_milli / 10, row.memory / 4_096);
-    let (start, time, command) =
-        (format_start_time(row.started_at), format_cpu_time(row.cpu_micros), mark_defunct(row, &row.command));
+    let (start, time, command) = (
+        format_start_time(row.started_at),
+        format_cpu_time(row.cpu_micros),
+        mark_defunct(row, &row.command),
+    );
     format!(
         "4 {state} {user:<8} {pid:>7} {parent:>7} {percent:>2}  80   0 - {pages:>5} -      {start} ?        {time} {command}\n"
     )
@@ -172,7 +209,8 @@ fn short_user(row: &ProcessRow) -> String {
 
 fn user_format_line(row: &ProcessRow, total: u64) -> String {
     let share = |thousandths: u64| format!("{}.{}", thousandths / 10, thousandths % 10);
-    let (cpu, memory, kib) = (share(row.cpu_milli), share(row.memory * 1_000 / total), row.memory / 1_024);
+    let (cpu, memory, kib) =
+        (share(row.cpu_milli), share(row.memory * 1_000 / total), row.memory / 1_024);
     let seconds = row.cpu_micros / 1_000_000;
     format!(
         "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} ?        {:<4} {} {:>3}:{:02} {}\n",
@@ -186,7 +224,8 @@ fn user_format_line(row: &ProcessRow, total: u64) -> String {
     )
 }
 
-/// A column that `-o` can show: its names, its title, its width in procps and in busybox, and whether it is a number.
+/// A column that `-o` can show: its names, its title, its width in procps and in busybox, and
+/// whether it is a number.
 type Column = (&'static [&'static str], &'static str, usize, usize, bool);
 
 /// Source: procps 4, `output.c`; busybox, `procps/ps.c`.
@@ -210,10 +249,18 @@ fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> S
     let columns: Vec<(&str, &str, usize, bool)> = wanted
         .iter()
         .map(|arg| {
-            let (name, title) = arg.split_once('=').map_or((arg.as_str(), None), |(name, title)| (name, Some(title)));
+            let (name, title) = arg
+                .split_once('=')
+                .map_or((arg.as_str(), None), |(name, title)| (name, Some(title)));
             let known = COLUMNS.iter().find(|(names, ..)| names.contains(&name));
-            let (_, default_title, procps, busybox, is_number) = known.copied().unwrap_or((&[], "?", 5, 5, false));
-            (name, title.unwrap_or(default_title), if is_busybox { busybox } else { procps }, is_number)
+            let (_, default_title, procps, busybox, is_number) =
+                known.copied().unwrap_or((&[], "?", 5, 5, false));
+            (
+                name,
+                title.unwrap_or(default_title),
+                if is_busybox { busybox } else { procps },
+                is_number,
+            )
         })
         .collect();
     let line = |cell: &dyn Fn(&str, &str) -> String, is_title: bool| {
@@ -230,7 +277,11 @@ fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> S
     };
     let has_titles = columns.iter().any(|(_, title, ..)| !title.is_empty());
     let titles = if has_titles { line(&|_, title| title.to_owned(), true) } else { String::new() };
-    titles + &rows.iter().map(|row| line(&|name, _| column_value(row, name, is_busybox), false)).collect::<String>()
+    titles
+        + &rows
+            .iter()
+            .map(|row| line(&|name, _| column_value(row, name, is_busybox), false))
+            .collect::<String>()
 }
 
 fn column_value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
@@ -255,7 +306,8 @@ fn column_value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
 pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
     let (_, names) = context.options();
     let rows = process_rows(context.host, context.kernel);
-    let found = rows.iter().rev().filter(|row| names.contains(&row.name.as_str()) && row.state != 'Z');
+    let found =
+        rows.iter().rev().filter(|row| names.contains(&row.name.as_str()) && row.state != 'Z');
     let pids: Vec<String> = found.map(|row| row.pid.to_string()).collect();
     if pids.is_empty() {
         return 1;
@@ -282,25 +334,33 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
     };
     let has = |letter| arguments.letters.contains(letter);
     let is_exact = has('x') || context.name() == "killall";
-    let Ok(pattern) = regex::Regex::new(&if is_exact { format!("^(?:{pattern})$") } else { pattern.clone() }) else {
+    let Ok(pattern) =
+        regex::Regex::new(&if is_exact { format!("^(?:{pattern})$") } else { pattern.clone() })
+    else {
         context.print_error("bad regex");
         return 2;
     };
     let caller = context.host;
     let rows = process_rows(caller, context.kernel);
     let text = |row: &ProcessRow| if has('f') { row.command.clone() } else { row.name.clone() };
-    let found: Vec<&ProcessRow> =
-        rows.iter().filter(|row| row.host != caller && row.state != 'Z' && pattern.is_match(&text(row))).collect();
-    let sender = context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
+    let found: Vec<&ProcessRow> = rows
+        .iter()
+        .filter(|row| row.host != caller && row.state != 'Z' && pattern.is_match(&text(row)))
+        .collect();
+    let sender =
+        context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
     for row in &found {
         if signals && let Some(error) = context.kernel.daemon_signal_error(row.pid) {
             context.print_error(&error);
             continue;
         }
         match sender {
-            Some(_) if signals && !context.kernel.may_signal(context.host, row.host) => {
-                context.print_error(&format!("killing pid {} failed: {}", row.pid, crate::fs::Errno::NotPermitted))
-            }
+            Some(_) if signals && !context.kernel.may_signal(context.host, row.host) => context
+                .print_error(&format!(
+                    "killing pid {} failed: {}",
+                    row.pid,
+                    crate::fs::Errno::NotPermitted
+                )),
             Some((pid, cause)) if signals => {
                 context.kernel.signal_any(row.host, signal, SignalSender::Process(pid), cause)
             }

@@ -54,13 +54,23 @@ impl Resolver {
         Self {
             timeout: dns.timeout(),
             bare_name: Some(name.trim_end_matches('.').to_owned()),
-            ..Self::with_candidates(dns.search_names(name), RecordType::A, dns.nameservers.clone(), attempts)
+            ..Self::with_candidates(
+                dns.search_names(name),
+                RecordType::A,
+                dns.nameservers.clone(),
+                attempts,
+            )
         }
     }
 
     /// Queries exactly these names, with `attempts` tries per server.
     #[must_use]
-    pub fn with_candidates(candidates: Vec<String>, record: RecordType, servers: Vec<IpAddr>, attempts: usize) -> Self {
+    pub fn with_candidates(
+        candidates: Vec<String>,
+        record: RecordType,
+        servers: Vec<IpAddr>,
+        attempts: usize,
+    ) -> Self {
         Self {
             candidates,
             next: 0,
@@ -85,7 +95,11 @@ impl Resolver {
                     return Resolution::TimedOut;
                 }
                 let Some(name) = self.candidates.get(self.next).cloned() else {
-                    return if self.has_failed { Resolution::ServerFailure } else { Resolution::NotFound(aliases) };
+                    return if self.has_failed {
+                        Resolution::ServerFailure
+                    } else {
+                        Resolution::NotFound(aliases)
+                    };
                 };
                 let server = self.servers[self.failed_attempts % self.servers.len()];
                 let query = Outgoing::Dns { server, name, record: self.record, port: self.port };
@@ -145,7 +159,10 @@ pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
     if let Ok(address) = name.parse() {
         return Some(address);
     }
-    let crate::fs::Node::File(file) = kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])? else { return None };
+    let crate::fs::Node::File(file) = kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])?
+    else {
+        return None;
+    };
     let text = file.bytes();
     let text = String::from_utf8_lossy(&text);
     let lines = text.lines().filter(|line| !line.starts_with('#'));

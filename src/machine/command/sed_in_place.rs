@@ -12,14 +12,15 @@ const ROUNDS_MAX: usize = 2_000;
 /// `sed -i[suffix]`; `None` when the command line has no such option.
 pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     let mut args = context.argv[1..].to_vec();
-    let (at, from) = args.iter().enumerate().take_while(|(_, arg)| *arg != "--").find_map(|(at, arg)| {
-        let letters = arg.strip_prefix('-')?;
-        if letters.starts_with("-in-place") {
-            return Some((at, 0));
-        }
-        let from = letters.find('i').filter(|_| !letters.starts_with('-'))?;
-        (!letters[..from].contains('e')).then_some((at, from + 1))
-    })?;
+    let (at, from) =
+        args.iter().enumerate().take_while(|(_, arg)| *arg != "--").find_map(|(at, arg)| {
+            let letters = arg.strip_prefix('-')?;
+            if letters.starts_with("-in-place") {
+                return Some((at, 0));
+            }
+            let from = letters.find('i').filter(|_| !letters.starts_with('-'))?;
+            (!letters[..from].contains('e')).then_some((at, from + 1))
+        })?;
     let suffix = match from {
         0 => args[at].split_once('=').map(|(_, suffix)| suffix.to_owned()).unwrap_or_default(),
         from => args[at][from + 1..].to_owned(),
@@ -45,7 +46,9 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     for file in files {
         let result = edit_file(&file, &suffix, sed.clone(), context);
         if result == Ok(Outcome::Abandoned) {
-            context.print_error(&format!("podlab gave up on the script, which loops or grows; {file} is unchanged"));
+            context.print_error(&format!(
+                "podlab gave up on the script, which loops or grows; {file} is unchanged"
+            ));
             status = 1;
         }
         if let Err(error) = result {
@@ -65,7 +68,12 @@ enum Outcome {
     Abandoned,
 }
 
-fn edit_file(file: &str, suffix: &str, mut sed: Sed, context: &mut Context<'_, '_>) -> Result<Outcome, Errno> {
+fn edit_file(
+    file: &str,
+    suffix: &str,
+    mut sed: Sed,
+    context: &mut Context<'_, '_>,
+) -> Result<Outcome, Errno> {
     let path = context.path(file);
     let mut view = context.view()?;
     let before = view.read(&path)?;

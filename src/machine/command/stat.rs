@@ -33,14 +33,17 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     for file in files {
         let full = context.path(&file);
         let follows = follows || file.ends_with('/');
-        match context.view().and_then(|view| lstat(&view, &if follows { view.canonical(&full)? } else { full }, &file))
-        {
+        match context.view().and_then(|view| {
+            lstat(&view, &if follows { view.canonical(&full)? } else { full }, &file)
+        }) {
             Ok(info) => {
-                let text = expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
+                let text =
+                    expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
                 context.print_line(&text);
             }
             Err(error) => {
-                let words = if context.flavour == Flavour::Gnu { "cannot statx" } else { "can't stat" };
+                let words =
+                    if context.flavour == Flavour::Gnu { "cannot statx" } else { "can't stat" };
                 context.print_error(&format!("{words} '{file}': {error}"));
                 status = 1;
             }
@@ -72,7 +75,12 @@ fn expand_format(format: &str, info: &FileInfo, context: &mut Context<'_, '_>) -
     out + rest
 }
 
-fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>, is_default_format: bool) -> String {
+fn directive_value(
+    letter: char,
+    info: &FileInfo,
+    context: &mut Context<'_, '_>,
+    is_default_format: bool,
+) -> String {
     let meta = info.meta;
     let blocks = info.disk_usage() / SECTOR;
     let seconds = START_UNIX_SECONDS + i64::try_from(meta.modified.as_secs()).unwrap_or(0);
@@ -80,7 +88,9 @@ fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>,
         'n' => info.name.clone(),
         'N' if info.kind == 'l' && is_default_format => format!("{}{}", info.name, info.target),
         'N' if is_default_format => info.name.clone(),
-        'N' if info.kind == 'l' => format!("'{}' -> '{}'", info.name, info.target.trim_start_matches(" -> ")),
+        'N' if info.kind == 'l' => {
+            format!("'{}' -> '{}'", info.name, info.target.trim_start_matches(" -> "))
+        }
         'N' => format!("'{}'", info.name),
         's' if is_default_format => format!("{:<10}", info.size),
         's' => info.size.to_string(),
@@ -94,13 +104,21 @@ fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>,
         'u' => meta.owner.to_string(),
         'g' => meta.group.to_string(),
         'U' | 'G' => {
-            let (number, is_user) = if letter == 'U' { (meta.owner, true) } else { (meta.group, false) };
-            let container = context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
+            let (number, is_user) =
+                if letter == 'U' { (meta.owner, true) } else { (meta.group, false) };
+            let container = context
+                .kernel
+                .sandbox
+                .processes
+                .get(&context.host)
+                .and_then(|process| process.container);
             let names = container.map(|container| match is_user {
                 true => system_info::user_names(container, context.kernel),
                 false => system_info::group_names(container, context.kernel),
             });
-            names.and_then(|mut names| names.remove(&number)).unwrap_or_else(|| "UNKNOWN".to_owned())
+            names
+                .and_then(|mut names| names.remove(&number))
+                .unwrap_or_else(|| "UNKNOWN".to_owned())
         }
         'i' if is_default_format => format!("{:<10}", inode(&info.name)),
         'i' => inode(&info.name).to_string(),
@@ -109,8 +127,12 @@ fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>,
         'x' | 'y' | 'z' => {
             let nanos = i32::try_from(meta.modified.as_micros() % 1_000_000).unwrap_or(0) * 1_000;
             let time = jiff::Timestamp::new(seconds, nanos);
-            time.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%Y-%m-%d %H:%M:%S.%9f +0000").to_string())
-                .unwrap_or_default()
+            time.map(|time| {
+                time.to_zoned(jiff::tz::TimeZone::UTC)
+                    .strftime("%Y-%m-%d %H:%M:%S.%9f +0000")
+                    .to_string()
+            })
+            .unwrap_or_default()
         }
         '%' => "%".to_owned(),
         other => format!("%{other}"),
@@ -138,5 +160,7 @@ fn kind_bits(kind: char) -> u32 {
 
 /// podlab has no inode numbers; a hash of the name gives a stable one.
 fn inode(name: &str) -> u32 {
-    name.bytes().fold(2_166_136_261_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)) % 1_000_000
+    name.bytes()
+        .fold(2_166_136_261_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619))
+        % 1_000_000
 }

@@ -1,4 +1,5 @@
-//! Line input, prompts and ordered output for programs that read commands from a terminal or a pipe.
+//! Line input, prompts and ordered output for programs that read commands from a terminal or a
+//! pipe.
 
 use std::collections::VecDeque;
 
@@ -21,8 +22,8 @@ impl OutputQueue {
         self.0.push_back((1, format!("{text}\n")));
     }
 
-    /// Moves text to `out` as long as the order of the two streams is preserved. Returns `false` if the rest must wait until
-    /// `out` is written.
+    /// Moves text to `out` as long as the order of the two streams is preserved. Returns `false` if
+    /// the rest must wait until `out` is written.
     pub(super) fn flush(&mut self, out: &mut [Vec<u8>; 2]) -> bool {
         while let Some((stream, text)) = self.0.pop_front() {
             if !out[1 - stream].is_empty() {
@@ -76,7 +77,11 @@ impl LineReader {
     ///
     /// # Errors
     /// The step to return: waiting for input, or out of memory.
-    pub(super) fn next_line(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<String>, Step> {
+    pub(super) fn next_line(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<String>, Step> {
         loop {
             if let Some(end) = self.bytes.iter().position(|byte| *byte == b'\n') {
                 let line: Vec<u8> = self.bytes.drain(..=end).collect();
@@ -92,7 +97,11 @@ impl LineReader {
 
     /// # Errors
     /// The step to return: waiting for input, or out of memory.
-    pub(super) fn read_to_end(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, Step> {
+    pub(super) fn read_to_end(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Vec<u8>, Step> {
         while !self.is_eof {
             self.fill_buffer(host, kernel)?;
         }
@@ -105,7 +114,9 @@ impl LineReader {
         }
         match descriptor(self.fd, host, kernel).map(|open| kernel.read(open, 4_096)) {
             Some(Ok(ReadOutcome::Bytes(bytes))) => self.bytes.extend(bytes),
-            Some(Ok(ReadOutcome::WouldBlock(pipe))) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+            Some(Ok(ReadOutcome::WouldBlock(pipe))) => {
+                return Err(Step::Wait(WaitReason::Pipe(pipe), None));
+            }
             _ => self.is_eof = true,
         }
         Ok(())

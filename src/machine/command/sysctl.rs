@@ -1,6 +1,7 @@
 //! `sysctl`: reads kernel parameters, and in a privileged container sets them.
 //!
-//! **Not modelled.** Their effects. A parameter of the whole node changes only for the Pod that sets it.
+//! **Not modelled.** Their effects. A parameter of the whole node changes only for the Pod that
+//! sets it.
 
 use std::sync::Arc;
 

@@ -20,7 +20,9 @@ pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
     let text = match context.argv.get(1).map(String::as_str) {
         Some("-i" | "-I") => config.ip.map(|ip| ip.to_string()).unwrap_or_default(),
         Some("-d") => config.domain.to_string(),
-        Some("-f" | "--fqdn") if !config.domain.is_empty() => format!("{}.{}", config.hostname, config.domain),
+        Some("-f" | "--fqdn") if !config.domain.is_empty() => {
+            format!("{}.{}", config.hostname, config.domain)
+        }
         _ => config.hostname.to_string(),
     };
     context.print_line(&text);
@@ -28,7 +30,9 @@ pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
 }
 
 fn set_hostname(name: &str, context: &mut Context<'_, '_>) -> i32 {
-    if let Err(error) = context.kernel.check_privileged_call(context.host, Syscall::SetHostname, "SYS_ADMIN") {
+    if let Err(error) =
+        context.kernel.check_privileged_call(context.host, Syscall::SetHostname, "SYS_ADMIN")
+    {
         context.print_error(&match context.flavour {
             Flavour::Busybox => format!("sethostname: {error}"),
             Flavour::Gnu => "you must be root to change the host name".into(),
@@ -48,7 +52,9 @@ fn read_names(file: &str, container: ContainerId, kernel: &mut Kernel<'_>) -> Na
     let text = kernel.view(container, 0).and_then(|view| view.read(file).ok()).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
     let fields = text.lines().map(|line| line.split(':').collect::<Vec<_>>());
-    fields.filter_map(|fields| Some((fields.get(2)?.parse().ok()?, (*fields.first()?).to_owned()))).collect()
+    fields
+        .filter_map(|fields| Some((fields.get(2)?.parse().ok()?, (*fields.first()?).to_owned())))
+        .collect()
 }
 
 pub(crate) fn user_names(container: ContainerId, kernel: &mut Kernel<'_>) -> NamesById {
@@ -67,12 +73,19 @@ fn user_name(context: &mut Context<'_, '_>, number: u32) -> Option<String> {
 /// `id [-u] [-g] [-G] [-n]`
 pub fn id(context: &mut Context<'_, '_>) -> i32 {
     let user = current_uid(context);
-    let Some(container) = context.kernel.sandbox.processes.get(&context.host).and_then(|it| it.container) else {
+    let Some(container) =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|it| it.container)
+    else {
         return 1;
     };
-    let (users, known_groups) = (user_names(container, context.kernel), group_names(container, context.kernel));
-    let Some((group, mut groups)) =
-        context.kernel.sandbox.containers.get(&container).map(|it| (it.group(), it.config.groups.clone()))
+    let (users, known_groups) =
+        (user_names(container, context.kernel), group_names(container, context.kernel));
+    let Some((group, mut groups)) = context
+        .kernel
+        .sandbox
+        .containers
+        .get(&container)
+        .map(|it| (it.group(), it.config.groups.clone()))
     else {
         return 1;
     };
@@ -85,16 +98,19 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
         groups.insert(0, group);
     }
     let (letters, _) = context.options();
-    let one = |number: u32, names: &NamesById| match names.get(&number).filter(|_| letters.contains('n')) {
-        Some(name) => name.clone(),
-        None => number.to_string(),
-    };
+    let one =
+        |number: u32, names: &NamesById| match names.get(&number).filter(|_| letters.contains('n'))
+        {
+            Some(name) => name.clone(),
+            None => number.to_string(),
+        };
     let full = |number: u32, names: &NamesById| match names.get(&number) {
         Some(name) => format!("{number}({name})"),
         None => number.to_string(),
     };
-    let all =
-        |show: &dyn Fn(u32) -> String, separator| groups.iter().map(|it| show(*it)).collect::<Vec<_>>().join(separator);
+    let all = |show: &dyn Fn(u32) -> String, separator| {
+        groups.iter().map(|it| show(*it)).collect::<Vec<_>>().join(separator)
+    };
     let text = match letters.chars().find(|letter| "ugG".contains(*letter)) {
         Some('u') => one(user, &users),
         Some('g') => one(group, &known_groups),
@@ -143,9 +159,12 @@ pub fn uname(context: &mut Context<'_, '_>) -> i32 {
 
 /// `nproc`: the processors that it may use; a CPU limit does not show here, as on Linux.
 pub fn nproc(context: &mut Context<'_, '_>) -> i32 {
-    let container = context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
-    let container = container.and_then(|container| context.kernel.sandbox.containers.get(&container));
-    let count = container.map_or(1, |container| context.kernel.effective_cpus(container).len().max(1));
+    let container =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
+    let container =
+        container.and_then(|container| context.kernel.sandbox.containers.get(&container));
+    let count =
+        container.map_or(1, |container| context.kernel.effective_cpus(container).len().max(1));
     context.print_line(&count.to_string());
     0
 }

@@ -20,7 +20,8 @@ pub fn test(context: &mut Context<'_, '_>) -> i32 {
         context.print_error(if kind == Dialect::Bash { "missing `]'" } else { "missing ]" });
         return 2;
     }
-    let mut reader = Parser { args: &args, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
+    let mut reader =
+        Parser { args: &args, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
     match reader.evaluate() {
         Ok(holds) => i32::from(!holds),
         Err(error) => {
@@ -49,7 +50,8 @@ impl Parser<'_, '_> {
         self.args.get(self.at + ahead).copied()
     }
 
-    /// Up to three arguments are interpreted by their count, as POSIX specifies, even if they look like operators.
+    /// Up to three arguments are interpreted by their count, as POSIX specifies, even if they look
+    /// like operators.
     fn evaluate(&mut self) -> EvalResult {
         match self.args {
             [] => return Ok(false),
@@ -59,10 +61,14 @@ impl Parser<'_, '_> {
                 let found = unary(operator, operand, self.host, self.kernel);
                 return found.ok_or_else(|| format!("{operator}: unary operator expected"));
             }
-            [left, operator, right] if is_binary(operator) => return self.compare(left, operator, right),
+            [left, operator, right] if is_binary(operator) => {
+                return self.compare(left, operator, right);
+            }
             [left, "-a", right] => return Ok(!left.is_empty() && !right.is_empty()),
             [left, "-o", right] => return Ok(!left.is_empty() || !right.is_empty()),
-            [first, operator, _] if self.kind == Dialect::Bash && *first != "!" && *first != "(" => {
+            [first, operator, _]
+                if self.kind == Dialect::Bash && *first != "!" && *first != "(" =>
+            {
                 return Err(format!("{operator}: binary operator expected"));
             }
             _ => {}
@@ -70,7 +76,9 @@ impl Parser<'_, '_> {
         let value = self.or()?;
         let Some(next) = self.peek(0) else { return Ok(value) };
         Err(match self.kind {
-            Dialect::Dash => format!("{}: unexpected operator", self.args[self.at.saturating_sub(1)]),
+            Dialect::Dash => {
+                format!("{}: unexpected operator", self.args[self.at.saturating_sub(1)])
+            }
             Dialect::Bash => "too many arguments".to_owned(),
             Dialect::Ash => format!("{next}: unknown operand"),
         })
@@ -91,7 +99,10 @@ impl Parser<'_, '_> {
     /// `-nt` and `-ot` compare modification times; `-ef` compares identity.
     fn compare_files(&mut self, left: &str, operator: &str, right: &str) -> bool {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
-        let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone()) else { return false };
+        let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone())
+        else {
+            return false;
+        };
         let Some(view) = self.kernel.view(container, user) else { return false };
         let mtime = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
             NodeRef::File(file) => Some(file.meta.modified),
@@ -105,7 +116,10 @@ impl Parser<'_, '_> {
         match operator {
             "-nt" => mtime(left) > mtime(right),
             "-ot" => mtime(left) < mtime(right),
-            _ => view.resolve(&path::absolute(&cwd, left)) == view.resolve(&path::absolute(&cwd, right)),
+            _ => {
+                view.resolve(&path::absolute(&cwd, left))
+                    == view.resolve(&path::absolute(&cwd, right))
+            }
         }
     }
 
@@ -129,7 +143,10 @@ impl Parser<'_, '_> {
 
     fn not(&mut self) -> EvalResult {
         let mut is_negated = false;
-        while self.peek(0) == Some("!") && self.peek(1).is_some() && !self.peek(1).is_some_and(is_binary) {
+        while self.peek(0) == Some("!")
+            && self.peek(1).is_some()
+            && !self.peek(1).is_some_and(is_binary)
+        {
             self.at += 1;
             is_negated = !is_negated;
         }
@@ -156,9 +173,12 @@ impl Parser<'_, '_> {
             let value = self.or()?;
             self.depth -= 1;
             if self.peek(0) != Some(")") {
-                return Err(
-                    if self.kind == Dialect::Bash { "`)' expected" } else { "closing paren expected" }.to_owned()
-                );
+                return Err(if self.kind == Dialect::Bash {
+                    "`)' expected"
+                } else {
+                    "closing paren expected"
+                }
+                .to_owned());
             }
             self.at += 1;
             return Ok(value);
@@ -177,7 +197,19 @@ impl Parser<'_, '_> {
 fn is_binary(operator: &str) -> bool {
     matches!(
         operator,
-        "=" | "==" | "!=" | "<" | ">" | "-eq" | "-ne" | "-lt" | "-le" | "-gt" | "-ge" | "-nt" | "-ot" | "-ef"
+        "=" | "=="
+            | "!="
+            | "<"
+            | ">"
+            | "-eq"
+            | "-ne"
+            | "-lt"
+            | "-le"
+            | "-gt"
+            | "-ge"
+            | "-nt"
+            | "-ot"
+            | "-ef"
     )
 }
 
@@ -203,7 +235,12 @@ pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
 }
 
 /// Evaluates a unary string or file test; `None` if the operator is unknown.
-pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<bool> {
+pub fn unary(
+    operator: &str,
+    operand: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Option<bool> {
     match operator {
         "-n" => return Some(!operand.is_empty()),
         "-z" => return Some(operand.is_empty()),
@@ -214,15 +251,21 @@ pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'
     let process = kernel.sandbox.processes.get(&host)?;
     let file = path::absolute(&process.cwd, operand);
     // Testing `/proc/PID` is the usual way to wait for a process that is not a child.
-    if let Some(pid) = file.strip_prefix("/proc/").filter(|pid| !pid.contains('/') && !pid.is_empty())
+    if let Some(pid) =
+        file.strip_prefix("/proc/").filter(|pid| !pid.contains('/') && !pid.is_empty())
         && pid.bytes().all(|byte| byte.is_ascii_digit())
     {
-        return Some(matches!(operator, "-e" | "-d" | "-r" | "-x") && kernel.proc_process(host, pid).is_some());
+        return Some(
+            matches!(operator, "-e" | "-d" | "-r" | "-x")
+                && kernel.proc_process(host, pid).is_some(),
+        );
     }
     let view = kernel.view_for(host, &[&file]).ok()?;
     if operator == "-L" || operator == "-h" {
         let place = view.resolve_link(&file).ok();
-        return Some(place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))));
+        return Some(
+            place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))),
+        );
     }
     let found = view.find(&file).ok();
     let meta = match found {

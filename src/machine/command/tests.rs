@@ -10,7 +10,9 @@ pub(super) fn pod() -> SandboxConfig {
         ip: Some([10, 244, 0, 7].into()),
         dns: std::sync::Arc::new(DnsConfig {
             nameservers: vec![[10, 96, 0, 10].into()],
-            searches: ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"].map(String::from).to_vec(),
+            searches: ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"]
+                .map(String::from)
+                .to_vec(),
             options: vec!["ndots:5".into()],
         }),
         ..Default::default()
@@ -25,7 +27,8 @@ pub(super) fn config(image: &str, command: &[&str]) -> ContainerConfig {
 /// Runs a command by exec and returns what it wrote, both streams together, and its exit code.
 pub(super) fn exec(bench: &mut Bench, id: ContainerId, argv: &[&str]) -> String {
     let argv = argv.iter().map(|word| (*word).to_owned()).collect();
-    let exec = bench.machine.exec(bench.now, id, ExecConfig { argv, ..Default::default() }, CauseId::NONE);
+    let exec =
+        bench.machine.exec(bench.now, id, ExecConfig { argv, ..Default::default() }, CauseId::NONE);
     for _ in 0..20 {
         bench.seconds(1);
         respond_to_requests(bench);
@@ -39,7 +42,8 @@ pub(super) fn exec(bench: &mut Bench, id: ContainerId, argv: &[&str]) -> String 
     bench.events.iter().find_map(of_exec).unwrap_or_else(|| "never ended".to_owned())
 }
 
-/// The fake network: one Service `web` on port 80 whose path `/missing` is 404. Other ports refuse connections.
+/// The fake network: one Service `web` on port 80 whose path `/missing` is 404. Other ports refuse
+/// connections.
 fn respond_to_requests(bench: &mut Bench) {
     let requests: Vec<(OutgoingId, Outgoing)> = bench
         .events
@@ -87,7 +91,10 @@ fn network_tool_output_matches_recordings() {
         run("wget -O- http://web:9/"),
         "Connecting to web:9 (10.96.12.34:9)\nwget: can't connect to remote host (10.96.12.34): Connection refused\n[exit 1]"
     );
-    assert_eq!(run("wget -O- http://nosuch.invalid/"), "wget: bad address 'nosuch.invalid'\n[exit 1]");
+    assert_eq!(
+        run("wget -O- http://nosuch.invalid/"),
+        "wget: bad address 'nosuch.invalid'\n[exit 1]"
+    );
     assert_eq!(
         run("wget -q -O- http://127.0.0.1:9/"),
         "wget: can't connect to remote host (127.0.0.1): Connection refused\n[exit 1]"
@@ -114,10 +121,19 @@ fn curl_has_its_own_exit_codes() {
     let mut run = |line: &str| exec(&mut bench, id, &line.split(' ').collect::<Vec<_>>());
     assert_eq!(run("curl -sS http://web/"), "hello\n[exit 0]");
     assert_eq!(run("curl -s -o /dev/null -w %{http_code} http://web/missing"), "404[exit 0]");
-    assert_eq!(run("curl --silent --output /dev/null --write-out %{http_code} http://web/"), "200[exit 0]");
+    assert_eq!(
+        run("curl --silent --output /dev/null --write-out %{http_code} http://web/"),
+        "200[exit 0]"
+    );
     assert_eq!(run("curl -s -w %{http_code} http://127.0.0.1:9/"), "000[exit 7]");
-    assert_eq!(run("curl -s --header Host:web -f -w %{http_code} http://web/missing"), "404[exit 22]");
-    assert_eq!(run("curl -sS http://nosuch.invalid/"), "curl: (6) Could not resolve host: nosuch.invalid\n[exit 6]");
+    assert_eq!(
+        run("curl -s --header Host:web -f -w %{http_code} http://web/missing"),
+        "404[exit 22]"
+    );
+    assert_eq!(
+        run("curl -sS http://nosuch.invalid/"),
+        "curl: (6) Could not resolve host: nosuch.invalid\n[exit 6]"
+    );
     assert_eq!(
         run("curl -sS http://127.0.0.1:9/"),
         "curl: (7) Failed to connect to 127.0.0.1 port 9 after 0 ms: Couldn't connect to server\n[exit 7]"
@@ -128,7 +144,10 @@ fn curl_has_its_own_exit_codes() {
 fn a_container_reaches_its_neighbour_on_localhost() {
     let mut bench = Bench::new();
     let sandbox = bench.sandbox(pod());
-    bench.start_in(sandbox, config("hashicorp/http-echo", &["/http-echo", "-text=hi", "-listen=:80"]));
+    bench.start_in(
+        sandbox,
+        config("hashicorp/http-echo", &["/http-echo", "-text=hi", "-listen=:80"]),
+    );
     let id = bench.start_in(sandbox, config("busybox", &["sleep", "1000"]));
     bench.seconds(1);
     assert_eq!(exec(&mut bench, id, &["wget", "-q", "-O-", "http://localhost"]), "hi\n[exit 0]");
@@ -139,24 +158,35 @@ fn a_container_reaches_its_neighbour_on_localhost() {
 fn volumes_outlive_containers_and_their_own_files_do_not() {
     let mut bench = Bench::new();
     let handle = VolumeHandle::new("data");
-    bench.machine.create_volume(handle.clone(), VolumeOptions { size_limit: Some(1 << 20), ..Default::default() });
+    bench.machine.create_volume(
+        handle.clone(),
+        VolumeOptions { size_limit: Some(1 << 20), ..Default::default() },
+    );
     let mount = |path: &str, read_only| Mount {
         path: path.into(),
         source: MountSource::Volume(handle.clone()),
         sub_path: String::new(),
         read_only,
     };
-    let script =
-        "echo start >> /d/shared; echo start >> /own; while :; do [ -e /d/die ] && rm /d/die && exit 3; sleep 1; done";
+    let script = "echo start >> /d/shared; echo start >> /own; while :; do [ -e /d/die ] && rm /d/die && exit 3; sleep 1; done";
     let sandbox = bench.sandbox(pod());
-    let writer = || ContainerConfig { mounts: vec![mount("/d", false)], ..config("busybox", &["sh", "-c", script]) };
+    let writer = || ContainerConfig {
+        mounts: vec![mount("/d", false)],
+        ..config("busybox", &["sh", "-c", script])
+    };
     let first = bench.start_in(sandbox, writer());
     let reader = bench.start_in(
         sandbox,
-        ContainerConfig { mounts: vec![mount("/in", true)], ..config("busybox", &["sleep", "900"]) },
+        ContainerConfig {
+            mounts: vec![mount("/in", true)],
+            ..config("busybox", &["sleep", "900"])
+        },
     );
     assert_eq!(exec(&mut bench, reader, &["cat", "/in/shared"]), "start\n[exit 0]");
-    assert_eq!(exec(&mut bench, reader, &["touch", "/in/x"]), "touch: /in/x: Read-only file system\n[exit 1]");
+    assert_eq!(
+        exec(&mut bench, reader, &["touch", "/in/x"]),
+        "touch: /in/x: Read-only file system\n[exit 1]"
+    );
     assert_eq!(
         exec(&mut bench, first, &["cat", "/tmp/ok"]),
         "cat: can't open '/tmp/ok': No such file or directory\n[exit 1]"
@@ -164,7 +194,10 @@ fn volumes_outlive_containers_and_their_own_files_do_not() {
     assert_eq!(exec(&mut bench, first, &["touch", "/d/die"]), "[exit 0]");
     assert_eq!(bench.machine.container_status(first).unwrap().exit.unwrap().code, 3);
     let second = bench.start_in(sandbox, writer());
-    assert_eq!(exec(&mut bench, second, &["cat", "/d/shared", "/own"]), "start\nstart\nstart\n[exit 0]");
+    assert_eq!(
+        exec(&mut bench, second, &["cat", "/d/shared", "/own"]),
+        "start\nstart\nstart\n[exit 0]"
+    );
     let full = exec(&mut bench, second, &["dd", "if=/dev/zero", "of=/d/big", "bs=1M", "count=2"]);
     assert!(full.starts_with("dd: error writing '/d/big': No space left on device\n"), "{full}");
     let directory = bench.machine.detach_volume(&handle).unwrap();
@@ -182,7 +215,12 @@ fn system_oom_kills_the_highest_oom_score() {
     let precious = bench.start(hog("3Gi", -997));
     let cheap = bench.start(hog("2Gi", 1000));
     bench.seconds(20);
-    assert_eq!(bench.machine.container_status(cheap).unwrap().exit.unwrap().reason, ExitReason::OomKilled);
+    assert_eq!(
+        bench.machine.container_status(cheap).unwrap().exit.unwrap().reason,
+        ExitReason::OomKilled
+    );
     assert!(bench.machine.container_status(precious).unwrap().exit.is_none());
-    assert!(bench.events.iter().any(|event| matches!(event.what, MachineEventKind::SystemOom { .. })));
+    assert!(
+        bench.events.iter().any(|event| matches!(event.what, MachineEventKind::SystemOom { .. }))
+    );
 }

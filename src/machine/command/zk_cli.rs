@@ -52,7 +52,12 @@ impl ZkCli {
         }
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let server = format!("{}:{}", self.connection.name, self.connection.port);
         self.stage = match self.stage {
             Stage::New => {
@@ -67,17 +72,24 @@ impl ZkCli {
                 }
                 Stage::Prompting
             }
-            Stage::Prompting if !self.command.is_empty() => self.send(&self.command.clone(), host, kernel),
+            Stage::Prompting if !self.command.is_empty() => {
+                self.send(&self.command.clone(), host, kernel)
+            }
             Stage::Prompting => {
                 prompt(&format!("[zk: {server}(CONNECTED) {}] ", self.commands_sent), host, kernel);
                 Stage::Reading
             }
             Stage::Reading => {
-                let Some(line) = self.input.next_line(host, kernel)?.filter(|line| line.trim() != "quit") else {
+                let Some(line) =
+                    self.input.next_line(host, kernel)?.filter(|line| line.trim() != "quit")
+                else {
                     return Ok(0);
                 };
-                let words: Vec<String> =
-                    split_args(&line).iter().flatten().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
+                let words: Vec<String> = split_args(&line)
+                    .iter()
+                    .flatten()
+                    .map(|word| String::from_utf8_lossy(word).into_owned())
+                    .collect();
                 if words.is_empty() { Stage::Prompting } else { self.send(&words, host, kernel) }
             }
         };
@@ -92,19 +104,24 @@ impl ZkCli {
 
     /// Returns the exit code if this was the last answer.
     fn print(&self, received: Received, out: &mut [Vec<u8>; 2]) -> Option<i32> {
-        let response =
-            if let Received::Bytes(bytes) = received { serde_json::from_slice::<Response>(&bytes).ok() } else { None };
+        let response = if let Received::Bytes(bytes) = received {
+            serde_json::from_slice::<Response>(&bytes).ok()
+        } else {
+            None
+        };
         let Some(response) = response else {
             out[1].extend(
-                format!("KeeperErrorCode = ConnectionLoss for {}\n", self.command.get(1).map_or("/", String::as_str))
-                    .bytes(),
+                format!(
+                    "KeeperErrorCode = ConnectionLoss for {}\n",
+                    self.command.get(1).map_or("/", String::as_str)
+                )
+                .bytes(),
             );
             return Some(1);
         };
         match &response {
-            Ok(_) if self.commands_sent == 0 => {
-                out[0].extend(b"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n")
-            }
+            Ok(_) if self.commands_sent == 0 => out[0]
+                .extend(b"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n"),
             Ok(text) => out[0].extend(text.bytes()),
             Err(text) => out[1].extend(format!("{text}\n").bytes()),
         }

@@ -36,7 +36,8 @@ impl Certificate {
     /// All certificates of a file, the server's own first.
     #[must_use]
     pub fn parse_chain(pem: &[u8]) -> Vec<Self> {
-        let blocks = Pem::iter_from_buffer(pem).flatten().filter(|block| block.label == "CERTIFICATE");
+        let blocks =
+            Pem::iter_from_buffer(pem).flatten().filter(|block| block.label == "CERTIFICATE");
         blocks.filter_map(|block| Self::parse(&block)).collect()
     }
 
@@ -57,7 +58,10 @@ impl Certificate {
             names: names.collect(),
             subject: parsed.subject().to_string(),
             issuer: parsed.issuer().to_string(),
-            valid: (parsed.validity().not_before.timestamp(), parsed.validity().not_after.timestamp()),
+            valid: (
+                parsed.validity().not_before.timestamp(),
+                parsed.validity().not_after.timestamp(),
+            ),
         })
     }
 
@@ -66,9 +70,9 @@ impl Certificate {
     pub fn matches_host(&self, host: &str) -> bool {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
         let parent_domain = host.split_once('.').map(|(_, rest)| rest);
-        self.names
-            .iter()
-            .any(|name| *name == host || parent_domain.is_some() && name.strip_prefix("*.") == parent_domain)
+        self.names.iter().any(|name| {
+            *name == host || parent_domain.is_some() && name.strip_prefix("*.") == parent_domain
+        })
     }
 
     /// Verifies the certificate for `host` against the `trusted` issuers; `None` if it is valid.
@@ -92,7 +96,12 @@ mod tests {
 
     fn certificate(subject: &str, issuer: &str) -> Certificate {
         let names = vec!["shop.example".to_owned(), "*.shop.example".to_owned()];
-        Certificate { subject: subject.into(), issuer: issuer.into(), names, valid: (0, 4_000_000_000) }
+        Certificate {
+            subject: subject.into(),
+            issuer: issuer.into(),
+            names,
+            valid: (0, 4_000_000_000),
+        }
     }
 
     #[test]
@@ -104,7 +113,10 @@ mod tests {
         let trusted = [ca];
         assert_eq!(leaf.verify_error("shop.example", &trusted, now), None);
         assert_eq!(leaf.verify_error("pay.shop.example", &trusted, now), None);
-        assert_eq!(leaf.verify_error("a.pay.shop.example", &trusted, now), Some(VerifyError::HostnameMismatch));
+        assert_eq!(
+            leaf.verify_error("a.pay.shop.example", &trusted, now),
+            Some(VerifyError::HostnameMismatch)
+        );
         let old = Certificate { valid: (0, 1_000_000_000), ..leaf };
         assert_eq!(old.verify_error("shop.example", &trusted, now), Some(VerifyError::Expired));
     }

@@ -5,7 +5,8 @@ pub enum RuntimeError {
     /// There is no such sandbox, container, image.
     #[error("rpc error: code = NotFound desc = an error occurred when try to find {0}: not found")]
     NotFound(String),
-    /// The process could not be started; the container has exited with code 128 and reason `StartError`.
+    /// The process could not be started; the container has exited with code 128 and reason
+    /// `StartError`.
     #[error(
         "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: {0}"
     )]
@@ -33,7 +34,9 @@ pub enum RuntimeError {
     #[error("failed to create containerd container: {0}")]
     Seccomp(String),
     /// The node has no AppArmor profile of this name.
-    #[error("failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found {0}")]
+    #[error(
+        "failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found {0}"
+    )]
     AppArmor(String),
     /// A mount cannot be made.
     #[error("failed to generate container spec: {0}")]

@@ -56,7 +56,8 @@ pub enum MachineEventKind {
     },
     /// An inbound connection completed.
     SocketDone { socket: SocketId, outcome: SocketOutcome, took: SimDuration },
-    /// A process sent an outbound request; reply with [`Machine::complete_outgoing`](crate::Machine::complete_outgoing).
+    /// A process sent an outbound request; reply with
+    /// [`Machine::complete_outgoing`](crate::Machine::complete_outgoing).
     Outgoing { request: OutgoingId, sandbox: SandboxId, what: Outgoing },
     /// A container began, or ceased, to listen on a port.
     Listening { sandbox: SandboxId, port: u16, open: bool },

@@ -50,7 +50,8 @@ id!(
     OutgoingId
 );
 
-/// The name of a volume that containers mount, unique per machine; for a PVC the name of its PersistentVolume.
+/// The name of a volume that containers mount, unique per machine; for a PVC the name of its
+/// PersistentVolume.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VolumeHandle(pub Arc<str>);
 

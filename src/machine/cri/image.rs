@@ -40,7 +40,8 @@ pub enum RegistryState {
     Private,
 }
 
-/// Names of registries (`docker.io`, `registry.k8s.io`) and how they behave; absent ones are reachable.
+/// Names of registries (`docker.io`, `registry.k8s.io`) and how they behave; absent ones are
+/// reachable.
 pub type Registries = BTreeMap<Arc<str>, RegistryState>;
 
 /// A registry login for image pulls.

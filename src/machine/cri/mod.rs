@@ -1,8 +1,9 @@
 //! Request, response and event types of the container runtime interface (CRI).
 //!
-//! Models `k8s.io/cri-api/pkg/apis/runtime/v1` as containerd implements it. The calls are methods of
-//! [`Machine`](super::Machine). They take effect at once; slow operations complete later with a [`MachineEvent`]. Every call
-//! that can affect a process takes a cause, which the resulting events carry.
+//! Models `k8s.io/cri-api/pkg/apis/runtime/v1` as containerd implements it. The calls are methods
+//! of [`Machine`](super::Machine). They take effect at once; slow operations complete later with a
+//! [`MachineEvent`]. Every call that can affect a process takes a cause, which the resulting events
+//! carry.
 
 pub mod certificate;
 pub mod container;

@@ -38,7 +38,12 @@ impl Default for Privileges {
 impl Privileges {
     /// `ALL` applies before single names. Source: containerd, `WithCapabilities`.
     #[must_use]
-    pub fn new(is_privileged: bool, add: &[String], drop: &[String], no_new_privileges: bool) -> Self {
+    pub fn new(
+        is_privileged: bool,
+        add: &[String],
+        drop: &[String],
+        no_new_privileges: bool,
+    ) -> Self {
         let has_all = |names: &[String]| names.iter().any(|name| name.eq_ignore_ascii_case("ALL"));
         let mask = |names: &[String]| names.iter().fold(0, |mask, name| mask | bit(name));
         let base = if has_all(drop) {
@@ -48,7 +53,10 @@ impl Privileges {
         } else {
             DEFAULT
         };
-        Self { capabilities: if is_privileged { ALL } else { (base | mask(add)) & !mask(drop) }, no_new_privileges }
+        Self {
+            capabilities: if is_privileged { ALL } else { (base | mask(add)) & !mask(drop) },
+            no_new_privileges,
+        }
     }
 
     #[must_use]
@@ -58,5 +66,8 @@ impl Privileges {
 }
 
 fn bit(name: &str) -> u64 {
-    NAMES.split(' ').position(|known| known.eq_ignore_ascii_case(name)).map_or(0, |number| 1 << number)
+    NAMES
+        .split(' ')
+        .position(|known| known.eq_ignore_ascii_case(name))
+        .map_or(0, |number| 1 << number)
 }

@@ -47,9 +47,11 @@ pub struct SandboxConfig {
     pub hostname: Arc<str>,
     /// Empty unless the Pod sets `subdomain`.
     pub domain: Arc<str>,
-    /// The Pod's address; `None` until the network gave one, see [`Machine::set_sandbox_ip`](crate::Machine::set_sandbox_ip).
+    /// The Pod's address; `None` until the network gave one, see
+    /// [`Machine::set_sandbox_ip`](crate::Machine::set_sandbox_ip).
     pub ip: Option<IpAddr>,
-    /// Whether the Pod lives in the machine's network namespace; ports are then shared by all such Pods.
+    /// Whether the Pod lives in the machine's network namespace; ports are then shared by all such
+    /// Pods.
     pub host_network: bool,
     /// `shareProcessNamespace`: the pause process is PID 1 of all containers.
     pub share_processes: bool,
@@ -92,13 +94,15 @@ pub struct DnsConfig {
 }
 
 impl DnsConfig {
-    /// The names that a resolver tries for `host`, in order. Source: resolv.conf(5), `search` and `ndots`.
+    /// The names that a resolver tries for `host`, in order. Source: resolv.conf(5), `search` and
+    /// `ndots`.
     #[must_use]
     pub fn search_names(&self, host: &str) -> Vec<String> {
         if let Some(full) = host.strip_suffix('.') {
             return vec![full.to_owned()];
         }
-        let mut names: Vec<String> = self.searches.iter().map(|domain| format!("{host}.{domain}")).collect();
+        let mut names: Vec<String> =
+            self.searches.iter().map(|domain| format!("{host}.{domain}")).collect();
         let has_enough_dots = host.matches('.').count() as u64 >= self.option("ndots").unwrap_or(1);
         names.insert(if has_enough_dots { 0 } else { names.len() }, host.to_owned());
         names
@@ -117,6 +121,8 @@ impl DnsConfig {
     }
 
     fn option(&self, name: &str) -> Option<u64> {
-        self.options.iter().find_map(|option| option.strip_prefix(name)?.strip_prefix(':')?.parse().ok())
+        self.options
+            .iter()
+            .find_map(|option| option.strip_prefix(name)?.strip_prefix(':')?.parse().ok())
     }
 }

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use crate::lazy::Lazy;
 
-/// Seven or more for each Service, so containers share them, and they are made when one is first read.
+/// Seven or more for each Service, so containers share them, and they are made when one is first
+/// read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServiceVariables(Option<Lazy<BTreeMap<String, String>>>);
 
 impl ServiceVariables {
-    /// Every name must contain `_PORT` or end with `_SERVICE_HOST`. For duplicate names the last wins.
+    /// Every name must contain `_PORT` or end with `_SERVICE_HOST`. For duplicate names the last
+    /// wins.
     #[must_use]
     pub fn new(make: impl FnOnce() -> Vec<(String, String)> + Send + 'static) -> Self {
         Self(Some(Lazy::new(|| {

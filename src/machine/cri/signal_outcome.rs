@@ -74,7 +74,8 @@ impl SignalRecord {
         abbreviate(&self.command)
     }
 
-    /// `SIGTERM from outside to PID 1 (sh run.sh): no handler, and the kernel spares PID 1 the default action`.
+    /// `SIGTERM from outside to PID 1 (sh run.sh): no handler, and the kernel spares PID 1 the
+    /// default action`.
     #[must_use]
     pub fn describe(&self) -> String {
         let sender = match self.sender {
@@ -94,10 +95,17 @@ impl SignalRecord {
             SignalOutcome::Terminated => "it ends".to_owned(),
             SignalOutcome::NoEffect => "no effect".to_owned(),
         };
-        let mut sentence =
-            format!("{} {sender} to PID {} ({}): {outcome}", self.signal, self.pid, abbreviate(&self.command));
+        let mut sentence = format!(
+            "{} {sender} to PID {} ({}): {outcome}",
+            self.signal,
+            self.pid,
+            abbreviate(&self.command)
+        );
         if !self.not_forwarded_to.is_empty() {
-            sentence.push_str(&format!("; not told to its children: {}", self.not_forwarded_to.join(", ")));
+            sentence.push_str(&format!(
+                "; not told to its children: {}",
+                self.not_forwarded_to.join(", ")
+            ));
         }
         sentence
     }

@@ -7,17 +7,19 @@ use super::certificate::Certificate;
 use super::id::SocketId;
 use podlab_engine::SimTime;
 
-/// The [`HttpRequest::method`] of a datagram. The body of the response is the datagram that comes back.
+/// The [`HttpRequest::method`] of a datagram. The body of the response is the datagram that comes
+/// back.
 pub const UDP: &str = "UDP";
-/// The [`HttpRequest::method`] of bytes in no known protocol. The body of the response is all that the server sends.
-/// The path is empty, or names a connection that stays open for more bytes.
+/// The [`HttpRequest::method`] of bytes in no known protocol. The body of the response is all that
+/// the server sends. The path is empty, or names a connection that stays open for more bytes.
 pub const RAW_TCP: &str = "TCP";
 
 /// An HTTP request into a sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HttpRequest {
     pub port: u16,
-    /// `GET`, `POST`…; or the protocol of a server that speaks something else, with its bytes in the body.
+    /// `GET`, `POST`…; or the protocol of a server that speaks something else, with its bytes in
+    /// the body.
     pub method: Arc<str>,
     /// Path and query.
     pub path: Arc<str>,
@@ -26,7 +28,8 @@ pub struct HttpRequest {
     pub body: Vec<u8>,
     /// The client's address.
     pub from: Option<IpAddr>,
-    /// How many requests this one represents; more than 1 when traffic is too heavy to simulate individually.
+    /// How many requests this one represents; more than 1 when traffic is too heavy to simulate
+    /// individually.
     pub weight: u32,
     /// The TLS server name (SNI); `None` for plain text.
     pub tls: Option<Arc<str>>,
@@ -117,7 +120,8 @@ pub enum SocketOutcome {
     Refused,
     /// The process died, or closed the connection, before it had answered.
     Reset,
-    /// The sandbox has no network any more: packets vanish. The caller's own timeout decides when it gives up.
+    /// The sandbox has no network any more: packets vanish. The caller's own timeout decides when
+    /// it gives up.
     Unreachable,
 }
 
@@ -156,7 +160,8 @@ pub enum Outgoing {
     Tcp { to: SocketAddr },
     /// An echo request of ICMP.
     Echo { to: IpAddr },
-    /// A tool that administers the machine; the answer has a [`HostReply`](crate::data::host::HostReply) as its body.
+    /// A tool that administers the machine; the answer has a
+    /// [`HostReply`](crate::data::host::HostReply) as its body.
     Host(crate::data::host::HostCall),
     /// Reads the conntrack table; sends no packet.
     Conntrack,
@@ -254,8 +259,8 @@ pub enum OutgoingResult {
     // There is no timeout variant: an unanswered request ends by the process's own timeout.
 }
 
-/// The address of `name` in a DNS response, following CNAMEs. Records for other names are skipped. Source: glibc,
-/// `resolv/nss_dns/dns-host.c`, `getanswer_r`.
+/// The address of `name` in a DNS response, following CNAMEs. Records for other names are skipped.
+/// Source: glibc, `resolv/nss_dns/dns-host.c`, `getanswer_r`.
 #[must_use]
 pub fn resolved_address(name: &str, records: &[DnsRecord]) -> Option<IpAddr> {
     let mut wanted = name;

@@ -1,11 +1,13 @@
-//! What a server remembers of the connections of real clients, which come through forwarded ports and outlast a request.
+//! What a server remembers of the connections of real clients, which come through forwarded ports
+//! and outlast a request.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::cri::HttpRequest;
 
-/// A server is not told when a client leaves, so beyond this podlab limit it forgets the one that has been silent longest.
+/// A server is not told when a client leaves, so beyond this podlab limit it forgets the one that
+/// has been silent longest.
 const CLIENTS_MAX: usize = 256;
 /// The longest message; a podlab limit.
 const UNREAD_MAX: usize = 16 << 20;
@@ -29,10 +31,21 @@ impl<State> Default for Clients<State> {
 
 impl<State> Clients<State> {
     /// The sender of the request, with its bytes appended. `None` if it has sent too much.
-    pub(super) fn take(&mut self, request: &HttpRequest, new: impl FnOnce() -> State) -> Option<Client<State>> {
-        let known = self.0.iter().position(|client| client.id == request.path).and_then(|index| self.0.remove(index));
-        let mut client =
-            known.unwrap_or_else(|| Client { id: Arc::clone(&request.path), unread: Vec::new(), state: new() });
+    pub(super) fn take(
+        &mut self,
+        request: &HttpRequest,
+        new: impl FnOnce() -> State,
+    ) -> Option<Client<State>> {
+        let known = self
+            .0
+            .iter()
+            .position(|client| client.id == request.path)
+            .and_then(|index| self.0.remove(index));
+        let mut client = known.unwrap_or_else(|| Client {
+            id: Arc::clone(&request.path),
+            unread: Vec::new(),
+            state: new(),
+        });
         if client.unread.len() > UNREAD_MAX {
             self.keep(client);
             return None;

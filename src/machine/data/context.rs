@@ -38,16 +38,26 @@ impl<'k, 'm> ServerContext<'k, 'm> {
     }
 
     pub(crate) fn argv(&self) -> Arc<[String]> {
-        self.kernel.sandbox.processes.get(&self.host).map_or_else(|| [].into(), |process| Arc::clone(&process.argv))
+        self.kernel
+            .sandbox
+            .processes
+            .get(&self.host)
+            .map_or_else(|| [].into(), |process| Arc::clone(&process.argv))
     }
 
     pub(crate) fn env(&self) -> Environment {
-        self.kernel.sandbox.processes.get(&self.host).map(|process| Arc::clone(&process.env)).unwrap_or_default()
+        self.kernel
+            .sandbox
+            .processes
+            .get(&self.host)
+            .map(|process| Arc::clone(&process.env))
+            .unwrap_or_default()
     }
 
     /// Whether `dir` itself is a mount point.
     pub(crate) fn is_mounted(&self, dir: &str) -> bool {
-        let container = self.kernel.sandbox.processes.get(&self.host).and_then(|process| process.container);
+        let container =
+            self.kernel.sandbox.processes.get(&self.host).and_then(|process| process.container);
         let container = container.and_then(|id| self.kernel.sandbox.containers.get(&id));
         container.is_some_and(|container| {
             container.config.mounts.iter().any(|mount| mount.path.trim_end_matches('/') == dir)
@@ -55,7 +65,11 @@ impl<'k, 'm> ServerContext<'k, 'm> {
     }
 
     pub(crate) fn cwd(&self) -> Arc<str> {
-        self.kernel.sandbox.processes.get(&self.host).map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+        self.kernel
+            .sandbox
+            .processes
+            .get(&self.host)
+            .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
     }
 
     /// The PID in the container's namespace.
@@ -65,7 +79,9 @@ impl<'k, 'm> ServerContext<'k, 'm> {
 
     /// Consumes a PID for a notional child process that finishes within this step.
     pub(crate) fn allocate_child_pid(&mut self) -> u32 {
-        let Some(namespace) = self.kernel.sandbox.processes.get(&self.host).map(|process| process.namespace) else {
+        let Some(namespace) =
+            self.kernel.sandbox.processes.get(&self.host).map(|process| process.namespace)
+        else {
             return 0;
         };
         let host = self.kernel.shared.allocate_pid();
@@ -91,7 +107,10 @@ impl<'k, 'm> ServerContext<'k, 'm> {
         if let Some(process) = self.kernel.sandbox.processes.get(&self.host)
             && let Some(container) = process.container
         {
-            self.kernel.emit(process.cause, MachineEventKind::NotModelled { container, note: note.into() });
+            self.kernel.emit(
+                process.cause,
+                MachineEventKind::NotModelled { container, note: note.into() },
+            );
         }
     }
 
@@ -103,23 +122,36 @@ impl<'k, 'm> ServerContext<'k, 'm> {
         self.kernel.listen(self.host, port)
     }
 
-    /// Listens on just these ports; `true` is for loopback only. The error names the port that is taken.
+    /// Listens on just these ports; `true` is for loopback only. The error names the port that is
+    /// taken.
     pub(crate) fn set_listeners(&mut self, wanted: &[(u16, bool)]) -> Result<(), (u16, Errno)> {
-        let own = self.kernel.sandbox.listeners.iter().filter(|(_, owner)| **owner == self.host).map(|(port, _)| *port);
-        for stale in own.filter(|port| wanted.iter().all(|(other, _)| other != port)).collect::<Vec<_>>() {
+        let own = self
+            .kernel
+            .sandbox
+            .listeners
+            .iter()
+            .filter(|(_, owner)| **owner == self.host)
+            .map(|(port, _)| *port);
+        for stale in
+            own.filter(|port| wanted.iter().all(|(other, _)| other != port)).collect::<Vec<_>>()
+        {
             self.kernel.stop_listening(stale, podlab_engine::CauseId::NONE);
         }
         for &(port, _) in wanted {
             self.listen(port).map_err(|error| (port, error))?;
             self.kernel.sandbox.loopback_ports.retain(|other| *other != port);
-            self.kernel.sandbox.loopback_ports.extend((!wanted.contains(&(port, false))).then_some(port));
+            self.kernel
+                .sandbox
+                .loopback_ports
+                .extend((!wanted.contains(&(port, false))).then_some(port));
         }
         Ok(())
     }
 
     pub(crate) fn view(&mut self) -> Result<View<'_>, Errno> {
         let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
-        let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        let (container, user, umask) =
+            (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
         self.kernel.view(container, user).map(|view| View { umask, ..view }).ok_or(Errno::NotFound)
     }
 
@@ -139,7 +171,12 @@ impl<'k, 'm> ServerContext<'k, 'm> {
     }
 
     /// Replaces a file atomically, as if by writing `scratch` and renaming it.
-    pub(crate) fn replace_file(&mut self, file: &str, scratch: &str, bytes: Vec<u8>) -> Result<(), Errno> {
+    pub(crate) fn replace_file(
+        &mut self,
+        file: &str,
+        scratch: &str,
+        bytes: Vec<u8>,
+    ) -> Result<(), Errno> {
         let (file, scratch) = (self.absolute_path(file), self.absolute_path(scratch));
         let mut view = self.view()?;
         view.truncate(&scratch)?;

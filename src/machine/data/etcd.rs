@@ -1,4 +1,5 @@
-//! Messages between `etcdctl` and an etcd member: the content of etcd's gRPC calls, encoded as JSON.
+//! Messages between `etcdctl` and an etcd member: the content of etcd's gRPC calls, encoded as
+//! JSON.
 //!
 //! Members are not programs on a machine; the cluster simulation responds on their behalf.
 

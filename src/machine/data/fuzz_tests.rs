@@ -15,12 +15,18 @@ use podlab_engine::CauseId;
 /// Cases in the `#[ignore]`d variants; the short variants take at most a second.
 const LONG_RUN_CASES: u32 = 20_000;
 
-/// Uses a fixed seed, so that a very slow case shows up when it is introduced and not in a random later run.
+/// Uses a fixed seed, so that a very slow case shows up when it is introduced and not in a random
+/// later run.
 fn run_cases<S: Strategy>(cases: u32, strategy: S, test: impl Fn(S::Value))
 where
     S::Value: Debug,
 {
-    let config = Config { cases, failure_persistence: None, rng_seed: RngSeed::Fixed(36), ..Config::default() };
+    let config = Config {
+        cases,
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(36),
+        ..Config::default()
+    };
     let result = TestRunner::new(config).run(&strategy, |value| {
         test(value);
         Ok(())
@@ -38,7 +44,12 @@ fn one_of(list: &'static str) -> impl Strategy<Value = &'static str> + Clone {
 fn start_server(image: &str) -> (Bench, ContainerId) {
     let mut bench = Bench::new();
     let env = vec![("POSTGRES_PASSWORD".into(), "secret".into())];
-    let id = bench.start(ContainerConfig { name: "db".into(), image: image.into(), env, ..Default::default() });
+    let id = bench.start(ContainerConfig {
+        name: "db".into(),
+        image: image.into(),
+        env,
+        ..Default::default()
+    });
     bench.seconds(3);
     (bench, id)
 }
@@ -69,11 +80,14 @@ fn expression() -> impl Strategy<Value = String> {
         prop_oneof![
             (one_of(FUNCTIONS), prop::collection::vec(one(), 0..4))
                 .prop_map(|(name, expr)| format!("{name}({})", expr.join(", "))),
-            (one(), one_of(OPERATORS), one()).prop_map(|(left, sign, right)| format!("({left} {sign} {right})")),
+            (one(), one_of(OPERATORS), one())
+                .prop_map(|(left, sign, right)| format!("({left} {sign} {right})")),
             (one(), one_of(TYPES)).prop_map(|(expr, kind)| format!("({expr})::{kind}")),
-            (one(), one(), one())
-                .prop_map(|(when, then, other)| format!("case when {when} then {then} else {other} end")),
-            (one(), one()).prop_map(|(expr, condition)| format!("(select {expr} from b where {condition})")),
+            (one(), one(), one()).prop_map(|(when, then, other)| format!(
+                "case when {when} then {then} else {other} end"
+            )),
+            (one(), one())
+                .prop_map(|(expr, condition)| format!("(select {expr} from b where {condition})")),
         ]
     })
 }
@@ -105,7 +119,8 @@ fn mangled_statement() -> impl Strategy<Value = String> {
         any::<bool>(),
     )
         .prop_map(|(text, at, sign, is_cut)| {
-            let at = text.char_indices().nth(at.index(text.chars().count())).map_or(0, |(at, _)| at);
+            let at =
+                text.char_indices().nth(at.index(text.chars().count())).map_or(0, |(at, _)| at);
             format!("{}{sign}{}", &text[..at], if is_cut { "" } else { &text[at..] })
         })
 }
@@ -113,7 +128,8 @@ fn mangled_statement() -> impl Strategy<Value = String> {
 fn fuzz_postgres(cases: u32) {
     let (mut bench, id) = start_server("postgres:18");
     bench.run(id, &["psql", "-U", "postgres", "-c", TABLES]);
-    let strategy = prop::collection::vec(prop_oneof![3 => statement(), 1 => mangled_statement()], 1..4);
+    let strategy =
+        prop::collection::vec(prop_oneof![3 => statement(), 1 => mangled_statement()], 1..4);
     run_cases(cases, strategy, |statements| {
         let mut bench = bench.clone();
         for sql in &statements {
@@ -139,8 +155,7 @@ const REDIS_ARGS: &str = "k ¦ l ¦ h ¦ s ¦ z ¦ n ¦ 0 ¦ 1 ¦ -1 ¦ 92233720
 nan ¦  ¦ a b ¦ * ¦ *a*a*a*a*b ¦ [^a- ¦ \\ ¦ é💥 ¦ (1 ¦ ex ¦ px ¦ nx ¦ xx ¦ gt ¦ incr ¦ limit ¦ withscores ¦ match ¦ count ¦ \
 rev ¦ byscore ¦ left ¦ before ¦ get ¦ keepttl ¦ set ¦ maxmemory ¦ maxmemory-policy ¦ allkeys-lru ¦ save ¦ 100 ¦ usage ¦ \
 encoding ¦ 536870911";
-const REDIS_SEED_COMMANDS: &str =
-    "set k 1\nrpush l a b a\nhset h a 1 b 2\nsadd s 1 2 x\nzadd z 1 a 2 b\nset n 9223372036854775807\n";
+const REDIS_SEED_COMMANDS: &str = "set k 1\nrpush l a b a\nhset h a 1 b 2\nsadd s 1 2 x\nzadd z 1 a 2 b\nset n 9223372036854775807\n";
 
 fn fuzz_redis(cases: u32) {
     let (mut bench, id) = start_server("redis:8");
@@ -152,8 +167,12 @@ fn fuzz_redis(cases: u32) {
     run_cases(cases, commands, |commands| {
         let mut bench = bench.clone();
         for (output_flag, (name, args)) in &commands {
-            let argv: Vec<&str> =
-                ["redis-cli"].into_iter().chain(*output_flag).chain([*name]).chain(args.iter().copied()).collect();
+            let argv: Vec<&str> = ["redis-cli"]
+                .into_iter()
+                .chain(*output_flag)
+                .chain([*name])
+                .chain(args.iter().copied())
+                .collect();
             bench.run(id, &argv);
         }
         let output = bench.run(id, &["redis-cli", "ping"]);

@@ -1,6 +1,7 @@
 //! Messages of the tools that administer a machine, such as `kubeadm` and `systemctl`.
 //!
-//! They act on the kubelet and the control plane, which are not programs on a machine, so the cluster simulation runs them.
+//! They act on the kubelet and the control plane, which are not programs on a machine, so the
+//! cluster simulation runs them.
 
 use serde::{Deserialize, Serialize};
 

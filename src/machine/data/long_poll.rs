@@ -1,5 +1,6 @@
-//! How a replica follows another server. It asks for news; a server without any holds the request back and answers with an empty
-//! body, which means "ask again", once it has some or after [`HEARTBEAT`].
+//! How a replica follows another server. It asks for news; a server without any holds the request
+//! back and answers with an empty body, which means "ask again", once it has some or after
+//! [`HEARTBEAT`].
 
 use super::context::ServerContext;
 use crate::command::connection::{Connection, Received};
@@ -22,7 +23,12 @@ pub(crate) struct LongPoll {
 }
 
 impl LongPoll {
-    pub(crate) fn new(server: &str, port: u16, protocol: &'static str, retry_delay: SimDuration) -> Self {
+    pub(crate) fn new(
+        server: &str,
+        port: u16,
+        protocol: &'static str,
+        retry_delay: SimDuration,
+    ) -> Self {
         let mut connection = Connection::new(server, port, protocol);
         connection.timeout = HEARTBEAT + HEARTBEAT / 2;
         Self { connection, protocol, retry_delay, is_waiting: false, wake_at: SimTime::ZERO }
@@ -38,13 +44,19 @@ impl LongPoll {
             if self.wake_at > ctx.now() {
                 return None;
             }
-            let request = HttpRequest::with_protocol(self.connection.port, self.protocol, question());
-            self.connection.send_request(Some(HttpRequest { path: PATH.into(), ..request }), ctx.host, ctx.kernel);
+            let request =
+                HttpRequest::with_protocol(self.connection.port, self.protocol, question());
+            self.connection.send_request(
+                Some(HttpRequest { path: PATH.into(), ..request }),
+                ctx.host,
+                ctx.kernel,
+            );
             self.is_waiting = true;
         }
         match self.connection.receive(ctx.host, ctx.kernel) {
             Ok(Received::Bytes(bytes)) => {
-                // A megabyte and a thousand requests a second bound the work of copying a busy server.
+                // A megabyte and a thousand requests a second bound the work of copying a busy
+                // server.
                 (self.is_waiting, self.wake_at) =
                     (false, ctx.now() + SimDuration::from_micros(bytes.len().max(1_000) as u64));
                 Some(Received::Bytes(bytes))
@@ -63,7 +75,8 @@ impl LongPoll {
 
     /// The name is resolved anew.
     pub(crate) fn reconnect_later(&mut self, now: SimTime) {
-        let fresh = Self::new(&self.connection.name, self.connection.port, self.protocol, self.retry_delay);
+        let fresh =
+            Self::new(&self.connection.name, self.connection.port, self.protocol, self.retry_delay);
         *self = Self { wake_at: now + self.retry_delay, ..fresh };
     }
 }

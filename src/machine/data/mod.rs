@@ -1,11 +1,15 @@
-//! Simulated data servers (Redis, PostgreSQL), which persist their data in the files of their container.
+//! Simulated data servers (Redis, PostgreSQL), which persist their data in the files of their
+//! container.
 //!
-//! A catalogue program with a `keeps` field is backed by one of these servers. Requests arrive as bytes of the server's
-//! protocol over the same connection path as HTTP ([`HttpRequest::with_protocol`](crate::cri::HttpRequest::with_protocol)). Files
-//! are written through the container's [view](crate::fs::View), so the mounts decide whether they outlive the Pod.
+//! A catalogue program with a `keeps` field is backed by one of these servers. Requests arrive as
+//! bytes of the server's protocol over the same connection path as HTTP
+//! ([`HttpRequest::with_protocol`](crate::cri::HttpRequest::with_protocol)). Files are written
+//! through the container's [view](crate::fs::View), so the mounts decide whether they outlive the
+//! Pod.
 //!
-//! **Invariants.** A server is a plain value. Its large parts are copy-on-write, so checkpoints and idle servers are nearly
-//! free. Requests are self-contained: a client resends whatever set up its password, database or open transaction.
+//! **Invariants.** A server is a plain value. Its large parts are copy-on-write, so checkpoints and
+//! idle servers are nearly free. Requests are self-contained: a client resends whatever set up its
+//! password, database or open transaction.
 
 mod clients;
 pub(crate) mod context;
@@ -66,7 +70,8 @@ impl DataServer {
         }
     }
 
-    /// Advances startup, saving and signal handling. Returns the next wake-up time, or the exit status as `Err`.
+    /// Advances startup, saving and signal handling. Returns the next wake-up time, or the exit
+    /// status as `Err`.
     pub(crate) fn step(
         &mut self,
         signals: &[Signal],
@@ -89,7 +94,9 @@ impl DataServer {
                 Some(request) => Some(redis.answer_replica(request, ctx)),
                 None => Some((redis.handle_request(request, ctx)?, SimDuration::ZERO)),
             },
-            Self::Postgres(postgres) if *request.method == *RAW_TCP => postgres.handle_messages(request, ctx),
+            Self::Postgres(postgres) if *request.method == *RAW_TCP => {
+                postgres.handle_messages(request, ctx)
+            }
             Self::Postgres(postgres) => postgres.handle_request(&request.body, request.from, ctx),
         }
     }
@@ -97,7 +104,9 @@ impl DataServer {
     pub(crate) fn handles_signal(&self, signal: Signal) -> bool {
         match self {
             Self::Redis(_) => matches!(signal, Signal::Term | Signal::Int),
-            Self::Postgres(_) => matches!(signal, Signal::Term | Signal::Int | Signal::Quit | Signal::Hup),
+            Self::Postgres(_) => {
+                matches!(signal, Signal::Term | Signal::Int | Signal::Quit | Signal::Hup)
+            }
         }
     }
 

@@ -41,7 +41,9 @@ impl Default for Tree {
     fn default() -> Self {
         Self {
             zxid: 0,
-            nodes: ["/", "/zookeeper", "/zookeeper/quota"].map(|path| (path.to_owned(), Node::default())).into(),
+            nodes: ["/", "/zookeeper", "/zookeeper/quota"]
+                .map(|path| (path.to_owned(), Node::default()))
+                .into(),
         }
     }
 }
@@ -61,7 +63,9 @@ impl Tree {
 
     /// `None` if the command is no read.
     pub(crate) fn read(&self, words: &[&str]) -> Option<Response> {
-        let ([verb @ ("ls" | "get" | "stat"), path] | [verb @ "get", "-s", path]) = *words else { return None };
+        let ([verb @ ("ls" | "get" | "stat"), path] | [verb @ "get", "-s", path]) = *words else {
+            return None;
+        };
         Some(self.nodes.get(path).ok_or_else(|| missing(path)).map(|node| match verb {
             "ls" => format!("[{}]\n", self.children(path).join(", ")),
             "get" => format!("{}\n{}", node.data, self.stat(path, node)),
@@ -72,7 +76,8 @@ impl Tree {
     pub(crate) fn write(&mut self, words: &[&str], unix_millis: i64) -> Response {
         self.zxid = self.zxid.saturating_add(1);
         let stamp = (self.zxid, unix_millis);
-        let size: usize = self.nodes.iter().map(|(path, node)| NODE_BYTES + path.len() + node.data.len()).sum();
+        let size: usize =
+            self.nodes.iter().map(|(path, node)| NODE_BYTES + path.len() + node.data.len()).sum();
         match *words {
             [CONNECT] => Ok(String::new()),
             ["create" | "set", ..] if size > BYTES_MAX => Err("podlab keeps at most 1 MiB in a ZooKeeper".into()),
@@ -109,14 +114,21 @@ impl Tree {
         let data = data.first().copied().unwrap_or_default().to_owned();
         self.nodes.insert(
             path.to_owned(),
-            Node { data, created: stamp, modified: stamp, children_zxid: self.zxid, ..Node::default() },
+            Node {
+                data,
+                created: stamp,
+                modified: stamp,
+                children_zxid: self.zxid,
+                ..Node::default()
+            },
         );
         Ok(format!("Created {path}\n"))
     }
 
     fn update_parent(&mut self, path: &str) -> Result<(), String> {
         let node = self.nodes.get_mut(parent(path)).ok_or_else(|| missing(path))?;
-        (node.children_zxid, node.children_version) = (self.zxid, node.children_version.wrapping_add(1));
+        (node.children_zxid, node.children_version) =
+            (self.zxid, node.children_version.wrapping_add(1));
         Ok(())
     }
 
@@ -130,7 +142,10 @@ impl Tree {
 
     fn stat(&self, path: &str, node: &Node) -> String {
         let stamp = |letter, (zxid, millis): (u64, i64)| {
-            format!("{letter}Zxid = {zxid:#x}\n{letter}time = {}\n", format_time(millis, "%a %b %d %H:%M:%S UTC %Y"))
+            format!(
+                "{letter}Zxid = {zxid:#x}\n{letter}time = {}\n",
+                format_time(millis, "%a %b %d %H:%M:%S UTC %Y")
+            )
         };
         let Node { children_zxid, children_version, version, .. } = node;
         let versions = format!(

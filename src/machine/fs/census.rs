@@ -46,7 +46,9 @@ impl Census {
                 self.entries += 1;
                 self.bytes += ENTRY_BYTES + name.len() as u64;
                 match (node, original.and_then(|original| original.entry(name))) {
-                    (Node::Directory(inner), Some(Node::Directory(original))) => pending.push((inner, Some(original))),
+                    (Node::Directory(inner), Some(Node::Directory(original))) => {
+                        pending.push((inner, Some(original)))
+                    }
                     (Node::Directory(inner), _) => pending.push((inner, None)),
                     (Node::File(file), _) => self.add_file(file),
                     (Node::Link(target), _) => self.bytes += target.len() as u64,

@@ -1,4 +1,5 @@
-//! The contents of `/dev` in a container. Source: the default devices of the OCI runtime specification.
+//! The contents of `/dev` in a container. Source: the default devices of the OCI runtime
+//! specification.
 
 use super::tree::{Directory, File, Meta, Node};
 
@@ -18,8 +19,10 @@ impl Meta {
 pub fn directory() -> Directory {
     let devices = ["null", "random", "stderr", "stdin", "stdout", "urandom", "zero"]
         .map(|name| (name, Node::File(File::new("", CHARACTER_DEVICE | 0o666))));
-    let others =
-        [("shm", Node::Directory(Directory::default())), ("termination-log", Node::File(File::new("", 0o666)))];
+    let others = [
+        ("shm", Node::Directory(Directory::default())),
+        ("termination-log", Node::File(File::new("", 0o666))),
+    ];
     let mut folder = Directory::default();
     for (name, node) in devices.into_iter().chain(others) {
         folder.put(&[name], node).expect("a plain name is below no file");
@@ -30,9 +33,11 @@ pub fn directory() -> Directory {
 /// The high bytes of Knuth's MMIX linear congruential generator.
 pub fn random_bytes(state: &mut u64, count: usize) -> Vec<u8> {
     let next = |_| {
-        *state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        *state =
+            state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         state.to_be_bytes()[0]
     };
-    // Short reads cost more CPU time for each byte, which keeps an endless reader cheap to simulate.
+    // Short reads cost more CPU time for each byte, which keeps an endless reader cheap to
+    // simulate.
     (0..count.min(64)).map(next).collect()
 }

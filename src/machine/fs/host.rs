@@ -41,8 +41,14 @@ const EXTRA_TOOLS: [&str; 24] = [
 const SCRIPTS: [(&str, &str); 3] = [
     // Every session is root's already.
     ("sudo", "case $1 in -i|-s|su) exec bash;; esac\nexec env \"$@\""),
-    ("kubectl", "echo 'podlab: kubectl runs at the prompt; leave this machine with exit' >&2\nexit 1"),
-    ("vi", "echo 'podlab: machines have no editor; use sed -i, or scp the file and edit it at the prompt' >&2\nexit 1"),
+    (
+        "kubectl",
+        "echo 'podlab: kubectl runs at the prompt; leave this machine with exit' >&2\nexit 1",
+    ),
+    (
+        "vi",
+        "echo 'podlab: machines have no editor; use sed -i, or scp the file and edit it at the prompt' >&2\nexit 1",
+    ),
 ];
 
 /// Folders that every machine with a kubelet has.
@@ -68,17 +74,17 @@ const DIRECTORIES: [&str; 18] = [
 ];
 
 /// What `/etc/os-release` says; the version is the one that the node reports.
-const OS_RELEASE: &str =
-    "PRETTY_NAME=\"Ubuntu 24.04.1 LTS\"\nNAME=\"Ubuntu\"\nVERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n";
+const OS_RELEASE: &str = "PRETTY_NAME=\"Ubuntu 24.04.1 LTS\"\nNAME=\"Ubuntu\"\nVERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n";
 
 /// The files of a machine that has just been set up.
 #[must_use]
 pub fn root_filesystem(name: &str) -> Directory {
     static COMMON: OnceLock<Directory> = OnceLock::new();
     let mut root = COMMON.get_or_init(common_files).clone();
-    for (file, text) in
-        [("hostname", format!("{name}\n")), ("hosts", format!("127.0.0.1 localhost\n127.0.1.1 {name}\n"))]
-    {
+    for (file, text) in [
+        ("hostname", format!("{name}\n")),
+        ("hosts", format!("127.0.0.1 localhost\n127.0.1.1 {name}\n")),
+    ] {
         root.put(&["etc", file], Node::File(File::new(text, 0o644))).expect("/etc is a directory");
     }
     root
@@ -90,14 +96,19 @@ fn common_files() -> Directory {
     let folders = DIRECTORIES.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
     let links = [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")];
     let links = links.map(|(place, target)| (place, Node::Link(target.into())));
-    let programs = [("/usr/bin", Node::Directory(programs())), ("/usr/lib", Node::Directory(Directory::default()))];
+    let programs = [
+        ("/usr/bin", Node::Directory(programs())),
+        ("/usr/lib", Node::Directory(Directory::default())),
+    ];
     let file = |text: &str| Node::File(File::new(text, 0o644));
     let texts = [
         ("/etc/os-release", OS_RELEASE),
         ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
         ("/etc/group", "root:x:0:\n"),
     ];
-    for (place, node) in folders.chain(links).chain(programs).chain(texts.map(|(place, text)| (place, file(text)))) {
+    for (place, node) in
+        folders.chain(links).chain(programs).chain(texts.map(|(place, text)| (place, file(text))))
+    {
         // None of these is below a file.
         root.put(&path::parts("/", place), node).unwrap_or_default();
     }
@@ -106,14 +117,21 @@ fn common_files() -> Directory {
 
 /// The contents of `/usr/bin`.
 fn programs() -> Directory {
-    let tool = |name: &'static str| (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }));
+    let tool = |name: &'static str| {
+        (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }))
+    };
     let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
     let mut folder = Directory::default();
     let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
-    for (name, program) in
-        Flavour::Gnu.tools().chain(EXTRA_TOOLS).chain(crate::data::host::TOOLS).map(tool).chain(shells)
+    for (name, program) in Flavour::Gnu
+        .tools()
+        .chain(EXTRA_TOOLS)
+        .chain(crate::data::host::TOOLS)
+        .map(tool)
+        .chain(shells)
     {
-        let file = File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
+        let file =
+            File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
         folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();
     }
     for (name, script) in SCRIPTS {

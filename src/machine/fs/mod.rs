@@ -1,8 +1,8 @@
 //! The in-memory file system: copy-on-write trees, volumes, and a container's view of both.
 //!
-//! A container's root is a clone of its image's tree; writing copies the folders on the way and nothing else, so a
-//! thousand containers of one image cost one image. **Not modelled.** Hard links, sockets and named pipes, extended
-//! attributes, locks.
+//! A container's root is a clone of its image's tree; writing copies the folders on the way and
+//! nothing else, so a thousand containers of one image cost one image. **Not modelled.** Hard
+//! links, sockets and named pipes, extended attributes, locks.
 
 mod census;
 pub mod device;

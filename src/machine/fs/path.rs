@@ -21,7 +21,12 @@ pub fn parts(cwd: &str, path: &str) -> Vec<String> {
 #[must_use]
 pub fn absolute(cwd: &str, path: &str) -> String {
     // Most are clean already.
-    if path.len() > 1 && path.starts_with('/') && !path.ends_with('/') && !path.contains("//") && !path.contains("/.") {
+    if path.len() > 1
+        && path.starts_with('/')
+        && !path.ends_with('/')
+        && !path.contains("//")
+        && !path.contains("/.")
+    {
         return path.to_owned();
     }
     format!("/{}", parts(cwd, path).join("/"))

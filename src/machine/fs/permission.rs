@@ -36,7 +36,9 @@ impl View<'_> {
         match self.node_at(&place) {
             Some(NodeRef::Directory(_)) => return Err(Errno::IsDirectory),
             _ if place.is_read_only => return Err(Errno::ReadOnly),
-            Some(NodeRef::File(file)) if !self.has_permission(file.meta, 2) => return Err(Errno::Denied),
+            Some(NodeRef::File(file)) if !self.has_permission(file.meta, 2) => {
+                return Err(Errno::Denied);
+            }
             Some(_) => {}
             None => self.check_parent(&place)?,
         }
@@ -44,12 +46,17 @@ impl View<'_> {
         Ok(place)
     }
 
-    /// The group of a new entry at `place`, and whether it is inherited from a setgid parent directory.
+    /// The group of a new entry at `place`, and whether it is inherited from a setgid parent
+    /// directory.
     pub(super) fn group_for_new_entry(&self, place: &ResolvedPath) -> (u32, bool) {
-        let parent =
-            place.parts.split_last().map(|(_, parent)| ResolvedPath { parts: parent.to_vec(), ..place.clone() });
+        let parent = place
+            .parts
+            .split_last()
+            .map(|(_, parent)| ResolvedPath { parts: parent.to_vec(), ..place.clone() });
         match parent.as_ref().and_then(|parent| self.node_at(parent)) {
-            Some(NodeRef::Directory(folder)) if folder.meta.mode & SETGID != 0 => (folder.meta.group, true),
+            Some(NodeRef::Directory(folder)) if folder.meta.mode & SETGID != 0 => {
+                (folder.meta.group, true)
+            }
             _ => (self.group, false),
         }
     }
@@ -60,7 +67,8 @@ impl View<'_> {
         let parent = ResolvedPath { parts: parent.to_vec(), ..place.clone() };
         // The runtime creates the directories above a mount point.
         let above_mount = || {
-            let path = (parent.tree == super::view::Tree::Root).then(|| format!("/{}", parent.parts.join("/")))?;
+            let path = (parent.tree == super::view::Tree::Root)
+                .then(|| format!("/{}", parent.parts.join("/")))?;
             self.implicit_directory(&path)
         };
         match self.node_at(&parent).or_else(above_mount) {

@@ -152,7 +152,8 @@ impl Directory {
         Self { entries: Entries::Stored(Arc::default()), meta: Meta::root(mode) }
     }
 
-    /// A folder with the entries of the one that `make` returns, which is called when they are first needed.
+    /// A folder with the entries of the one that `make` returns, which is called when they are
+    /// first needed.
     #[must_use]
     pub fn lazy(mode: u16, make: impl FnOnce() -> Self + Send + 'static) -> Self {
         Self { entries: Entries::Lazy(Lazy::new(|| make().entries)), meta: Meta::root(mode) }
@@ -241,7 +242,8 @@ impl Directory {
         if rest.is_empty() {
             return Ok(entries.insert(first.as_ref().into(), node));
         }
-        let next = entries.get_or_insert_with(first.as_ref().into(), || Node::Directory(Self::default()));
+        let next =
+            entries.get_or_insert_with(first.as_ref().into(), || Node::Directory(Self::default()));
         match next {
             Node::Directory(next) => next.put(rest, node),
             _ => Err(Errno::NotDirectory),
@@ -260,7 +262,8 @@ impl Directory {
         }
     }
 
-    /// Applies `change` to this directory and everything below it; its second argument is true for directories.
+    /// Applies `change` to this directory and everything below it; its second argument is true for
+    /// directories.
     pub fn update_meta_recursively(&mut self, change: &mut impl FnMut(&mut Meta, bool)) {
         change(&mut self.meta, true);
         for node in self.entries.make_mut().values_mut() {

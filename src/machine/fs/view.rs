@@ -1,4 +1,5 @@
-//! A container's view of the file system: its root with volumes mounted over it, and path resolution.
+//! A container's view of the file system: its root with volumes mounted over it, and path
+//! resolution.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -174,7 +175,10 @@ impl View<'_> {
     pub fn canonical(&self, path: &str) -> Result<String, Errno> {
         let parts = self.follow_links(self.parts(path), true)?;
         let parts = &parts[path::parts("/", &self.base).len().min(parts.len())..];
-        let folder = format!("/{}", parts.split_last().map_or(String::new(), |(_, folder)| folder.join("/")));
+        let folder = format!(
+            "/{}",
+            parts.split_last().map_or(String::new(), |(_, folder)| folder.join("/"))
+        );
         self.find(&folder)?;
         Ok(format!("/{}", parts.join("/")))
     }
@@ -183,20 +187,34 @@ impl View<'_> {
         self.follow_links(parts, follow_last).map(|parts| self.resolve_mounts(&parts))
     }
 
-    fn follow_links(&self, mut parts: Vec<String>, follow_last: bool) -> Result<Vec<String>, Errno> {
+    fn follow_links(
+        &self,
+        mut parts: Vec<String>,
+        follow_last: bool,
+    ) -> Result<Vec<String>, Errno> {
         for _ in 0..LINKS_MAX {
-            let Some((length, target)) = self.first_link(&parts, follow_last)? else { return Ok(parts) };
+            let Some((length, target)) = self.first_link(&parts, follow_last)? else {
+                return Ok(parts);
+            };
             let parent = format!("/{}", parts[..length - 1].join("/"));
-            let mut next = if target.starts_with('/') { self.parts(target) } else { path::parts(&parent, target) };
+            let mut next = if target.starts_with('/') {
+                self.parts(target)
+            } else {
+                path::parts(&parent, target)
+            };
             next.extend_from_slice(&parts[length..]);
             parts = next;
         }
         Err(Errno::Loop)
     }
 
-    /// The first link in the path: the number of components up to it, and its target. Walks incrementally between mounts,
-    /// because this runs for every path that a script uses.
-    fn first_link(&self, parts: &[String], follow_last: bool) -> Result<Option<(usize, &str)>, Errno> {
+    /// The first link in the path: the number of components up to it, and its target. Walks
+    /// incrementally between mounts, because this runs for every path that a script uses.
+    fn first_link(
+        &self,
+        parts: &[String],
+        follow_last: bool,
+    ) -> Result<Option<(usize, &str)>, Errno> {
         let is_host = self.mounts.first().is_some_and(|mount| {
             mount.path == "/" && matches!(&mount.source, MountSource::HostPath(path) if path == "/")
         });
@@ -209,10 +227,13 @@ impl View<'_> {
                 here.and_then(|folder| folder.entry(&parts[length - 1])).map(NodeRef::from_node)
             };
             here = match found {
-                Some(NodeRef::Link(target)) if follow_last || !is_last => return Ok(Some((length, target))),
+                Some(NodeRef::Link(target)) if follow_last || !is_last => {
+                    return Ok(Some((length, target)));
+                }
                 Some(NodeRef::File(_)) if !is_last => return Err(Errno::NotDirectory),
                 Some(NodeRef::Directory(folder)) => Some(folder),
-                // Below something missing there may still be a mount point; nothing there can be a link.
+                // Below something missing there may still be a mount point; nothing there can be a
+                // link.
                 _ => None,
             };
         }
@@ -228,14 +249,17 @@ impl View<'_> {
     fn runtime_tree(&self, parts: &[String]) -> Option<Tree> {
         match parts {
             [dev, shm, ..] if dev == "dev" && shm == "shm" => Some(Tree::SharedMemory),
-            [top, ..] if self.generated.as_ref().is_some_and(|tree| tree.entry(top).is_some()) => Some(Tree::Generated),
+            [top, ..] if self.generated.as_ref().is_some_and(|tree| tree.entry(top).is_some()) => {
+                Some(Tree::Generated)
+            }
             _ => is_pod_file(parts).then_some(Tree::Pod),
         }
     }
 
     /// The tree and the path in it for a path without links: the longest mount wins.
     fn resolve_mounts(&self, parts: &[String]) -> ResolvedPath {
-        let above = self.mounts.iter().filter_map(|mount| Some((mount_depth(&mount.path, parts)?, mount)));
+        let above =
+            self.mounts.iter().filter_map(|mount| Some((mount_depth(&mount.path, parts)?, mount)));
         // Among mounts of equal depth the last wins.
         if let Some((length, mount)) = above.max_by_key(|(length, _)| *length) {
             let (tree, base) = match &mount.source {
@@ -244,13 +268,20 @@ impl View<'_> {
             };
             let mut inner = path::parts(&format!("/{base}"), &mount.sub_path);
             inner.extend_from_slice(&parts[length..]);
-            if tree == Tree::Host && self.generated.is_some() && mount_depth("/sys/devices", &inner).is_some() {
+            if tree == Tree::Host
+                && self.generated.is_some()
+                && mount_depth("/sys/devices", &inner).is_some()
+            {
                 return ResolvedPath { tree: Tree::Generated, parts: inner, is_read_only: true };
             }
             return ResolvedPath { tree, parts: inner, is_read_only: mount.read_only };
         }
         if let Some(tree) = self.runtime_tree(parts) {
-            return ResolvedPath { is_read_only: tree == Tree::Generated, tree, parts: parts.to_vec() };
+            return ResolvedPath {
+                is_read_only: tree == Tree::Generated,
+                tree,
+                parts: parts.to_vec(),
+            };
         }
         let is_read_only = self.read_only_root
             && parts.first().is_none_or(|top| top != "dev")
@@ -274,7 +305,9 @@ impl View<'_> {
             Tree::Pod | Tree::SharedMemory => Some(self.pod_files),
             Tree::Generated => None,
             Tree::Host => Some(self.host),
-            Tree::Volume(handle) => self.volumes.get_mut(handle).map(|volume| &mut volume.directory),
+            Tree::Volume(handle) => {
+                self.volumes.get_mut(handle).map(|volume| &mut volume.directory)
+            }
         }
     }
 
@@ -305,10 +338,12 @@ impl View<'_> {
         if !is_plain || parts().any(|part| part == "." || part == "..") {
             return None;
         }
-        let points = || self.mounts.iter().map(|mount| mount.path.split('/').filter(|part| !part.is_empty()));
-        if points()
-            .any(|mut point| parts().all(|part| point.next().is_none_or(|own| own == part)) && point.next().is_none())
-        {
+        let points = || {
+            self.mounts.iter().map(|mount| mount.path.split('/').filter(|part| !part.is_empty()))
+        };
+        if points().any(|mut point| {
+            parts().all(|part| point.next().is_none_or(|own| own == part)) && point.next().is_none()
+        }) {
             return None;
         }
         let mut here = NodeRef::Directory(self.root);
@@ -318,7 +353,11 @@ impl View<'_> {
                 Some(NodeRef::Link(_)) => return None,
                 Some(found) => found,
                 // It may be a folder above a mount.
-                None if points().any(|mut point| parts().all(|part| point.next() == Some(part))) => return None,
+                None if points()
+                    .any(|mut point| parts().all(|part| point.next() == Some(part))) =>
+                {
+                    return None;
+                }
                 None => return Some(Err(Errno::NotFound)),
             };
         }
@@ -344,7 +383,9 @@ impl View<'_> {
 
     pub(super) fn is_in_memory(&self, tree: &Tree) -> bool {
         match tree {
-            Tree::Volume(handle) => self.volumes.get(handle).is_some_and(|volume| volume.options.in_memory),
+            Tree::Volume(handle) => {
+                self.volumes.get(handle).is_some_and(|volume| volume.options.in_memory)
+            }
             tree => *tree == Tree::SharedMemory,
         }
     }
@@ -373,7 +414,9 @@ impl View<'_> {
             Some(NodeRef::Directory(directory)) if !self.has_permission(directory.meta, 4) => {
                 return Err(Errno::Denied);
             }
-            Some(NodeRef::Directory(directory)) => names.extend(directory.iter().map(|(name, _)| Arc::clone(name))),
+            Some(NodeRef::Directory(directory)) => {
+                names.extend(directory.iter().map(|(name, _)| Arc::clone(name)))
+            }
             Some(_) => return Err(Errno::NotDirectory),
             None if names.is_empty() => return Err(Errno::NotFound),
             None => {}

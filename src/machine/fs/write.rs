@@ -87,12 +87,19 @@ impl View<'_> {
 
     fn content(&self, place: &ResolvedPath) -> (Arc<Vec<u8>>, u64) {
         match self.node_at(place) {
-            Some(NodeRef::File(File { content: Content::Bytes(bytes, zeros), .. })) => (Arc::clone(bytes), *zeros),
+            Some(NodeRef::File(File { content: Content::Bytes(bytes, zeros), .. })) => {
+                (Arc::clone(bytes), *zeros)
+            }
             _ => (Arc::default(), 0),
         }
     }
 
-    fn set_bytes(&mut self, place: &ResolvedPath, bytes: Arc<Vec<u8>>, zeros: u64) -> Result<(), Errno> {
+    fn set_bytes(
+        &mut self,
+        place: &ResolvedPath,
+        bytes: Arc<Vec<u8>>,
+        zeros: u64,
+    ) -> Result<(), Errno> {
         let (now, user, mode) = (self.now, self.user, 0o666 & !self.umask);
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         if let Some(Node::File(file)) = tree.get_mut(&place.parts) {
@@ -104,7 +111,8 @@ impl View<'_> {
         let (group, _) = self.group_for_new_entry(place);
         let meta = Meta { mode, owner: user, group, modified: now };
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
-        tree.put(&place.parts, Node::File(File { content: Content::Bytes(bytes, zeros), meta })).map(|_| ())
+        tree.put(&place.parts, Node::File(File { content: Content::Bytes(bytes, zeros), meta }))
+            .map(|_| ())
     }
 
     /// Updates inode usage; fails when inodes run out, even if bytes are free.
@@ -131,9 +139,15 @@ impl View<'_> {
     fn free_bytes(&self, tree: &Tree) -> u64 {
         match tree {
             Tree::Volume(handle) => self.volumes.get(handle).map_or(0, |volume| {
-                if volume.is_node_local { volume.free().min(self.disk.free()) } else { volume.free() }
+                if volume.is_node_local {
+                    volume.free().min(self.disk.free())
+                } else {
+                    volume.free()
+                }
             }),
-            Tree::SharedMemory => TMPFS_SIZE.saturating_sub(self.pod_files.entry("dev").map_or(0, node_size)),
+            Tree::SharedMemory => {
+                TMPFS_SIZE.saturating_sub(self.pod_files.entry("dev").map_or(0, node_size))
+            }
             _ => self.disk.free(),
         }
     }
@@ -149,7 +163,9 @@ impl View<'_> {
         }
         match tree {
             Tree::Volume(handle) => {
-                let Some(volume) = self.volumes.get_mut(handle) else { return Err(Errno::NotFound) };
+                let Some(volume) = self.volumes.get_mut(handle) else {
+                    return Err(Errno::NotFound);
+                };
                 adjust(volume.used_mut());
                 if volume.is_node_local && !volume.options.in_memory {
                     adjust(&mut self.disk.used);
@@ -237,15 +253,25 @@ impl View<'_> {
     /// Changes the permission bits of what is at `path`.
     pub fn set_meta(&mut self, path: &str, change: impl FnOnce(&mut Meta)) -> Result<(), Errno> {
         self.confinement.check(Syscall::Chmod)?;
-        self.change_meta(path, |view, meta| view.user == meta.owner || view.is_capable("FOWNER"), change)
+        self.change_meta(
+            path,
+            |view, meta| view.user == meta.owner || view.is_capable("FOWNER"),
+            change,
+        )
     }
 
     /// Without `CHOWN`, an owner may only give a file to one of their own groups.
-    pub fn set_owner(&mut self, path: &str, user: Option<u32>, group: Option<u32>) -> Result<(), Errno> {
+    pub fn set_owner(
+        &mut self,
+        path: &str,
+        user: Option<u32>,
+        group: Option<u32>,
+    ) -> Result<(), Errno> {
         self.confinement.check(Syscall::Chown)?;
         let is_allowed = |view: &Self, meta: Meta| {
             let keeps_owner = view.user == meta.owner && user.is_none_or(|user| user == meta.owner);
-            let is_own_group = |group| [meta.group, view.group].contains(&group) || view.groups.contains(&group);
+            let is_own_group =
+                |group| [meta.group, view.group].contains(&group) || view.groups.contains(&group);
             view.is_capable("CHOWN") || (keeps_owner && group.is_none_or(is_own_group))
         };
         self.change_meta(path, is_allowed, |meta| {
@@ -282,7 +308,8 @@ impl View<'_> {
     }
 }
 
-/// Writes `bytes` at `start` of a file that consists of `stored` followed by `zeros` unstored zero bytes.
+/// Writes `bytes` at `start` of a file that consists of `stored` followed by `zeros` unstored zero
+/// bytes.
 fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
     let before = stored.len() as u64 + *zeros;
     let end = before.max(start + bytes.len() as u64);

@@ -86,9 +86,13 @@ impl Source {
 
     fn image(&self, reference: Reference) -> Arc<Image> {
         let tag = reference.tag.as_deref().unwrap_or("latest");
-        let source = if tag.contains("alpine") { self.alpine.as_ref().unwrap_or(self) } else { self };
+        let source =
+            if tag.contains("alpine") { self.alpine.as_ref().unwrap_or(self) } else { self };
         let spec = with_tag(&source.spec, tag);
-        let root = source.root.as_ref().expect("added images are checked at once, built-in ones by a test");
+        let root = source
+            .root
+            .as_ref()
+            .expect("added images are checked at once, built-in ones by a test");
         Arc::new(build_image(reference, spec, root.clone()))
     }
 }
@@ -97,12 +101,15 @@ impl Repository {
     fn get(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
         let tag = reference.tag.as_deref().unwrap_or("latest");
         let listed = match &reference.digest {
-            Some(digest) => self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str())),
+            Some(digest) => {
+                self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str()))
+            }
             None => self.listed.get(tag),
         };
         listed.map(|image| Arc::clone(image)).or_else(|| {
-            let has_tag =
-                |spec: &ImageSpec| spec.tags.iter().any(|own| own == tag) || spec.has_tag_by_rule(tag, margin);
+            let has_tag = |spec: &ImageSpec| {
+                spec.tags.iter().any(|own| own == tag) || spec.has_tag_by_rule(tag, margin)
+            };
             let by_tag = self.sources.iter().rfind(|source| has_tag(&source.spec));
             // The real digests are not known, so every digest exists.
             let source = by_tag.or(self.sources.last().filter(|_| reference.digest.is_some()))?;
@@ -163,9 +170,11 @@ impl Catalogue {
         let source = Arc::new(source);
         let spec = &source.spec;
         for name in [&spec.name].into_iter().chain(&spec.aliases) {
-            let name = Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
+            let name =
+                Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
             let repository = self.repositories.entry(name.name()).or_default();
-            let tags = if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
+            let tags =
+                if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
             repository.sources.push(Arc::clone(&source));
             for tag in tags {
                 let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
@@ -179,11 +188,15 @@ impl Catalogue {
     #[must_use]
     pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
         if let Some(repository) = self.repositories.get(&reference.name()) {
-            return repository
-                .get(reference, 0)
-                .or_else(|| repository.get(reference, self.stand_in.as_ref().map(|_| stand_in::FUTURE_RELEASES)?));
+            return repository.get(reference, 0).or_else(|| {
+                repository
+                    .get(reference, self.stand_in.as_ref().map(|_| stand_in::FUTURE_RELEASES)?)
+            });
         }
-        let source = self.stand_in.as_ref().filter(|_| stand_in::is_plausible(reference, self.repositories.keys()))?;
+        let source = self
+            .stand_in
+            .as_ref()
+            .filter(|_| stand_in::is_plausible(reference, self.repositories.keys()))?;
         let mut image = source.image(reference.clone());
         Arc::make_mut(&mut image).info.is_stand_in = true;
         Some(image)
@@ -216,7 +229,10 @@ impl Catalogue {
 
     /// The images of all listed tags.
     pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
-        self.repositories.values().flat_map(|repository| repository.listed.values()).map(|image| &**image)
+        self.repositories
+            .values()
+            .flat_map(|repository| repository.listed.values())
+            .map(|image| &**image)
     }
 }
 
@@ -227,7 +243,8 @@ fn sha256(text: &str) -> String {
 
 fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
     let named = reference.to_string();
-    let digest = reference.digest.clone().unwrap_or_else(|| sha256(&format!("manifest of {named}")));
+    let digest =
+        reference.digest.clone().unwrap_or_else(|| sha256(&format!("manifest of {named}")));
     let info = ImageInfo {
         id: sha256(&format!("config of {named}")).into(),
         digest: format!("{}@{digest}", reference.name()).into(),
@@ -273,8 +290,13 @@ mod tests {
 
     #[test]
     fn catalogue_errors_include_the_field_path() {
-        let error = Catalogue::read("- name: x\n  programs:\n  - path: /x\n    listen: [{port: 80, afterr: 1s}]\n")
-            .unwrap_err();
-        assert!(error.starts_with("[0].programs[0].listen[0].afterr: unknown field `afterr`"), "{error}");
+        let error = Catalogue::read(
+            "- name: x\n  programs:\n  - path: /x\n    listen: [{port: 80, afterr: 1s}]\n",
+        )
+        .unwrap_err();
+        assert!(
+            error.starts_with("[0].programs[0].listen[0].afterr: unknown field `afterr`"),
+            "{error}"
+        );
     }
 }

@@ -30,7 +30,9 @@ impl<'a> Reader<'a> {
         loop {
             match self.parser.next() {
                 None => return Err("the file ends too early".into()),
-                Some(Err(error)) => return Err(format!("line {}: {}", error.marker().line(), error.info())),
+                Some(Err(error)) => {
+                    return Err(format!("line {}: {}", error.marker().line(), error.info()));
+                }
                 Some(Ok((Event::Comment(..), _))) => {}
                 Some(Ok((event, _))) => return Ok(event),
             }
@@ -39,7 +41,9 @@ impl<'a> Reader<'a> {
 
     fn value(&mut self, event: Event<'a>) -> Result<Value, String> {
         match event {
-            Event::Scalar(.., Some(tag)) | Event::SequenceStart(.., Some(tag)) | Event::MappingStart(.., Some(tag)) => {
+            Event::Scalar(.., Some(tag))
+            | Event::SequenceStart(.., Some(tag))
+            | Event::MappingStart(.., Some(tag)) => {
                 Err(format!("catalogue files have no tags such as `{}`", tag.original()))
             }
             Event::Scalar(text, style, ..) => Ok(scalar(&text, style)),

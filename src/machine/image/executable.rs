@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::spec::ProgramSpec;
 
-/// A shell dialect. Dialects differ in their messages and in when they `exec` a command instead of forking.
+/// A shell dialect. Dialects differ in their messages and in when they `exec` a command instead of
+/// forking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Dialect {
@@ -131,8 +132,8 @@ const COMMON: &[&str] = &[
 
 /// Additional tools in busybox.
 const BUSYBOX: &[&str] = &[
-    "free", "hexdump", "ifconfig", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping",
-    "pkill", "ps", "sysctl", "top", "wget",
+    "free", "hexdump", "ifconfig", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep",
+    "pidof", "ping", "pkill", "ps", "sysctl", "top", "wget",
 ];
 
 /// Additional tools in a slim GNU image.

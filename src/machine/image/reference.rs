@@ -1,6 +1,7 @@
 //! Image names: `nginx` means `docker.io/library/nginx:latest`.
 //!
-//! The rules and the error texts are those of `github.com/distribution/reference`, which the kubelet uses.
+//! The rules and the error texts are those of `github.com/distribution/reference`, which the
+//! kubelet uses.
 
 use std::fmt;
 
@@ -33,11 +34,14 @@ impl Reference {
             None => (rest, None),
         };
         let (registry, repository) = match path.split_once('/') {
-            Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => (first, rest.to_owned()),
+            Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => {
+                (first, rest.to_owned())
+            }
             Some(_) => ("docker.io", path.to_owned()),
             None => ("docker.io", format!("library/{path}")),
         };
-        // Upstream splits at the first slash before it knows whether the first part is a host with capitals.
+        // Upstream splits at the first slash before it knows whether the first part is a host with
+        // capitals.
         let (registry, repository) = match path.split_once('/') {
             Some((first, rest)) if first.to_lowercase() != first => (first, rest.to_owned()),
             _ => (registry, repository),
@@ -46,7 +50,9 @@ impl Reference {
         let is_official = registry == "docker.io" && !repository.contains('/');
         let repository = if is_official { format!("library/{repository}") } else { repository };
         if repository.to_lowercase() != repository {
-            return Err(format!("invalid reference format: repository name ({repository}) must be lowercase"));
+            return Err(format!(
+                "invalid reference format: repository name ({repository}) must be lowercase"
+            ));
         }
         let is_valid_component = |part: &str| {
             part.starts_with(|first: char| first.is_ascii_alphanumeric())
@@ -54,7 +60,8 @@ impl Reference {
                 && part.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'))
         };
         let tag_is_good = tag.as_ref().is_none_or(|tag| {
-            (1..=128).contains(&tag.len()) && tag.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+            (1..=128).contains(&tag.len())
+                && tag.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
         });
         let digest_is_good = digest.as_ref().is_none_or(|digest| {
             digest

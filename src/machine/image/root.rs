@@ -25,7 +25,8 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
         _ => add(root, path, node),
     };
     for (name, tool) in image_tools(spec) {
-        let tool_path = if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
+        let tool_path =
+            if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
         add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
     }
     if let Some(dialect) = spec.shell {
@@ -61,11 +62,14 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     Ok(root)
 }
 
-/// The distribution that the shell and tools suggest, without a version. An image of another one has the file in its `files`.
+/// The distribution that the shell and tools suggest, without a version. An image of another one
+/// has the file in its `files`.
 fn os_release(spec: &ImageSpec) -> Option<String> {
     let (name, id) = match (spec.shell?, spec.tools?) {
         (Dialect::Dash, Flavour::Gnu) => ("Debian GNU/Linux", "debian"),
-        (Dialect::Ash, Flavour::Busybox) if spec.busybox_version.is_empty() => ("Alpine Linux", "alpine"),
+        (Dialect::Ash, Flavour::Busybox) if spec.busybox_version.is_empty() => {
+            ("Alpine Linux", "alpine")
+        }
         _ => return None,
     };
     Some(format!("PRETTY_NAME=\"{name}\"\nNAME=\"{name}\"\nID={id}\n"))
@@ -84,8 +88,8 @@ fn build_file(spec: &FileSpec) -> Result<File, String> {
         FileSpec::Text(text) => Ok(File::new(text.as_bytes(), 0o644)),
         FileSpec::Full(full) => {
             let mode = if full.mode.is_empty() { "644" } else { &full.mode };
-            let bits =
-                u16::from_str_radix(mode, 8).map_err(|_| format!("`{mode}` is no file mode; write it like \"755\""))?;
+            let bits = u16::from_str_radix(mode, 8)
+                .map_err(|_| format!("`{mode}` is no file mode; write it like \"755\""))?;
             let mut file = File::new(full.text.as_bytes(), bits);
             file.meta.owner = full.owner;
             Ok(file)
@@ -94,9 +98,13 @@ fn build_file(spec: &FileSpec) -> Result<File, String> {
 }
 
 fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
-    let usual = spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
+    let usual =
+        spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
     let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
-    usual.chain(extra).map(|(name, flavour)| (name, Tool { name: path::base_name(name).into(), flavour })).collect()
+    usual
+        .chain(extra)
+        .map(|(name, flavour)| (name, Tool { name: path::base_name(name).into(), flavour }))
+        .collect()
 }
 
 fn add_system(root: &mut Directory, spec: &ImageSpec) {
@@ -118,7 +126,9 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
     root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
     root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
-    let mut passwd = format!("root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n");
+    let mut passwd = format!(
+        "root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n"
+    );
     let mut group = "root:x:0:\nnogroup:x:65534:\n".to_owned();
     for (name, id) in &spec.users {
         passwd += &format!("{name}:x:{id}:{id}::/home/{name}:/bin/sh\n");

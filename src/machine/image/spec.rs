@@ -1,9 +1,10 @@
 //! The format of the image catalogue, which scenarios use as well.
 //!
-//! Texts marked *template* may hold `${hostname}`, `${ip}`, `${env:NAME}`, `${arg:NAME}` (the value of `-NAME`, `--NAME`,
-//! `--NAME=value`, `-NAME value`), `${arg:1}` (a plain argument), and in answers and request logs also `${path}`,
-//! `${method}`, `${query:NAME}`, `${from}`, `${status}`, `${requests}` (answered so far), each with an optional default:
-//! `${env:PORT:-8080}`; `${env:PORT:+set}` is `set` where there is a value and nothing where there is none.
+//! Texts marked *template* may hold `${hostname}`, `${ip}`, `${env:NAME}`, `${arg:NAME}` (the value
+//! of `-NAME`, `--NAME`, `--NAME=value`, `-NAME value`), `${arg:1}` (a plain argument), and in
+//! answers and request logs also `${path}`, `${method}`, `${query:NAME}`, `${from}`, `${status}`,
+//! `${requests}` (answered so far), each with an optional default: `${env:PORT:-8080}`;
+//! `${env:PORT:+set}` is `set` where there is a value and nothing where there is none.
 
 use std::collections::BTreeMap;
 
@@ -29,12 +30,12 @@ pub struct ImageSpec {
     pub aliases: Vec<String>,
     /// The tags that exist; each is an image of its own with its own digest.
     pub tags: Vec<String>,
-    /// Further versions that exist, with a range for each number: `1.7-30.0-15`, `v2.0-9`. A tag may leave out the last numbers
-    /// and add a revision, as in `3.5.1-0`.
+    /// Further versions that exist, with a range for each number: `1.7-30.0-15`, `v2.0-9`. A tag
+    /// may leave out the last numbers and add a revision, as in `3.5.1-0`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub versions: Vec<String>,
-    /// Words that may follow a version or be a tag by themselves: `slim`, `alpine` (which has busybox and ash), `debian` (the
-    /// names of its releases).
+    /// Words that may follow a version or be a tag by themselves: `slim`, `alpine` (which has
+    /// busybox and ash), `debian` (the names of its releases).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub variants: Vec<String>,
     /// Whether the variant `alpine` has `/bin/bash`.
@@ -42,8 +43,8 @@ pub struct ImageSpec {
     pub bash_on_alpine: bool,
     /// Compressed size in bytes.
     pub size: u64,
-    /// The only CPU architecture that the image is built for (`arm64`); all when absent. A node with another architecture pulls
-    /// the image but fails to run it.
+    /// The only CPU architecture that the image is built for (`arm64`); all when absent. A node
+    /// with another architecture pulls the image but fails to run it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub architecture: Option<String>,
     /// The user name and password required to pull the image; none when absent.
@@ -56,7 +57,8 @@ pub struct ImageSpec {
     /// Users beside root, by name, for `/etc/passwd`; each has a group of the same name and number.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub users: BTreeMap<String, u32>,
-    /// `VOLUME`: folders that all may write, even with `readOnlyRootFilesystem`. Their content ends with the container.
+    /// `VOLUME`: folders that all may write, even with `readOnlyRootFilesystem`. Their content ends
+    /// with the container.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub volumes: Vec<String>,
     /// `ENV`; `${tag}` stands for the number that the tag begins with.
@@ -77,10 +79,12 @@ pub struct ImageSpec {
     pub bash: bool,
     /// The flavour of the Unix tools in `/bin`; none when absent.
     pub tools: Option<Flavour>,
-    /// The version of busybox, or `${tag}`; a recent one when absent. Before 1.29 `nslookup` asks the C library.
+    /// The version of busybox, or `${tag}`; a recent one when absent. Before 1.29 `nslookup` asks
+    /// the C library.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub busybox_version: String,
-    /// Tools beyond the usual set, or the only ones when `tools` is absent: `curl`, `nslookup`, `/usr/local/bin/redis-cli`.
+    /// Tools beyond the usual set, or the only ones when `tools` is absent: `curl`, `nslookup`,
+    /// `/usr/local/bin/redis-cli`.
     pub extra_tools: Vec<String>,
     /// Files by path.
     pub files: BTreeMap<String, FileSpec>,
@@ -138,7 +142,8 @@ pub struct ProgramSpec {
     pub log: Vec<LogSpec>,
     /// Whether it then replaces itself by the command in its arguments, as `exec "$@"` in a script.
     pub then_arguments: bool,
-    /// The command to prepend when the first argument starts with a dash, as entrypoint scripts do: `redis-server`.
+    /// The command to prepend when the first argument starts with a dash, as entrypoint scripts do:
+    /// `redis-server`.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub options_for: String,
     /// Ports it listens on.
@@ -155,17 +160,21 @@ pub struct ProgramSpec {
     pub request_log: Option<String>,
     /// Whether it reaps orphaned processes when it is PID 1.
     pub reaps: bool,
-    /// Makes the program a data server: with `redis` it reads its own options and files, listens and handles signals as Redis
-    /// does. Of the other fields only the initial memory and the CPU usage apply.
+    /// Makes the program a data server: with `redis` it reads its own options and files, listens
+    /// and handles signals as Redis does. Of the other fields only the initial memory and the CPU
+    /// usage apply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keeps: Option<Kept>,
-    /// Code of podlab that reads the program's options and answers its requests. The other fields apply too, except routes.
+    /// Code of podlab that reads the program's options and answers its requests. The other fields
+    /// apply too, except routes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub builtin: Option<BuiltinKind>,
-    /// The cluster component that the program stands for: podlab runs the logic of `metrics-server` while the program runs.
+    /// The cluster component that the program stands for: podlab runs the logic of `metrics-server`
+    /// while the program runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub component: Option<String>,
-    /// Alternative behaviours selected by an argument, as in `agnhost netexec`; the first matching argument wins.
+    /// Alternative behaviours selected by an argument, as in `agnhost netexec`; the first matching
+    /// argument wins.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub subcommands: BTreeMap<String, ProgramSpec>,
     /// Environment variables that must be set and non-empty for the program to start.
@@ -230,30 +239,33 @@ pub struct LogSpec {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ListenSpec {
-    /// Template that ends in a port number: `80`, `${arg:listen:-:5678}`. With the prefix `127.0.0.1:` only the Pod itself can
-    /// connect.
+    /// Template that ends in a port number: `80`, `${arg:listen:-:5678}`. With the prefix
+    /// `127.0.0.1:` only the Pod itself can connect.
     pub port: Template,
     /// How long after the start; a duration or a template of one.
     pub after: Template,
     /// HTTP routes; the first match wins. None means a bare TCP server.
     pub routes: Vec<RouteSpec>,
-    /// Template of the directory whose files are served when no route matches; a relative path starts at the working directory.
+    /// Template of the directory whose files are served when no route matches; a relative path
+    /// starts at the working directory.
     pub document_root: Option<Template>,
     /// The body of the 404 response for a missing file; nginx's page when absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_found: Option<String>,
-    /// Maximum concurrent requests, a number or a template of one; further requests wait. Unlimited when absent or empty.
+    /// Maximum concurrent requests, a number or a template of one; further requests wait. Unlimited
+    /// when absent or empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub capacity: Option<Template>,
-    /// Maximum waiting requests, a number or a template of one; further requests get 503. Unlimited when absent or empty.
+    /// Maximum waiting requests, a number or a template of one; further requests get 503. Unlimited
+    /// when absent or empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queue: Option<Template>,
-    /// Closes a keep-alive connection after about this many requests, a number or a template of one. Never when absent or
-    /// empty.
+    /// Closes a keep-alive connection after about this many requests, a number or a template of
+    /// one. Never when absent or empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keepalive_requests: Option<Template>,
-    /// Makes the port an admission webhook: the path of its rules file, which is read again for every review. A POST that
-    /// matches no route is treated as an AdmissionReview.
+    /// Makes the port an admission webhook: the path of its rules file, which is read again for
+    /// every review. A POST that matches no route is treated as an AdmissionReview.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admission: Option<String>,
 }
@@ -319,7 +331,8 @@ pub struct ReactionSpec {
     pub exit: Option<i32>,
     /// The delay before the exit; a duration or a template of one.
     pub after: Template,
-    /// Whether the program finishes its in-flight requests before it exits, and accepts no new ones.
+    /// Whether the program finishes its in-flight requests before it exits, and accepts no new
+    /// ones.
     pub drain: bool,
     /// While draining, new requests are still answered.
     pub keep_listening: bool,

@@ -2,25 +2,32 @@
 
 use super::Reference;
 use super::executable::{Dialect, Flavour};
-use super::spec::{EndSpec, FileSpec, ImageSpec, ListenSpec, LogSpec, ProgramSpec, ReactionSpec, RouteSpec, Template};
+use super::spec::{
+    EndSpec, FileSpec, ImageSpec, ListenSpec, LogSpec, ProgramSpec, ReactionSpec, RouteSpec,
+    Template,
+};
 use crate::cri::Expectations;
 use crate::signal::Signal;
 
 /// Tags without a number that projects commonly publish.
 const NAMED_TAGS: [&str; 15] = [
-    "latest", "stable", "main", "master", "edge", "lts", "dev", "prod", "local", "nightly", "alpine", "slim", "debug",
-    "nonroot", "canary",
+    "latest", "stable", "main", "master", "edge", "lts", "dev", "prod", "local", "nightly",
+    "alpine", "slim", "debug", "nonroot", "canary",
 ];
 /// An empty list of admission rules, so that a stand-in for a webhook admits everything.
 const RULES: &str = "/etc/stand-in/rules.yaml";
-/// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a busy project.
+/// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a
+/// busy project.
 pub(super) const FUTURE_RELEASES: u32 = 9;
 /// Compressed bytes; typical of a service written in Go.
 const SIZE: u64 = 20_000_000;
 
-/// Whether somebody could have published this. Mistyped names of `known` repositories, and names that are meant to fail, are
-/// missing as they are in reality.
-pub(super) fn is_plausible<'a>(reference: &Reference, mut known: impl Iterator<Item = &'a String>) -> bool {
+/// Whether somebody could have published this. Mistyped names of `known` repositories, and names
+/// that are meant to fail, are missing as they are in reality.
+pub(super) fn is_plausible<'a>(
+    reference: &Reference,
+    mut known: impl Iterator<Item = &'a String>,
+) -> bool {
     let is_plausible_tag = |tag: &str| match tag.parse::<u32>() {
         Ok(number) => number != 404,
         Err(_) => {
@@ -31,7 +38,9 @@ pub(super) fn is_plausible<'a>(reference: &Reference, mut known: impl Iterator<I
     let name = reference.name();
     let plain = name.replace(['-', '_'], "");
     reference.tag.as_deref().is_none_or(is_plausible_tag)
-        && !["invalid", "nonexist", "notexist", "doesntexist", "nosuch"].iter().any(|word| plain.contains(word))
+        && !["invalid", "nonexist", "notexist", "doesntexist", "nosuch"]
+            .iter()
+            .any(|word| plain.contains(word))
         && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
 }
 
@@ -40,7 +49,11 @@ fn is_typo(one: &[u8], other: &[u8]) -> bool {
     let same = one.iter().zip(other).take_while(|(one, other)| one == other).count();
     match (&one[same..], &other[same..]) {
         ([a, b, one @ ..], [c, d, other @ ..]) if (a, b) == (d, c) && one == other => true,
-        (one, other) => one.get(1..) == other.get(1..) || one.get(1..) == Some(other) || Some(one) == other.get(1..),
+        (one, other) => {
+            one.get(1..) == other.get(1..)
+                || one.get(1..) == Some(other)
+                || Some(one) == other.get(1..)
+        }
     }
 }
 
@@ -73,8 +86,11 @@ pub(crate) fn note(image: &str, expected: &Expectations) -> String {
 
 /// The main process.
 pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
-    let health =
-        RouteSpec { path: "/grpc.health.v1.Health/Check".into(), body: "SERVING".into(), ..RouteSpec::default() };
+    let health = RouteSpec {
+        path: "/grpc.health.v1.Health/Check".into(),
+        body: "SERVING".into(),
+        ..RouteSpec::default()
+    };
     let page = |method: &str| RouteSpec {
         method: Some(method.into()),
         body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
@@ -87,12 +103,19 @@ pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
         ..ListenSpec::default()
     };
     ProgramSpec {
-        log: vec![LogSpec { text: format!("podlab: {}", note(image, expected)), ..LogSpec::default() }],
+        log: vec![LogSpec {
+            text: format!("podlab: {}", note(image, expected)),
+            ..LogSpec::default()
+        }],
         listen: expected.ports.iter().map(listen).collect(),
         signals: [Signal::Term, Signal::Int]
-            .map(|signal| (signal, ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() }))
+            .map(|signal| {
+                (signal, ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() })
+            })
             .into(),
-        ends: expected.completes.then(|| EndSpec { after: Template("1s".into()), ..EndSpec::default() }),
+        ends: expected
+            .completes
+            .then(|| EndSpec { after: Template("1s".into()), ..EndSpec::default() }),
         ..ProgramSpec::default()
     }
 }

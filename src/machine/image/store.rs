@@ -10,7 +10,8 @@ use podlab_engine::{CauseId, SimDuration, SimTime};
 
 /// The time to fetch a manifest; typical of public registries.
 const RESOLVE_DURATION: SimDuration = SimDuration::from_millis(350);
-/// How long the dialer waits for a registry that does not answer. Source: containerd's resolver uses a 30 s dialer.
+/// How long the dialer waits for a registry that does not answer. Source: containerd's resolver
+/// uses a 30 s dialer.
 const DIAL_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 
 /// A running or queued pull.
@@ -43,7 +44,9 @@ impl Store {
         }
         let reference = Reference::parse(name).ok()?;
         match &reference.digest {
-            Some(digest) => self.images.values().find(|image| image.info.digest.ends_with(digest.as_str())),
+            Some(digest) => {
+                self.images.values().find(|image| image.info.digest.ends_with(digest.as_str()))
+            }
             None => self.images.get(&reference.to_string()),
         }
     }
@@ -98,22 +101,35 @@ impl Store {
     ) -> Result<Arc<Image>, String> {
         let full = pull.reference.to_string();
         let failed = |code: &str, reason: String| {
-            let whole =
-                format!("failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\": {reason}");
+            let whole = format!(
+                "failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\": {reason}"
+            );
             Err(format!("rpc error: code = {code} desc = {whole}"))
         };
         let registry = pull.reference.registry.as_str();
         let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
-        let tag = pull.reference.digest.as_ref().or(pull.reference.tag.as_ref()).map_or("latest", String::as_str);
+        let tag = pull
+            .reference
+            .digest
+            .as_ref()
+            .or(pull.reference.tag.as_ref())
+            .map_or("latest", String::as_str);
         let url = format!("https://{host}/v2/{}/manifests/{tag}", pull.reference.repository);
-        let dial = |reason: String| failed("Unknown", format!("failed to do request: Head \"{url}\": {reason}"));
+        let dial = |reason: String| {
+            failed("Unknown", format!("failed to do request: Head \"{url}\": {reason}"))
+        };
         let state = registries.get(registry).copied().unwrap_or_default();
         match state {
             RegistryState::Down => return dial(format!("dial tcp: lookup {host}: no such host")),
-            RegistryState::TimesOut => return dial("dial tcp 198.51.100.10:443: i/o timeout".into()),
+            RegistryState::TimesOut => {
+                return dial("dial tcp 198.51.100.10:443: i/o timeout".into());
+            }
             RegistryState::RateLimited => {
                 let limit = "429 Too Many Requests - Server message: toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit";
-                return failed("Unknown", format!("unexpected status from HEAD request to {url}: {limit}"));
+                return failed(
+                    "Unknown",
+                    format!("unexpected status from HEAD request to {url}: {limit}"),
+                );
             }
             RegistryState::Reachable | RegistryState::Private | RegistryState::Slow(_) => {}
         }
@@ -137,7 +153,8 @@ impl Store {
 const DENIED: &str = "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed";
 
 fn login_fails(pull: &Pull, image: &Image, state: RegistryState) -> bool {
-    let has_credentials = pull.credentials.iter().any(|offered| *offered.registry == *pull.reference.registry);
+    let has_credentials =
+        pull.credentials.iter().any(|offered| *offered.registry == *pull.reference.registry);
     if state == RegistryState::Private && !has_credentials {
         return true;
     }

@@ -6,10 +6,12 @@ use super::executable::{Dialect, Flavour};
 use super::spec::ImageSpec;
 
 /// The releases that the variant `debian` stands for. Source: debian.org/releases.
-const DEBIAN_RELEASES: [&str; 6] = ["jessie", "stretch", "buster", "bullseye", "bookworm", "trixie"];
+const DEBIAN_RELEASES: [&str; 6] =
+    ["jessie", "stretch", "buster", "bullseye", "bookworm", "trixie"];
 
 impl ImageSpec {
-    /// Whether `tag` is a version, a listed tag or a variant, followed by variants and revision numbers. Each number may exceed its range by `margin`.
+    /// Whether `tag` is a version, a listed tag or a variant, followed by variants and revision
+    /// numbers. Each number may exceed its range by `margin`.
     pub(super) fn has_tag_by_rule(&self, tag: &str, margin: u32) -> bool {
         let mut words = tag.split('-');
         let first = words.next().unwrap_or_default();
@@ -32,7 +34,8 @@ impl ImageSpec {
     pub(super) fn on_alpine(&self) -> Option<Self> {
         let (shell, tools) = (Some(Dialect::Ash), Some(Flavour::Busybox));
         (self.has_variant("alpine") && self.tools != tools).then(|| {
-            let cmd = if self.cmd == ["bash"] { vec!["/bin/sh".to_owned()] } else { self.cmd.clone() };
+            let cmd =
+                if self.cmd == ["bash"] { vec!["/bin/sh".to_owned()] } else { self.cmd.clone() };
             Self { shell, tools, cmd, bash: self.bash_on_alpine, ..self.clone() }
         })
     }
@@ -67,13 +70,18 @@ pub(super) fn with_tag(spec: &Arc<ImageSpec>, tag: &str) -> Arc<ImageSpec> {
         return Arc::clone(spec);
     }
     let own = version_of(tag);
-    let version = spec.tags.first().filter(|_| own.is_empty()).map_or(own, |first| version_of(first));
+    let version =
+        spec.tags.first().filter(|_| own.is_empty()).map_or(own, |first| version_of(first));
     let major = version.split('.').next().unwrap_or_default();
     let mut tagged = ImageSpec::clone(spec);
     for value in tagged.env.values_mut() {
         *value = match value.strip_prefix("${tag:-").and_then(|rest| rest.strip_suffix('}')) {
-            Some(usual) if own.is_empty() || usual.starts_with(&format!("{own}.")) => usual.to_owned(),
-            Some(usual) => own.to_owned() + &".0".repeat(usual.split('.').skip(own.split('.').count()).count()),
+            Some(usual) if own.is_empty() || usual.starts_with(&format!("{own}.")) => {
+                usual.to_owned()
+            }
+            Some(usual) => {
+                own.to_owned() + &".0".repeat(usual.split('.').skip(own.split('.').count()).count())
+            }
             None => value.replace("${tag}", version).replace("${major}", major),
         };
     }

@@ -55,7 +55,8 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
 /// `number`, perhaps with decimals, times `unit`, without floats.
 fn scaled(number: &str, unit: u64) -> Option<u64> {
     let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
-    let whole: u64 = if whole.is_empty() && !decimals.is_empty() { 0 } else { whole.parse().ok()? };
+    let whole: u64 =
+        if whole.is_empty() && !decimals.is_empty() { 0 } else { whole.parse().ok()? };
     let mut total = whole.checked_mul(unit)?;
     let mut part = unit;
     for digit in decimals.chars() {
@@ -130,7 +131,11 @@ impl<'de> Deserialize<'de> for Template {
 impl<'de> Deserialize<'de> for Span {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let invalid = || serde::de::Error::custom(format!("`{text}` is no duration; write it like 200ms, 5s, 1m30s"));
+        let invalid = || {
+            serde::de::Error::custom(format!(
+                "`{text}` is no duration; write it like 200ms, 5s, 1m30s"
+            ))
+        };
         parse_duration(&text).map(Self).ok_or_else(invalid)
     }
 }
@@ -144,8 +149,11 @@ impl Serialize for Span {
 impl<'de> Deserialize<'de> for Bytes {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let invalid =
-            || serde::de::Error::custom(format!("`{text}` is no number of bytes; write it like 512, 10Mi, 1G"));
+        let invalid = || {
+            serde::de::Error::custom(format!(
+                "`{text}` is no number of bytes; write it like 512, 10Mi, 1G"
+            ))
+        };
         parse_bytes(&text).map(Self).ok_or_else(invalid)
     }
 }

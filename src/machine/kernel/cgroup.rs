@@ -35,7 +35,8 @@ pub fn format_cpu_list(cpus: &[u32]) -> String {
         let count = rest.iter().zip(*first..).take_while(|(cpu, wanted)| **cpu == *wanted).count();
         let last = rest[count - 1];
         text.push_str(if text.is_empty() { "" } else { "," });
-        if last > *first { write!(text, "{first}-{last}") } else { write!(text, "{first}") }.unwrap_or_default();
+        if last > *first { write!(text, "{first}-{last}") } else { write!(text, "{first}") }
+            .unwrap_or_default();
         rest = &rest[count..];
     }
     text
@@ -56,12 +57,18 @@ impl Kernel<'_> {
 
     /// A file below `/sys/fs/cgroup`.
     pub(super) fn cgroup_file(&self, container: &Container, name: &str) -> Option<String> {
-        let processes = || self.sandbox.processes.values().filter(|process| process.container == Some(container.id));
+        let processes = || {
+            self.sandbox
+                .processes
+                .values()
+                .filter(|process| process.container == Some(container.id))
+        };
         Some(match name {
             "cpu.stat" => {
                 let living = processes().filter(|process| process.is_alive());
-                let used =
-                    living.map(|process| process.cpu_spent(self.now, &self.sandbox.config.hostname)).sum::<u64>();
+                let used = living
+                    .map(|process| process.cpu_spent(self.now, &self.sandbox.config.hostname))
+                    .sum::<u64>();
                 self.cpu_stat(container, used + container.exited_cpu_micros, processes())
             }
             "memory.current" => format!("{}\n", container.memory + container.tmpfs_bytes),
@@ -70,13 +77,20 @@ impl Kernel<'_> {
             "pids.max" => "max\n".to_owned(),
             "pids.current" => format!("{}\n", processes().count()),
             "cgroup.procs" => processes().map(|process| format!("{}\n", process.pid)).collect(),
-            "cpuset.cpus.effective" => format!("{}\n", format_cpu_list(&self.effective_cpus(container))),
+            "cpuset.cpus.effective" => {
+                format!("{}\n", format_cpu_list(&self.effective_cpus(container)))
+            }
             _ => limit_files(&limits_of(container)).into_iter().find(|(file, _)| *file == name)?.1,
         })
     }
 
     /// `cpu.stat`: usage and throttling counters.
-    fn cpu_stat<'p>(&self, container: &Container, used: u64, processes: impl Iterator<Item = &'p Process>) -> String {
+    fn cpu_stat<'p>(
+        &self,
+        container: &Container,
+        used: u64,
+        processes: impl Iterator<Item = &'p Process>,
+    ) -> String {
         let throttled_micros = processes.map(|process| process.cpu.throttled_micros()).sum::<u64>();
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
@@ -85,7 +99,9 @@ impl Kernel<'_> {
             let lost = CFS_PERIOD.saturating_sub(quota).max(1);
             let throttled = throttled_micros.div_ceil(lost);
             let periods = throttled.max(used.div_ceil(quota));
-            text += &format!("nr_periods {periods}\nnr_throttled {throttled}\nthrottled_usec {throttled_micros}\n");
+            text += &format!(
+                "nr_periods {periods}\nnr_throttled {throttled}\nthrottled_usec {throttled_micros}\n"
+            );
         }
         text
     }
@@ -102,7 +118,8 @@ pub(crate) fn limits_of(container: &Container) -> Cgroup {
 
 /// The files that requests and limits set, by name.
 pub(crate) fn limit_files(cgroup: &Cgroup) -> [(&'static str, String); 3] {
-    let format_limit = |limit: Option<u64>| limit.map_or_else(|| "max".to_owned(), |limit| limit.to_string());
+    let format_limit =
+        |limit: Option<u64>| limit.map_or_else(|| "max".to_owned(), |limit| limit.to_string());
     let quota = cgroup.cpu_limit_milli.map(|milli| milli.saturating_mul(CFS_PERIOD / 1_000));
     [
         ("cpu.max", format!("{} {CFS_PERIOD}\n", format_limit(quota))),
@@ -111,7 +128,8 @@ pub(crate) fn limit_files(cgroup: &Cgroup) -> [(&'static str, String); 3] {
     ]
 }
 
-/// Converts millicores to `cpu.weight`. Source: `CPUSharesToCPUWeight` of runc 1.2, `MilliCPUToShares`.
+/// Converts millicores to `cpu.weight`. Source: `CPUSharesToCPUWeight` of runc 1.2,
+/// `MilliCPUToShares`.
 fn weight(milli: u64) -> u64 {
     let shares = (milli.saturating_mul(1_024) / 1_000).clamp(2, 262_144);
     1 + (shares - 2) * 9_999 / 262_142

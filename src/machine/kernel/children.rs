@@ -8,8 +8,8 @@ use super::process::{ExitStatus, HostPid, Process, ProcessState};
 use crate::fs::Errno;
 
 impl Kernel<'_> {
-    /// Starts a command as a child of a tool. It inherits the standard streams unless `streams` overrides them. Takes over the
-    /// references in `streams`, even on failure.
+    /// Starts a command as a child of a tool. It inherits the standard streams unless `streams`
+    /// overrides them. Takes over the references in `streams`, even on failure.
     ///
     /// # Errors
     /// As [`Kernel::find_command`], and [`Errno::Again`] when there are too many processes.
@@ -24,7 +24,9 @@ impl Kernel<'_> {
         let child = self.spawn_command(parent, argv, env).inspect_err(|_| {
             streams.iter().for_each(|(_, open)| self.release(*open));
         })?;
-        let Some(process) = self.sandbox.processes.get_mut(&child) else { return Err(Errno::NoProcess) };
+        let Some(process) = self.sandbox.processes.get_mut(&child) else {
+            return Err(Errno::NoProcess);
+        };
         let mut closed: Vec<OpenId> = Vec::new();
         let inherited = std::mem::take(&mut process.descriptors);
         for (number, open) in inherited {

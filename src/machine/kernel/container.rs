@@ -7,7 +7,8 @@ use super::exec::StdinSink;
 pub use super::log::Log;
 use super::process::HostPid;
 use crate::cri::{
-    ContainerConfig, ContainerId, ContainerState, ContainerStatus, Exit, ProcessExit, SandboxId, SignalRecord,
+    ContainerConfig, ContainerId, ContainerState, ContainerStatus, Exit, ProcessExit, SandboxId,
+    SignalRecord,
 };
 use crate::fs::Directory;
 use crate::image::Image;
@@ -99,7 +100,8 @@ impl Container {
         self.config.user.unwrap_or(self.image.user)
     }
 
-    /// The GID of its processes: the configured one, else 0 if only a UID is configured, else that of the image's user.
+    /// The GID of its processes: the configured one, else 0 if only a UID is configured, else that
+    /// of the image's user.
     #[must_use]
     pub fn group(&self) -> u32 {
         self.config.group.unwrap_or(if self.config.user.is_some() { 0 } else { self.image.user })

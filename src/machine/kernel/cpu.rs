@@ -1,24 +1,29 @@
 //! CPU time accounting. Commands cost virtual time, so that a busy loop cannot stop the clock.
 //!
-//! A process may run ahead of the clock by [`QUANTUM`]; then it is suspended until the clock catches up. Time spent blocked
-//! also counts towards catching up. The lead is inherited across fork and exec.
+//! A process may run ahead of the clock by [`QUANTUM`]; then it is suspended until the clock
+//! catches up. Time spent blocked also counts towards catching up. The lead is inherited across
+//! fork and exec.
 
 use super::Kernel;
 use super::process::HostPid;
 use podlab_engine::{SimDuration, SimTime};
 
-/// Of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and `i=$((i+1))` a second on a desktop
-/// processor, bash a quarter of that; a container's share of a processor is smaller.
+/// Of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
+/// `i=$((i+1))` a second on a desktop processor, bash a quarter of that; a container's share of a
+/// processor is smaller.
 pub const BUILTIN_COST: u64 = 10;
-/// Of a fork with what follows it, in microseconds. Measured: 0.4 ms for `(:)`, 0.8 to 1.6 ms for `/bin/true`, both in dash.
+/// Of a fork with what follows it, in microseconds. Measured: 0.4 ms for `(:)`, 0.8 to 1.6 ms for
+/// `/bin/true`, both in dash.
 pub const FORK_COST: u64 = 1_000;
 /// Of an `execve`, in microseconds: the difference of the two above.
 pub const EXEC_COST: u64 = 500;
-/// Of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small pipes and small disks manage.
+/// Of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small pipes and
+/// small disks manage.
 pub const KIB_COST: u64 = 20;
 /// How far a process may run ahead, in microseconds: about a scheduler time slice.
 const QUANTUM: u64 = 10_000;
-/// A busy loop is slowed further after every this many quanta, so that an hour of it is cheap to simulate.
+/// A busy loop is slowed further after every this many quanta, so that an hour of it is cheap to
+/// simulate.
 const SPINS_PER_SLOWDOWN: u64 = 100;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -56,7 +61,11 @@ impl CpuAccount {
     /// Processor time used until now, in microseconds.
     #[must_use]
     pub fn spent(&self, now: SimTime) -> u64 {
-        let ahead = if self.is_suspended && now < self.settled_at { self.settled_at.since(now).as_micros() } else { 0 };
+        let ahead = if self.is_suspended && now < self.settled_at {
+            self.settled_at.since(now).as_micros()
+        } else {
+            0
+        };
         self.total.saturating_sub(self.within_quota(ahead))
     }
 
@@ -70,7 +79,8 @@ impl CpuAccount {
         if self.quota == 0 { micros } else { micros.saturating_mul(self.quota) / 1_000 }
     }
 
-    /// Ends a suspension for a signal. At most once per instant, or two processes that signal each other would run for free.
+    /// Ends a suspension for a signal. At most once per instant, or two processes that signal each
+    /// other would run for free.
     pub fn interrupt(&mut self, now: SimTime) {
         if self.interrupted_at != Some(now) {
             self.interrupted_at = Some(now);
@@ -79,7 +89,8 @@ impl CpuAccount {
         }
     }
 
-    /// Charges `cost` microseconds; returns the time until which the process must be suspended, if any.
+    /// Charges `cost` microseconds; returns the time until which the process must be suspended, if
+    /// any.
     fn charge(&mut self, now: SimTime, cost: u64) -> Option<SimTime> {
         self.total += cost;
         if now < self.settled_at {

@@ -57,7 +57,8 @@ pub struct FileHandle {
     /// The container of the process that opened it.
     pub container: ContainerId,
     pub user: u32,
-    /// Its absolute path. A file that is replaced while it is open is followed by its name, unlike on Linux.
+    /// Its absolute path. A file that is replaced while it is open is followed by its name, unlike
+    /// on Linux.
     pub path: Arc<str>,
     /// Where the next byte is read or written.
     pub offset: u64,
@@ -115,8 +116,12 @@ impl Kernel<'_> {
     /// Puts something into the table of open files, with one reference.
     pub fn open_kind(&mut self, kind: OpenKind) -> OpenId {
         match kind {
-            OpenKind::PipeRead(pipe) => self.sandbox.pipes.get_or_insert_with(pipe, Default::default).readers += 1,
-            OpenKind::PipeWrite(pipe) => self.sandbox.pipes.get_or_insert_with(pipe, Default::default).writers += 1,
+            OpenKind::PipeRead(pipe) => {
+                self.sandbox.pipes.get_or_insert_with(pipe, Default::default).readers += 1
+            }
+            OpenKind::PipeWrite(pipe) => {
+                self.sandbox.pipes.get_or_insert_with(pipe, Default::default).writers += 1
+            }
             _ => {}
         }
         let id = OpenId(self.shared.allocate_id());
@@ -161,16 +166,25 @@ impl Kernel<'_> {
     /// Wakes all processes blocked on `pipe`.
     pub(super) fn wake_pipe(&mut self, pipe: PipeId) {
         let waits = |process: &&super::Process| process.waiting == WaitReason::Pipe(pipe);
-        let waiting: Vec<HostPid> = self.sandbox.processes.values().filter(waits).map(|process| process.host).collect();
+        let waiting: Vec<HostPid> =
+            self.sandbox.processes.values().filter(waits).map(|process| process.host).collect();
         for process in waiting {
             self.sandbox.make_ready(process);
         }
     }
 
     /// Opens `path` (absolute) for a process of `container`.
-    pub fn open_path(&mut self, opener: HostPid, path: &str, mode: OpenMode) -> Result<OpenId, Errno> {
-        let Some(process) = self.sandbox.processes.get(&opener) else { return Err(Errno::NoProcess) };
-        let (Some(container), user, umask) = (process.container, process.user, process.umask) else {
+    pub fn open_path(
+        &mut self,
+        opener: HostPid,
+        path: &str,
+        mode: OpenMode,
+    ) -> Result<OpenId, Errno> {
+        let Some(process) = self.sandbox.processes.get(&opener) else {
+            return Err(Errno::NoProcess);
+        };
+        let (Some(container), user, umask) = (process.container, process.user, process.umask)
+        else {
             return Err(Errno::NotFound);
         };
         match path {
@@ -185,7 +199,9 @@ impl Kernel<'_> {
             "/dev/stderr" => return self.dup_from(opener, 2),
             _ => {}
         }
-        if let Some(descriptor) = path.strip_prefix("/dev/fd/").and_then(|number| number.parse().ok()) {
+        if let Some(descriptor) =
+            path.strip_prefix("/dev/fd/").and_then(|number| number.parse().ok())
+        {
             return self.dup_from(opener, descriptor);
         }
         if let Some((target, descriptor)) = self.proc_descriptor(opener, path) {
@@ -204,12 +220,15 @@ impl Kernel<'_> {
         if let Err(error) = apply_open_mode(&mut view, path, mode) {
             return Err(self.explained(error));
         }
-        let path = if self.root.is_empty() { path.into() } else { format!("{}{path}", self.root).into() };
-        let handle = FileHandle { container, user, path, offset: 0, is_append: mode == OpenMode::Append };
+        let path =
+            if self.root.is_empty() { path.into() } else { format!("{}{path}", self.root).into() };
+        let handle =
+            FileHandle { container, user, path, offset: 0, is_append: mode == OpenMode::Append };
         Ok(self.open_kind(OpenKind::File(handle)))
     }
 
-    /// `/proc/<pid>/fd/<n>`: a descriptor of another process, which is how hooks write into the container's log.
+    /// `/proc/<pid>/fd/<n>`: a descriptor of another process, which is how hooks write into the
+    /// container's log.
     fn proc_descriptor(&self, opener: HostPid, path: &str) -> Option<(HostPid, i32)> {
         let (pid, descriptor) = path.strip_prefix("/proc/")?.split_once("/fd/")?;
         let descriptor = descriptor.parse().ok()?;
@@ -235,7 +254,9 @@ impl Kernel<'_> {
             OpenKind::Null => Ok(ReadOutcome::Eof),
             OpenKind::Zero => Ok(ReadOutcome::Zeros),
             OpenKind::Random(state) => Ok(ReadOutcome::Bytes(device::random_bytes(state, limit))),
-            OpenKind::Log(..) | OpenKind::Capture(..) | OpenKind::PipeWrite(_) => Err(Errno::BadDescriptor),
+            OpenKind::Log(..) | OpenKind::Capture(..) | OpenKind::PipeWrite(_) => {
+                Err(Errno::BadDescriptor)
+            }
             OpenKind::Text(bytes, offset) => {
                 let end = bytes.len().min(*offset + limit);
                 let chunk = bytes[*offset..end].to_vec();
@@ -260,7 +281,11 @@ impl Kernel<'_> {
     fn read_pipe(&mut self, pipe: PipeId, limit: usize) -> Result<ReadOutcome, Errno> {
         let ends = self.sandbox.pipes.get_mut(&pipe).ok_or(Errno::BadDescriptor)?;
         if ends.bytes.is_empty() {
-            return Ok(if ends.writers == 0 { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(pipe) });
+            return Ok(if ends.writers == 0 {
+                ReadOutcome::Eof
+            } else {
+                ReadOutcome::WouldBlock(pipe)
+            });
         }
         let count = ends.bytes.len().min(limit);
         let chunk = ends.bytes.drain(..count).collect();
@@ -268,7 +293,12 @@ impl Kernel<'_> {
         Ok(ReadOutcome::Bytes(chunk))
     }
 
-    fn read_file(&mut self, id: OpenId, handle: &FileHandle, limit: usize) -> Result<ReadOutcome, Errno> {
+    fn read_file(
+        &mut self,
+        id: OpenId,
+        handle: &FileHandle,
+        limit: usize,
+    ) -> Result<ReadOutcome, Errno> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
         let view = View { base: Arc::default(), ..view };
         let bytes = view.read(&handle.path)?;
@@ -280,23 +310,28 @@ impl Kernel<'_> {
         let count = (length - start).min(limit as u64) as usize;
 
         // The zeros at the end of a file are not stored.
-        let stored = usize::try_from(start).ok().and_then(|start| bytes.get(start..)).unwrap_or(&[]);
+        let stored =
+            usize::try_from(start).ok().and_then(|start| bytes.get(start..)).unwrap_or(&[]);
         let mut chunk = vec![0; count];
         let stored = &stored[..stored.len().min(count)];
         chunk[..stored.len()].copy_from_slice(stored);
 
-        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
+        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
+        {
             handle.offset = start + count as u64;
         }
         Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
 
-    /// Pushes back excess input. Real shells get the same effect in `read` by reading one byte at a time.
+    /// Pushes back excess input. Real shells get the same effect in `read` by reading one byte at a
+    /// time.
     pub fn unread(&mut self, id: OpenId, bytes: &[u8]) {
         let Some(open) = self.sandbox.open.get_mut(&id) else { return };
         match &mut open.kind {
             OpenKind::Text(_, offset) => *offset -= bytes.len().min(*offset),
-            OpenKind::File(handle) => handle.offset = handle.offset.saturating_sub(bytes.len() as u64),
+            OpenKind::File(handle) => {
+                handle.offset = handle.offset.saturating_sub(bytes.len() as u64)
+            }
             OpenKind::PipeRead(pipe) => {
                 if let Some(ends) = self.sandbox.pipes.get_mut(pipe) {
                     bytes.iter().rev().for_each(|byte| ends.bytes.push_front(*byte));
@@ -314,7 +349,9 @@ impl Kernel<'_> {
     pub fn write(&mut self, id: OpenId, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
-            OpenKind::Null | OpenKind::Zero | OpenKind::Random(_) => Ok(WriteOutcome::Bytes(bytes.len())),
+            OpenKind::Null | OpenKind::Zero | OpenKind::Random(_) => {
+                Ok(WriteOutcome::Bytes(bytes.len()))
+            }
             OpenKind::Text(..) | OpenKind::PipeRead(_) => Err(Errno::BadDescriptor),
             OpenKind::Log(container, stream) => {
                 let (container, stream) = (*container, *stream);
@@ -323,7 +360,12 @@ impl Kernel<'_> {
             }
             OpenKind::Capture(exec, stream) => {
                 let (exec, stream) = (*exec, *stream);
-                if self.sandbox.execs.get_mut(&exec).is_some_and(|session| session.close_if_full(bytes.len())) {
+                if self
+                    .sandbox
+                    .execs
+                    .get_mut(&exec)
+                    .is_some_and(|session| session.close_if_full(bytes.len()))
+                {
                     return Err(Errno::BrokenPipe);
                 }
                 self.write_session(exec, stream, bytes);
@@ -345,7 +387,12 @@ impl Kernel<'_> {
         }
     }
 
-    fn write_file(&mut self, id: OpenId, handle: &FileHandle, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
+    fn write_file(
+        &mut self,
+        id: OpenId,
+        handle: &FileHandle,
+        bytes: &[u8],
+    ) -> Result<WriteOutcome, Errno> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
         let mut view = View { base: Arc::default(), ..view };
         let at = if handle.is_append { None } else { Some(handle.offset) };
@@ -355,7 +402,8 @@ impl Kernel<'_> {
         self.shared.activity += end.saturating_sub(handle.offset).min(FILE_BYTES);
         self.explain_if_unstored(&handle.path, bytes, end);
 
-        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
+        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
+        {
             handle.offset = end;
         }
         Ok(WriteOutcome::Bytes(bytes.len()))
@@ -382,13 +430,19 @@ impl Kernel<'_> {
             container.log.rotate_early();
         }
         container.log.write(now, stream, bytes);
-        self.shared.disk.used = (self.shared.disk.used + container.log.bytes).saturating_sub(before);
+        self.shared.disk.used =
+            (self.shared.disk.used + container.log.bytes).saturating_sub(before);
         self.shared.activity += bytes.len() as u64;
     }
 
-    /// Writes a client's input into a pipe, ignoring its capacity: a real network would apply backpressure instead.
+    /// Writes a client's input into a pipe, ignoring its capacity: a real network would apply
+    /// backpressure instead.
     pub(super) fn push_pipe(&mut self, writing: OpenId, bytes: &[u8]) {
-        let Some(OpenFile { kind: OpenKind::PipeWrite(pipe), .. }) = self.sandbox.open.get(&writing) else { return };
+        let Some(OpenFile { kind: OpenKind::PipeWrite(pipe), .. }) =
+            self.sandbox.open.get(&writing)
+        else {
+            return;
+        };
         let pipe = *pipe;
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe).filter(|ends| ends.readers > 0) {
             ends.bytes.extend(bytes);
@@ -416,7 +470,9 @@ impl Kernel<'_> {
 fn apply_open_mode(view: &mut View<'_>, path: &str, mode: OpenMode) -> Result<(), Errno> {
     match mode {
         OpenMode::Read => view.read(path).map(|_| ()),
-        OpenMode::NoClobber if matches!(view.find(path), Ok(crate::fs::view::NodeRef::File(_))) => Err(Errno::Exists),
+        OpenMode::NoClobber if matches!(view.find(path), Ok(crate::fs::view::NodeRef::File(_))) => {
+            Err(Errno::Exists)
+        }
         OpenMode::Write | OpenMode::NoClobber => view.truncate(path),
         OpenMode::Append | OpenMode::ReadWrite => view.touch(path),
     }

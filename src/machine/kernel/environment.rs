@@ -11,7 +11,8 @@ use crate::image::catalogue::DEFAULT_PATH;
 pub enum Variables {
     /// Passed to `execve`.
     Own(BTreeMap<String, String>),
-    /// Those with which a container starts; they are looked up where they are defined instead of being copied.
+    /// Those with which a container starts; they are looked up where they are defined instead of
+    /// being copied.
     Container { config: Arc<ContainerConfig>, image: Arc<Image>, hostname: String },
 }
 
@@ -32,11 +33,19 @@ impl Variables {
         match self {
             Self::Own(own) => own.get(name),
             Self::Container { config, image, hostname } => {
-                let of_pod = config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
+                let of_pod =
+                    config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
                 of_pod
                     .or_else(|| config.service_env.get(name))
                     .or_else(|| image.spec.env.get(name))
-                    .or_else(|| Some(defaults(config, image, hostname).into_iter().find(|it| it.0 == name)?.1))
+                    .or_else(|| {
+                        Some(
+                            defaults(config, image, hostname)
+                                .into_iter()
+                                .find(|it| it.0 == name)?
+                                .1,
+                        )
+                    })
             }
         }
     }
@@ -67,8 +76,13 @@ impl Variables {
 }
 
 /// What the runtime sets if neither the image nor the Pod does.
-fn defaults<'a>(config: &ContainerConfig, image: &Image, hostname: &'a String) -> [(&'static str, &'a String); 3] {
-    static TEXTS: LazyLock<[String; 3]> = LazyLock::new(|| [DEFAULT_PATH, "/root", "/"].map(str::to_owned));
+fn defaults<'a>(
+    config: &ContainerConfig,
+    image: &Image,
+    hostname: &'a String,
+) -> [(&'static str, &'a String); 3] {
+    static TEXTS: LazyLock<[String; 3]> =
+        LazyLock::new(|| [DEFAULT_PATH, "/root", "/"].map(str::to_owned));
     let [path, root_home, other_home] = &*TEXTS;
     let home = if config.user.unwrap_or(image.user) == 0 { root_home } else { other_home };
     [("PATH", path), ("HOSTNAME", hostname), ("HOME", home)]
@@ -85,12 +99,16 @@ mod tests {
         let pair = |name: &str, value: &str| (name.to_owned(), value.to_owned());
         let config = ContainerConfig {
             env: vec![pair("HOME", "/first"), pair("A_PORT", "own"), pair("HOME", "/last")],
-            service_env: ServiceVariables::new(move || vec![pair("A_PORT", "1"), pair("B_PORT", "2")]),
+            service_env: ServiceVariables::new(move || {
+                vec![pair("A_PORT", "1"), pair("B_PORT", "2")]
+            }),
             ..ContainerConfig::default()
         };
-        let image = Catalogue::built_in().unwrap().get(&Reference::parse("nginx:1.27").unwrap()).unwrap();
+        let image =
+            Catalogue::built_in().unwrap().get(&Reference::parse("nginx:1.27").unwrap()).unwrap();
         let env = Variables::of_container(Arc::new(config), image, "web");
-        let values = ["HOME", "A_PORT", "B_PORT", "HOSTNAME"].map(|name| env.get(name).unwrap().as_str());
+        let values =
+            ["HOME", "A_PORT", "B_PORT", "HOSTNAME"].map(|name| env.get(name).unwrap().as_str());
         assert_eq!(values, ["/last", "own", "2", "web"]);
         assert!(env.iter().all(|(name, value)| env.get(name) == Some(value)));
     }

@@ -48,17 +48,34 @@ pub struct Session {
 
 impl Session {
     #[must_use]
-    pub fn new(container: ContainerId, deadline: Option<SimTime>, io: SessionIo, cause: CauseId) -> Self {
-        Self { container, stdout: Vec::new(), stderr: Vec::new(), output: Vec::new(), deadline, io, cause }
+    pub fn new(
+        container: ContainerId,
+        deadline: Option<SimTime>,
+        io: SessionIo,
+        cause: CauseId,
+    ) -> Self {
+        Self {
+            container,
+            stdout: Vec::new(),
+            stderr: Vec::new(),
+            output: Vec::new(),
+            deadline,
+            io,
+            cause,
+        }
     }
 
-    /// Whether the buffer has no room for `count` more bytes. The first time, it ends with a line that says so.
+    /// Whether the buffer has no room for `count` more bytes. The first time, it ends with a line
+    /// that says so.
     pub(super) fn close_if_full(&mut self, count: usize) -> bool {
         if self.io != SessionIo::Buffered || self.output.len() + count <= OUTPUT_BYTES {
             return false;
         }
 
-        let line = format!("\npodlab: the output is closed after {} MiB, which is its own limit\n", OUTPUT_BYTES >> 20);
+        let line = format!(
+            "\npodlab: the output is closed after {} MiB, which is its own limit\n",
+            OUTPUT_BYTES >> 20
+        );
         if !self.output.ends_with(line.as_bytes()) {
             self.buffer(LogStream::Stderr, line.as_bytes());
         }
@@ -82,26 +99,46 @@ impl Kernel<'_> {
             SessionIo::Buffered => session.buffer(stream, bytes),
             SessionIo::Streaming(_) | SessionIo::Attached { .. } => {
                 let cause = session.cause;
-                self.emit(cause, MachineEventKind::ExecOutput { exec, stream, bytes: bytes.into() });
+                self.emit(
+                    cause,
+                    MachineEventKind::ExecOutput { exec, stream, bytes: bytes.into() },
+                );
             }
             SessionIo::Disconnected => {}
         }
     }
 
     /// Copies container output to all attached sessions.
-    pub(super) fn write_attached(&mut self, container: ContainerId, stream: LogStream, bytes: &[u8]) {
+    pub(super) fn write_attached(
+        &mut self,
+        container: ContainerId,
+        stream: LogStream,
+        bytes: &[u8],
+    ) {
         for exec in self.attached_sessions(container) {
             self.write_session(exec, stream, bytes);
         }
     }
 
     fn attached_sessions(&self, container: ContainerId) -> Vec<ExecId> {
-        let is_attached =
-            |session: &Session| session.container == container && matches!(session.io, SessionIo::Attached { .. });
-        self.sandbox.execs.iter().filter(|(_, session)| is_attached(session)).map(|(exec, _)| *exec).collect()
+        let is_attached = |session: &Session| {
+            session.container == container && matches!(session.io, SessionIo::Attached { .. })
+        };
+        self.sandbox
+            .execs
+            .iter()
+            .filter(|(_, session)| is_attached(session))
+            .map(|(exec, _)| *exec)
+            .collect()
     }
 
-    pub fn start_attach(&mut self, exec: ExecId, container: ContainerId, takes_input: bool, cause: CauseId) {
+    pub fn start_attach(
+        &mut self,
+        exec: ExecId,
+        container: ContainerId,
+        takes_input: bool,
+        cause: CauseId,
+    ) {
         let io = SessionIo::Attached { takes_input };
         self.sandbox.execs.insert(exec, Session::new(container, None, io, cause));
     }
@@ -110,7 +147,9 @@ impl Kernel<'_> {
         let session = self.sandbox.execs.get(&exec)?;
         match session.io {
             SessionIo::Streaming(stdin_sink) => stdin_sink,
-            SessionIo::Attached { takes_input: true } => self.sandbox.containers.get(&session.container)?.stdin_sink,
+            SessionIo::Attached { takes_input: true } => {
+                self.sandbox.containers.get(&session.container)?.stdin_sink
+            }
             _ => None,
         }
     }
@@ -186,13 +225,21 @@ impl Kernel<'_> {
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };
         match session.io {
             SessionIo::Streaming(Some(StdinSink::Pipe(open))) => self.release(open),
-            SessionIo::Streaming(Some(StdinSink::Terminal(id))) => drop(self.sandbox.terminals.remove(&id)),
+            SessionIo::Streaming(Some(StdinSink::Terminal(id))) => {
+                drop(self.sandbox.terminals.remove(&id))
+            }
             _ => {}
         }
         let Session { stdout, stderr, output, .. } = session;
         self.emit(
             session.cause,
-            MachineEventKind::ExecFinished { exec, stdout, stderr, output, exit_code: status.code() },
+            MachineEventKind::ExecFinished {
+                exec,
+                stdout,
+                stderr,
+                output,
+                exit_code: status.code(),
+            },
         );
     }
 
@@ -203,7 +250,11 @@ impl Kernel<'_> {
             self.finish_exec(exec, ExitStatus::Code(0));
         }
         self.close_container_input(container, false);
-        let stdin_sink = self.sandbox.containers.get_mut(&container).and_then(|container| container.stdin_sink.take());
+        let stdin_sink = self
+            .sandbox
+            .containers
+            .get_mut(&container)
+            .and_then(|container| container.stdin_sink.take());
         if let Some(StdinSink::Terminal(id)) = stdin_sink {
             self.sandbox.terminals.remove(&id);
         }

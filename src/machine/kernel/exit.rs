@@ -24,16 +24,28 @@ impl Kernel<'_> {
     /// The live processes in the same process group as `member`.
     #[must_use]
     pub fn process_group(&self, member: HostPid) -> Vec<HostPid> {
-        let Some(group) = self.sandbox.processes.get(&member).map(|process| process.group) else { return Vec::new() };
-        let alive = self.sandbox.processes.values().filter(|process| process.is_alive() && process.group == group);
+        let Some(group) = self.sandbox.processes.get(&member).map(|process| process.group) else {
+            return Vec::new();
+        };
+        let alive = self
+            .sandbox
+            .processes
+            .values()
+            .filter(|process| process.is_alive() && process.group == group);
         alive.map(|process| process.host).collect()
     }
 
     /// The targets of `kill -1`: all processes in the namespace except PID 1 and the caller.
     #[must_use]
     pub fn broadcast_targets(&self, host: HostPid) -> Vec<HostPid> {
-        let Some(own) = self.sandbox.processes.get(&host).map(|process| process.namespace) else { return Vec::new() };
-        let others = self.sandbox.processes.values().filter(|it| it.namespace == own && it.pid != 1 && it.host != host);
+        let Some(own) = self.sandbox.processes.get(&host).map(|process| process.namespace) else {
+            return Vec::new();
+        };
+        let others = self
+            .sandbox
+            .processes
+            .values()
+            .filter(|it| it.namespace == own && it.pid != 1 && it.host != host);
         others.filter(|process| process.is_alive()).map(|process| process.host).collect()
     }
 
@@ -53,8 +65,9 @@ impl Kernel<'_> {
             return;
         }
         let container = process.container;
-        let is_init =
-            container.is_some_and(|id| self.sandbox.containers.get(&id).is_some_and(|c| c.init == Some(host)));
+        let is_init = container.is_some_and(|id| {
+            self.sandbox.containers.get(&id).is_some_and(|c| c.init == Some(host))
+        });
         match container {
             Some(id) if is_init => self.exit_container(id, status, cause),
             _ => self.exit_single_process(host, status, cause),
@@ -65,8 +78,10 @@ impl Kernel<'_> {
     pub fn exit_container(&mut self, id: ContainerId, status: ExitStatus, cause: CauseId) {
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let Some(first) = container.init.take() else { return };
-        let others = self.sandbox.processes.values().filter(|process| process.container == Some(id));
-        let others: Vec<HostPid> = others.map(|process| process.host).filter(|host| *host != first).collect();
+        let others =
+            self.sandbox.processes.values().filter(|process| process.container == Some(id));
+        let others: Vec<HostPid> =
+            others.map(|process| process.host).filter(|host| *host != first).collect();
         self.exit_single_process(first, status, cause);
         for host in others {
             self.exit_single_process(host, ExitStatus::Signal(Signal::Kill), cause);
@@ -83,11 +98,13 @@ impl Kernel<'_> {
             ExitStatus::Signal(signal) => Some(signal),
             ExitStatus::OomKilled => Some(Signal::Kill),
         };
-        let exit = Exit { code: status.code(), signal, reason, message: "".into(), at: self.now, cause };
+        let exit =
+            Exit { code: status.code(), signal, reason, message: "".into(), at: self.now, cause };
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let before = container.log.bytes;
         container.log.finish(self.now);
-        self.shared.disk.used = (self.shared.disk.used + container.log.bytes).saturating_sub(before);
+        self.shared.disk.used =
+            (self.shared.disk.used + container.log.bytes).saturating_sub(before);
         container.mark_exited(exit.clone());
         self.emit(cause, MachineEventKind::ContainerExited { container: id, exit });
         self.finish_attached(id);
@@ -130,12 +147,18 @@ impl Kernel<'_> {
         for id in std::mem::take(&mut process.descriptors).into_values() {
             self.release(id);
         }
-        self.sandbox.listeners.iter().filter(|(_, owner)| **owner == host).map(|(port, _)| *port).collect()
+        self.sandbox
+            .listeners
+            .iter()
+            .filter(|(_, owner)| **owner == host)
+            .map(|(port, _)| *port)
+            .collect()
     }
 
     /// Reparents the children of an exited process to PID 1, which must reap them.
     fn adopt_orphans(&mut self, host: HostPid, namespace: PidNamespace) {
-        let init = self.sandbox.find(namespace, 1).filter(|init| init.is_alive()).map(|init| init.host);
+        let init =
+            self.sandbox.find(namespace, 1).filter(|init| init.is_alive()).map(|init| init.host);
         let orphans: Vec<HostPid> = self.children(host).collect();
         for orphan in orphans {
             let Some(process) = self.sandbox.processes.get_mut(&orphan) else { continue };

@@ -1,4 +1,5 @@
-//! What a machine has outside of containers: the kubelet and kube-proxy as services, and the devices of the network plugin.
+//! What a machine has outside of containers: the kubelet and kube-proxy as services, and the
+//! devices of the network plugin.
 //!
 //! The cluster simulation does their work, and describes them here for `ps`, `ip` and `/sys`.
 
@@ -57,10 +58,15 @@ impl Kernel<'_> {
             Some(Daemon { pid, name, command: format!("/usr/bin/{name} {flags}"), started_at })
         };
         let HostSystem { kubelet, kube_proxy, .. } = self.shared.system;
-        let flags = format!("--config=/var/lib/kubelet/config.yaml --hairpin-mode={HAIRPIN_MODE} --v=2");
+        let flags =
+            format!("--config=/var/lib/kubelet/config.yaml --hairpin-mode={HAIRPIN_MODE} --v=2");
         let kubelet = daemon(kubelet, KUBELET_PID, "kubelet", &flags);
-        let flags = format!("--hostname-override={} --detect-local-mode=NodeCIDR --v=4", self.shared.name);
-        kubelet.into_iter().chain(daemon(kube_proxy, KUBE_PROXY_PID, "kube-proxy", &flags)).collect()
+        let flags =
+            format!("--hostname-override={} --detect-local-mode=NodeCIDR --v=4", self.shared.name);
+        kubelet
+            .into_iter()
+            .chain(daemon(kube_proxy, KUBE_PROXY_PID, "kube-proxy", &flags))
+            .collect()
     }
 
     /// The error for a signal to `pid`, if that is a service.
@@ -75,11 +81,16 @@ impl Kernel<'_> {
         if !self.sandbox.config.host_network || prefix.is_empty() {
             return Vec::new();
         }
-        let pods = self.shared.other_sandboxes.iter().filter(|pod| pod.is_ready && !pod.config.host_network);
+        let pods = self
+            .shared
+            .other_sandboxes
+            .iter()
+            .filter(|pod| pod.is_ready && !pod.config.host_network);
         let veths = pods.filter_map(|sandbox| {
             let IpAddr::V4(pod) = sandbox.config.ip? else { return None };
             let hash = Sha256::digest(sandbox.config.uid.as_bytes());
-            let name = format!("{prefix}{:08x}", u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]));
+            let name =
+                format!("{prefix}{:08x}", u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]));
             Some(Veth { name, pod })
         });
         let mut veths: Vec<_> = veths.collect();
@@ -91,6 +102,10 @@ impl Kernel<'_> {
     pub(super) fn hairpin_files(&self) -> Vec<String> {
         let bridge = self.shared.system.bridge;
         let ports = self.veths().into_iter().filter(|_| !bridge.is_empty());
-        ports.map(|veth| format!("/sys/devices/virtual/net/{bridge}/brif/{}/hairpin_mode", veth.name)).collect()
+        ports
+            .map(|veth| {
+                format!("/sys/devices/virtual/net/{bridge}/brif/{}/hairpin_mode", veth.name)
+            })
+            .collect()
     }
 }

@@ -10,7 +10,8 @@ use crate::cri::{ContainerId, LogStream};
 
 /// A process without its data.
 const PROCESS_BYTES: u64 = 2 << 10;
-/// A Pod may always have so many processes, so that it can run probes, and a command that cleans up.
+/// A Pod may always have so many processes, so that it can run probes, and a command that cleans
+/// up.
 const PROCESSES_GRANTED: usize = 8;
 
 /// What is refused because all machines together hold too much.
@@ -37,14 +38,19 @@ impl Process {
 }
 
 impl Sandbox {
-    /// The bytes in a container's processes, in the pipes that they read, and in the output of its execs.
+    /// The bytes in a container's processes, in the pipes that they read, and in the output of its
+    /// execs.
     pub(crate) fn held_bytes(&self, container: ContainerId) -> u64 {
         let mut bytes = 0;
-        for process in self.processes.values().filter(|process| process.container == Some(container)) {
+        for process in
+            self.processes.values().filter(|process| process.container == Some(container))
+        {
             bytes += process.held_bytes();
             for open in process.descriptors.values().filter_map(|id| self.open.get(id)) {
                 bytes += match &open.kind {
-                    OpenKind::PipeRead(pipe) => self.pipes.get(pipe).map_or(0, |pipe| pipe.held_bytes()),
+                    OpenKind::PipeRead(pipe) => {
+                        self.pipes.get(pipe).map_or(0, |pipe| pipe.held_bytes())
+                    }
                     _ => 0,
                 };
             }
@@ -58,31 +64,46 @@ impl Sandbox {
 
 impl Kernel<'_> {
     pub(super) fn may_fork(&self) -> bool {
-        let max = if self.shared.restrictions.are_processes_full { PROCESSES_GRANTED } else { POD_PROCESSES };
+        let max = if self.shared.restrictions.are_processes_full {
+            PROCESSES_GRANTED
+        } else {
+            POD_PROCESSES
+        };
         let count = self.sandbox.processes.len();
         count < max && self.sandbox.config.pids_limit.is_none_or(|limit| (count as u64) < limit)
     }
 
-    /// Tells the running process, on its standard error, that podlab does not do all that it asks for.
+    /// Tells the running process, on its standard error, that podlab does not do all that it asks
+    /// for.
     pub(crate) fn explain_limit(&mut self, text: &str) {
-        let running = self.sandbox.processes.values().find(|process| matches!(process.body, Body::Running));
+        let running =
+            self.sandbox.processes.values().find(|process| matches!(process.body, Body::Running));
         let Some(process) = running else { return };
         let line = format!("podlab: {text}\n");
 
         // Writing to a file might meet the same limit.
-        let is_file = |id| self.sandbox.open.get(id).is_some_and(|open| matches!(open.kind, OpenKind::File(_)));
+        let is_file = |id| {
+            self.sandbox.open.get(id).is_some_and(|open| matches!(open.kind, OpenKind::File(_)))
+        };
         match (process.descriptors.get(&2).filter(|id| !is_file(*id)).copied(), process.container) {
             // A process whose standard error is full or closed hears nothing.
             (Some(open), _) => drop(self.write(open, line.as_bytes())),
-            (None, Some(container)) => self.write_log(container, LogStream::Stderr, line.as_bytes()),
+            (None, Some(container)) => {
+                self.write_log(container, LogStream::Stderr, line.as_bytes())
+            }
             (None, None) => {}
         }
     }
 
     /// OOM-kills the container of a shell or an `awk` that holds too much, and says why in its log.
     pub(crate) fn kill_for_variables(&mut self, host: HostPid) -> bool {
-        if let Some(container) = self.sandbox.processes.get(&host).and_then(|process| process.container) {
-            let line = format!("podlab: it holds at most {} MiB in the variables of a process\n", VARIABLE_BYTES >> 20);
+        if let Some(container) =
+            self.sandbox.processes.get(&host).and_then(|process| process.container)
+        {
+            let line = format!(
+                "podlab: it holds at most {} MiB in the variables of a process\n",
+                VARIABLE_BYTES >> 20
+            );
             self.write_log(container, LogStream::Stderr, line.as_bytes());
         }
         self.oom_kill(host)
@@ -95,12 +116,15 @@ impl Kernel<'_> {
         ));
     }
 
-    /// Speaks up if `bytes`, written up to the offset `end`, are the first that a file does not store.
+    /// Speaks up if `bytes`, written up to the offset `end`, are the first that a file does not
+    /// store.
     pub(super) fn explain_if_unstored(&mut self, path: &str, bytes: &[u8], end: u64) {
         let start = end.saturating_sub(bytes.len() as u64);
         if start <= FILE_BYTES && FILE_BYTES < end && bytes.iter().any(|byte| *byte != 0) {
             let size = FILE_BYTES >> 20;
-            self.explain_limit(&format!("only the first {size} MiB of {path} are stored; the rest reads as zeros"));
+            self.explain_limit(&format!(
+                "only the first {size} MiB of {path} are stored; the rest reads as zeros"
+            ));
         }
     }
 }

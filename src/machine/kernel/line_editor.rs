@@ -1,8 +1,9 @@
 //! Terminal line editing and echo.
 //!
-//! Without an editor a terminal knows Backspace, Ctrl-U and Ctrl-W. busybox ash and bash bring editors of their own (libbb's
-//! `lineedit`, readline); their common part is modelled: moving in the line, deleting, and recalling earlier lines.
-//! **Not modelled.** Completion, searching the history, vi mode.
+//! Without an editor a terminal knows Backspace, Ctrl-U and Ctrl-W. busybox ash and bash bring
+//! editors of their own (libbb's `lineedit`, readline); their common part is modelled: moving in
+//! the line, deleting, and recalling earlier lines. **Not modelled.** Completion, searching the
+//! history, vi mode.
 
 use crate::signal::Signal;
 
@@ -81,7 +82,10 @@ impl LineEditor {
     fn enter(&mut self) -> (KeyOutcome, Vec<u8>) {
         let line = std::mem::take(&mut self.line);
         self.cursor = 0;
-        if std::mem::take(&mut self.is_editing) && !line.is_empty() && self.history.last() != Some(&line) {
+        if std::mem::take(&mut self.is_editing)
+            && !line.is_empty()
+            && self.history.last() != Some(&line)
+        {
             if self.history.len() == HISTORY_MAX {
                 self.history.remove(0);
             }
@@ -271,6 +275,9 @@ mod tests {
         editor.start_editing();
         assert_eq!(type_text(&mut editor, "id\r").0, [KeyOutcome::Line(b"id\n".to_vec())]);
         editor.start_editing();
-        assert_eq!(type_text(&mut editor, "x\x1b[A\x1b[A\r").0, [KeyOutcome::Line(b"echo hi!\n".to_vec())]);
+        assert_eq!(
+            type_text(&mut editor, "x\x1b[A\x1b[A\r").0,
+            [KeyOutcome::Line(b"echo hi!\n".to_vec())]
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! The log of a container, and its rotation.
 //!
-//! Models `pkg/kubelet/logs/container_log_manager.go`: the kubelet looks at the logs of running containers at intervals, and
-//! begins a new file where one is large. Only the newest file can be read. The older ones are not compressed here.
+//! Models `pkg/kubelet/logs/container_log_manager.go`: the kubelet looks at the logs of running
+//! containers at intervals, and begins a new file where one is large. Only the newest file can be
+//! read. The older ones are not compressed here.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -15,7 +16,8 @@ const FILE_BYTES_MAX: u64 = 10 << 20;
 const FILES_MAX: usize = 5;
 /// `containerLogMonitorInterval`
 const MONITOR_SECONDS: u64 = 10;
-/// A file of this size is rotated without waiting for the kubelet, because podlab holds it in memory.
+/// A file of this size is rotated without waiting for the kubelet, because podlab holds it in
+/// memory.
 const FLOOD_BYTES: u64 = 3 * FILE_BYTES_MAX;
 /// The size of a file while podlab holds as many files as it can.
 const SHORT_FILE_BYTES: u64 = 64 << 10;
@@ -62,15 +64,30 @@ impl Log {
             rest = &rest[end + 1..];
             while line.len() > LINE_MAX {
                 let chunk: Vec<u8> = line.drain(..LINE_MAX).collect();
-                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&chunk).into(), is_partial: true });
+                self.push(LogLine {
+                    at,
+                    stream,
+                    text: String::from_utf8_lossy(&chunk).into(),
+                    is_partial: true,
+                });
             }
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: false });
+            self.push(LogLine {
+                at,
+                stream,
+                text: String::from_utf8_lossy(&line).into(),
+                is_partial: false,
+            });
         }
 
         self.partial[stream as usize].extend_from_slice(rest);
         while self.partial[stream as usize].len() > LINE_MAX {
             let line: Vec<u8> = self.partial[stream as usize].drain(..LINE_MAX).collect();
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: true });
+            self.push(LogLine {
+                at,
+                stream,
+                text: String::from_utf8_lossy(&line).into(),
+                is_partial: true,
+            });
         }
     }
 
@@ -80,7 +97,12 @@ impl Log {
         for stream in [LogStream::Stdout, LogStream::Stderr] {
             let rest = std::mem::take(&mut self.partial[stream as usize]);
             if !rest.is_empty() {
-                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&rest).into(), is_partial: true });
+                self.push(LogLine {
+                    at,
+                    stream,
+                    text: String::from_utf8_lossy(&rest).into(),
+                    is_partial: true,
+                });
             }
         }
         self.rotates_at = None;
@@ -106,7 +128,8 @@ impl Log {
         }
     }
 
-    /// Whether the kubelet has begun a new file since the last write. The log needs no timer: it catches up at the next one.
+    /// Whether the kubelet has begun a new file since the last write. The log needs no timer: it
+    /// catches up at the next one.
     #[must_use]
     pub fn is_rotated_by(&self, now: SimTime) -> bool {
         self.rotates_at.is_some_and(|at| at <= now)
@@ -136,11 +159,14 @@ impl Log {
 
         // However young they are, the lines of the file before this one go.
         let of_older_files = self.file_start.saturating_sub(self.first_held) as usize / CHUNK_LINES;
-        let old = self.chunks.partition_point(|chunk| chunk.last().is_some_and(|line| line.at < held_since));
+        let old = self
+            .chunks
+            .partition_point(|chunk| chunk.last().is_some_and(|line| line.at < held_since));
         self.file_start = self.lines_written();
         for chunk in self.chunks.drain(..old.max(of_older_files)) {
             self.first_held += chunk.len() as u64;
-            self.held_bytes -= chunk.iter().map(|line| line.text.len() as u64 + LINE_BYTES_HELD).sum::<u64>();
+            self.held_bytes -=
+                chunk.iter().map(|line| line.text.len() as u64 + LINE_BYTES_HELD).sum::<u64>();
         }
     }
 
@@ -151,15 +177,19 @@ impl Log {
 
     /// The lines from this number on, as far as they are held.
     pub fn lines_from(&self, number: u64) -> impl DoubleEndedIterator<Item = &LogLine> {
-        let skipped = (number.clamp(self.first_held, self.lines_written()) - self.first_held) as usize;
+        let skipped =
+            (number.clamp(self.first_held, self.lines_written()) - self.first_held) as usize;
         let chunks = self.chunks[skipped / CHUNK_LINES..].iter().enumerate();
-        chunks.flat_map(move |(index, chunk)| &chunk[if index == 0 { skipped % CHUNK_LINES } else { 0 }..])
+        chunks.flat_map(move |(index, chunk)| {
+            &chunk[if index == 0 { skipped % CHUNK_LINES } else { 0 }..]
+        })
     }
 
     /// The number that the next line will have.
     #[must_use]
     pub fn lines_written(&self) -> u64 {
-        let held = self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_LINES + last.len());
+        let held =
+            self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_LINES + last.len());
         self.first_held + held as u64
     }
 

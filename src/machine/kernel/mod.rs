@@ -1,7 +1,8 @@
 //! The simulated kernel: processes, signals, file descriptors, pipes and sockets.
 //!
-//! A [`Kernel`] is borrowed for one sandbox and one instant; persistent state is in [`Sandbox`] and [`Shared`]. Processes run
-//! until all are blocked. Spurious wake-ups are harmless, so the kernel wakes a process whenever in doubt.
+//! A [`Kernel`] is borrowed for one sandbox and one instant; persistent state is in [`Sandbox`] and
+//! [`Shared`]. Processes run until all are blocked. Spurious wake-ups are harmless, so the kernel
+//! wakes a process whenever in doubt.
 
 pub mod cgroup;
 pub mod children;

@@ -16,7 +16,8 @@ pub(crate) struct MountEntry {
 /// The mounts of the container, in mount order.
 pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry> {
     let container = kernel.sandbox.processes.get(&host).and_then(|process| process.container);
-    let Some(container) = container.and_then(|container| kernel.sandbox.containers.get(&container)) else {
+    let Some(container) = container.and_then(|container| kernel.sandbox.containers.get(&container))
+    else {
         return Vec::new();
     };
     let disk = Some((kernel.shared.disk.capacity, kernel.shared.disk.used));

@@ -6,7 +6,8 @@ use super::process::HostPid;
 use crate::fs::Errno;
 use crate::security::Syscall;
 
-/// The kernel's default, which holds in the node's network namespace. containerd sets 0 in that of a Pod.
+/// The kernel's default, which holds in the node's network namespace. containerd sets 0 in that of
+/// a Pod.
 pub(super) const HOST_PORT_START: &str = "1024";
 pub(super) const PORT_START_SYSCTL: &str = "net.ipv4.ip_unprivileged_port_start";
 
@@ -23,19 +24,28 @@ impl Kernel<'_> {
     }
 
     pub(crate) fn check_call(&self, host: HostPid, call: Syscall) -> Result<(), Errno> {
-        self.user_and_container(host).map_or(Ok(()), |(_, container)| container.confinement.check(call))
+        self.user_and_container(host)
+            .map_or(Ok(()), |(_, container)| container.confinement.check(call))
     }
 
-    pub(crate) fn check_privileged_call(&self, host: HostPid, call: Syscall, capability: &str) -> Result<(), Errno> {
+    pub(crate) fn check_privileged_call(
+        &self,
+        host: HostPid,
+        call: Syscall,
+        capability: &str,
+    ) -> Result<(), Errno> {
         self.check_call(host, call)?;
         if self.is_capable(host, capability) { Ok(()) } else { Err(Errno::NotPermitted) }
     }
 
     pub(crate) fn may_signal(&self, sender: HostPid, target: HostPid) -> bool {
-        let elsewhere = || self.shared.other_sandboxes.iter().find_map(|other| other.processes.get(&target));
-        let owner = self.sandbox.processes.get(&target).or_else(elsewhere).map(|process| process.user);
+        let elsewhere =
+            || self.shared.other_sandboxes.iter().find_map(|other| other.processes.get(&target));
+        let owner =
+            self.sandbox.processes.get(&target).or_else(elsewhere).map(|process| process.user);
         let is_own = owner == self.sandbox.processes.get(&sender).map(|process| process.user);
-        self.check_call(sender, Syscall::Kill).is_ok() && (is_own || self.is_capable(sender, "KILL"))
+        self.check_call(sender, Syscall::Kill).is_ok()
+            && (is_own || self.is_capable(sender, "KILL"))
     }
 
     pub(super) fn check_listen(&self, host: HostPid, port: u16) -> Result<(), Errno> {
@@ -43,10 +53,13 @@ impl Kernel<'_> {
         [Syscall::Socket, Syscall::Bind, Syscall::Listen]
             .into_iter()
             .try_for_each(|call| container.confinement.check(call))?;
-        // Add-ons such as CoreDNS and ingress-nginx have the capability on their executable, so any user gets it.
-        let is_addon = container.image.spec.programs.iter().any(|program| program.component.is_some());
-        let may_bind = container.confinement.is_capable(if is_addon { 0 } else { user }, "NET_BIND_SERVICE")
-            || self.sysctls()[PORT_START_SYSCTL].parse().is_ok_and(|start: u16| port >= start);
+        // Add-ons such as CoreDNS and ingress-nginx have the capability on their executable, so any
+        // user gets it.
+        let is_addon =
+            container.image.spec.programs.iter().any(|program| program.component.is_some());
+        let may_bind =
+            container.confinement.is_capable(if is_addon { 0 } else { user }, "NET_BIND_SERVICE")
+                || self.sysctls()[PORT_START_SYSCTL].parse().is_ok_and(|start: u16| port >= start);
         if may_bind { Ok(()) } else { Err(Errno::Denied) }
     }
 }

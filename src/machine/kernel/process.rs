@@ -177,7 +177,8 @@ pub struct Process {
 }
 
 impl Process {
-    /// The name of its program. A process that sets its title, as `nginx: worker process`, keeps its name.
+    /// The name of its program. A process that sets its title, as `nginx: worker process`, keeps
+    /// its name.
     #[must_use]
     pub fn name(&self) -> &str {
         self.argv.first().map_or("", |name| crate::fs::path::base_name(name).trim_end_matches(':'))
@@ -195,7 +196,8 @@ impl Process {
         let own = self.cpu.spent(now);
         match &self.body {
             Body::Program(program) => {
-                own + program.cpu_spent(now, &Scope::from_environment(&self.argv, &self.env, hostname))
+                own + program
+                    .cpu_spent(now, &Scope::from_environment(&self.argv, &self.env, hostname))
             }
             Body::Shell(_) | Body::Tool(_) | Body::Idle | Body::Running => own,
         }
@@ -205,7 +207,9 @@ impl Process {
     #[must_use]
     pub fn cpu_milli(&self, hostname: &Arc<str>) -> u64 {
         match &self.body {
-            Body::Program(program) => program.cpu_milli(&Scope::from_environment(&self.argv, &self.env, hostname)),
+            Body::Program(program) => {
+                program.cpu_milli(&Scope::from_environment(&self.argv, &self.env, hostname))
+            }
             // A busy loop uses a whole core; a blocked process next to nothing.
             Body::Shell(_) | Body::Tool(_) if self.cpu.is_busy() => 1_000,
             Body::Shell(_) | Body::Tool(_) | Body::Idle | Body::Running => 0,

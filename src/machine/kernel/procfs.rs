@@ -14,7 +14,8 @@ use crate::fs::{Directory, Errno, Node, View};
 use crate::signal::Signal;
 
 const SYSTEM_FILES: [&str; 6] = ["cpuinfo", "loadavg", "meminfo", "mounts", "uptime", "version"];
-const PROCESS_FILES: [&str; 7] = ["cgroup", "cmdline", "comm", "environ", "mounts", "oom_score_adj", "status"];
+const PROCESS_FILES: [&str; 7] =
+    ["cgroup", "cmdline", "comm", "environ", "mounts", "oom_score_adj", "status"];
 /// The defaults of Linux 6.8, with what containerd 2 and kubeadm's nodes change.
 const SYSCTLS: [(&str, &str); 12] = [
     ("kernel.osrelease", "6.8.0"),
@@ -32,29 +33,52 @@ const SYSCTLS: [(&str, &str); 12] = [
 ];
 
 impl Kernel<'_> {
-    /// The files that a process sees. Generating `/proc` and `/sys` is costly, so they are filled only if one of `paths` or the
-    /// working directory names them.
-    pub fn view_for(&mut self, host: HostPid, paths: &[impl AsRef<str>]) -> Result<View<'_>, Errno> {
+    /// The files that a process sees. Generating `/proc` and `/sys` is costly, so they are filled
+    /// only if one of `paths` or the working directory names them.
+    pub fn view_for(
+        &mut self,
+        host: HostPid,
+        paths: &[impl AsRef<str>],
+    ) -> Result<View<'_>, Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-        let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
-        let is_generated =
-            |path: &str| matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"));
-        let is_needed = is_generated(&process.cwd) || paths.iter().any(|path| is_generated(path.as_ref()));
+        let (container, user, umask) =
+            (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        let is_generated = |path: &str| {
+            matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"))
+        };
+        let is_needed =
+            is_generated(&process.cwd) || paths.iter().any(|path| is_generated(path.as_ref()));
         let generated = is_needed.then(|| self.generate_tree(process));
-        self.view(container, user).map(|view| View { umask, generated, ..view }).ok_or(Errno::NotFound)
+        self.view(container, user)
+            .map(|view| View { umask, generated, ..view })
+            .ok_or(Errno::NotFound)
     }
 
     fn generate_tree(&self, reader: &Process) -> Directory {
-        let visible = || self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace);
+        let visible = || {
+            self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace)
+        };
         let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
         paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
         paths.extend(self.hairpin_files());
-        paths.extend(self.sysctls().keys().map(|name| format!("/proc/sys/{}", name.replace('.', "/"))));
-        paths.extend(visible().flat_map(|process| PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))));
-        let files: Vec<_> =
-            paths.iter().filter_map(|path| Some((path, self.pseudo_file(reader.host, path)?))).collect();
-        let mut tree = Directory::from_files(files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())), 0o444);
-        let mut add = |parts: &[&str], node| tree.put(parts, node).expect("only folders are above it");
+        paths.extend(
+            self.sysctls().keys().map(|name| format!("/proc/sys/{}", name.replace('.', "/"))),
+        );
+        paths.extend(
+            visible().flat_map(|process| {
+                PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))
+            }),
+        );
+        let files: Vec<_> = paths
+            .iter()
+            .filter_map(|path| Some((path, self.pseudo_file(reader.host, path)?)))
+            .collect();
+        let mut tree = Directory::from_files(
+            files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())),
+            0o444,
+        );
+        let mut add =
+            |parts: &[&str], node| tree.put(parts, node).expect("only folders are above it");
         add(&["proc", "self"], Node::Link(reader.pid.to_string().into()));
         for process in visible().filter(|process| self.may_inspect(reader, process)) {
             let root = match process.container.and_then(|id| self.sandbox.containers.get(&id)) {
@@ -73,10 +97,15 @@ impl Kernel<'_> {
         reader: HostPid,
         path: &'p str,
     ) -> Result<Option<(ContainerId, &'p str)>, Errno> {
-        let Some((pid, rest)) = path.strip_prefix("/proc/").and_then(|path| path.split_once("/root")) else {
+        let Some((pid, rest)) =
+            path.strip_prefix("/proc/").and_then(|path| path.split_once("/root"))
+        else {
             return Ok(None);
         };
-        let target = self.proc_process(reader, pid).filter(|_| rest.starts_with('/')).ok_or(Errno::NotFound)?;
+        let target = self
+            .proc_process(reader, pid)
+            .filter(|_| rest.starts_with('/'))
+            .ok_or(Errno::NotFound)?;
         if !self.may_inspect(self.sandbox.processes.get(&reader).ok_or(Errno::NoProcess)?, target) {
             return Err(Errno::Denied);
         }
@@ -90,8 +119,11 @@ impl Kernel<'_> {
 
     #[must_use]
     pub fn privileges(&self, host: HostPid) -> Privileges {
-        let container =
-            self.sandbox.processes.get(&host).and_then(|process| self.sandbox.containers.get(&process.container?));
+        let container = self
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| self.sandbox.containers.get(&process.container?));
         container.map(|container| container.config.privileges).unwrap_or_default()
     }
 
@@ -118,7 +150,10 @@ impl Kernel<'_> {
         }
         let path = path.strip_prefix("/proc/")?;
         if let Some(name) = path.strip_prefix("sys/") {
-            return self.sysctls().get(name.replace('/', ".").as_str()).map(|value| format!("{value}\n"));
+            return self
+                .sysctls()
+                .get(name.replace('/', ".").as_str())
+                .map(|value| format!("{value}\n"));
         }
         if path == "mounts" {
             return self.process_file(process, path);
@@ -145,10 +180,13 @@ impl Kernel<'_> {
             "meminfo" => format!(
                 "MemTotal:       {total:>8} kB\nMemFree:        {free:>8} kB\nMemAvailable:   {free:>8} kB\nBuffers:               0 kB\nCached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"
             ),
-            "cpuinfo" => (0..self.shared.processors).map(|cpu| format!("processor\t: {cpu}\n\n")).collect(),
+            "cpuinfo" => {
+                (0..self.shared.processors).map(|cpu| format!("processor\t: {cpu}\n\n")).collect()
+            }
             "uptime" => format!("{}.{:02} 0.00\n", seconds / 100, seconds % 100),
             "loadavg" => {
-                let busy = self.sandbox.processes.values().filter(|process| process.cpu.is_busy()).count();
+                let busy =
+                    self.sandbox.processes.values().filter(|process| process.cpu.is_busy()).count();
                 let count = self.sandbox.processes.len();
                 format!("{busy}.00 {busy}.00 {busy}.00 {busy}/{count} {count}\n")
             }
@@ -163,7 +201,9 @@ impl Kernel<'_> {
             "cmdline" if !process.is_alive() => String::new(),
             "cmdline" => process.argv.iter().map(|arg| format!("{arg}\0")).collect(),
             "comm" => format!("{comm}\n"),
-            "environ" => process.env.iter().map(|(name, value)| format!("{name}={value}\0")).collect(),
+            "environ" => {
+                process.env.iter().map(|(name, value)| format!("{name}={value}\0")).collect()
+            }
             "attr/current" => {
                 let container = self.sandbox.containers.get(&process.container?)?;
                 container.confinement.apparmor_label(&container.config)
@@ -173,7 +213,10 @@ impl Kernel<'_> {
                 .iter()
                 .map(|it| format!("{} {} {} {} 0 0\n", it.device, it.target, it.kind, it.options))
                 .collect(),
-            "oom_score_adj" => format!("{}\n", self.sandbox.containers.get(&process.container?)?.config.oom_score_adj),
+            "oom_score_adj" => format!(
+                "{}\n",
+                self.sandbox.containers.get(&process.container?)?.config.oom_score_adj
+            ),
             "status" => self.status_file(process, comm) + &self.status_limits(process),
             _ => return None,
         })
@@ -183,18 +226,32 @@ impl Kernel<'_> {
     fn status_limits(&self, process: &Process) -> String {
         let Privileges { capabilities, no_new_privileges } = self.privileges(process.host);
         let effective = if process.user == 0 { capabilities } else { 0 };
-        let sets = [("Inh", 0), ("Prm", effective), ("Eff", effective), ("Bnd", capabilities), ("Amb", 0)];
+        let sets =
+            [("Inh", 0), ("Prm", effective), ("Eff", effective), ("Bnd", capabilities), ("Amb", 0)];
         let sets = sets.map(|(name, bits)| format!("Cap{name}:\t{bits:016x}\n")).concat();
         let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
-        let cpus = format_cpu_list(&container.map(|container| self.effective_cpus(container)).unwrap_or_default());
+        let cpus = format_cpu_list(
+            &container.map(|container| self.effective_cpus(container)).unwrap_or_default(),
+        );
         // 2 is `SECCOMP_MODE_FILTER`.
-        let seccomp = if container.is_some_and(|it| it.config.seccomp != SecurityProfile::Unconfined) { 2 } else { 0 };
-        format!("{sets}NoNewPrivs:\t{}\nSeccomp:\t{seccomp}\nCpus_allowed_list:\t{cpus}\n", u8::from(no_new_privileges))
+        let seccomp =
+            if container.is_some_and(|it| it.config.seccomp != SecurityProfile::Unconfined) {
+                2
+            } else {
+                0
+            };
+        format!(
+            "{sets}NoNewPrivs:\t{}\nSeccomp:\t{seccomp}\nCpus_allowed_list:\t{cpus}\n",
+            u8::from(no_new_privileges)
+        )
     }
 
     /// `/proc/<pid>/status`: `SigCgt` says which signals it has a handler for.
     fn status_file(&self, process: &Process, name: &str) -> String {
-        let parent = process.parent.and_then(|parent| self.sandbox.processes.get(&parent)).map_or(0, |it| it.pid);
+        let parent = process
+            .parent
+            .and_then(|parent| self.sandbox.processes.get(&parent))
+            .map_or(0, |it| it.pid);
         let state = match process.state {
             ProcessState::Zombie(_) => "Z (zombie)",
             ProcessState::Stopped => "T (stopped)",
@@ -203,8 +260,11 @@ impl Kernel<'_> {
         };
         let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
         let group = container.map_or(0, super::Container::group);
-        let groups: Vec<String> =
-            container.iter().flat_map(|container| &container.config.groups).map(ToString::to_string).collect();
+        let groups: Vec<String> = container
+            .iter()
+            .flat_map(|container| &container.config.groups)
+            .map(ToString::to_string)
+            .collect();
         let mask = |is_in: &dyn Fn(Signal) -> bool| {
             Signal::ALL
                 .into_iter()

@@ -31,7 +31,12 @@ impl Kernel<'_> {
 
     /// Handles an expired timer, unless a newer one superseded it.
     pub fn wake(&mut self, host: HostPid, generation: u32) {
-        if self.sandbox.processes.get(&host).is_some_and(|process| process.timer_generation == generation) {
+        if self
+            .sandbox
+            .processes
+            .get(&host)
+            .is_some_and(|process| process.timer_generation == generation)
+        {
             self.sandbox.make_ready(host);
         }
     }

@@ -10,7 +10,9 @@ use super::exec::Session;
 use super::process::{HostPid, PidNamespace, Process};
 use super::sockets::{OpenConnection, PendingRequest};
 use super::terminal::Terminal;
-use crate::cri::{Certificate, ContainerId, ExecId, HttpRequest, OutgoingId, SandboxConfig, SandboxId, SocketId};
+use crate::cri::{
+    Certificate, ContainerId, ExecId, HttpRequest, OutgoingId, SandboxConfig, SandboxId, SocketId,
+};
 use crate::fs::{Directory, File, Node};
 use podlab_engine::{SimTime, VecMap};
 
@@ -99,7 +101,8 @@ impl Sandbox {
         self.processes.values().find(|process| process.namespace == namespace && process.pid == pid)
     }
 
-    /// The files that the kubelet and the runtime give to every container of a Pod. Later changes of the host name do not reach them.
+    /// The files that the kubelet and the runtime give to every container of a Pod. Later changes
+    /// of the host name do not reach them.
     pub fn fill_pod_files(&mut self) -> &Directory {
         self.pod_files.get_or_insert_with(|| {
             let config = Arc::clone(&self.config);
@@ -144,7 +147,8 @@ fn hosts(config: &SandboxConfig) -> String {
 
 fn aliases(config: &SandboxConfig) -> String {
     let aliases = config.host_aliases.iter();
-    let lines: String = aliases.map(|(ip, names)| format!("{ip}\t{}\n", names.join("\t"))).collect();
+    let lines: String =
+        aliases.map(|(ip, names)| format!("{ip}\t{}\n", names.join("\t"))).collect();
     if lines.is_empty() { lines } else { format!("\n# Entries added by HostAliases.\n{lines}") }
 }
 

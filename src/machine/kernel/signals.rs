@@ -1,7 +1,7 @@
 //! Signal delivery, and recording of each signal's outcome.
 //!
-//! Default actions do not apply to PID 1 of a namespace. It receives only signals that it handles, and `SIGKILL` and `SIGSTOP`
-//! from outside the namespace (pid_namespaces(7)).
+//! Default actions do not apply to PID 1 of a namespace. It receives only signals that it handles,
+//! and `SIGKILL` and `SIGSTOP` from outside the namespace (pid_namespaces(7)).
 
 use std::sync::Arc;
 
@@ -12,10 +12,21 @@ use crate::signal::{DefaultAction, Signal};
 use podlab_engine::CauseId;
 
 impl Kernel<'_> {
-    pub fn send_signal(&mut self, host: HostPid, signal: Signal, sender: SignalSender, cause: CauseId) {
-        let Some(process) = self.sandbox.processes.get_mut(&host).filter(|process| process.is_alive()) else { return };
+    pub fn send_signal(
+        &mut self,
+        host: HostPid,
+        signal: Signal,
+        sender: SignalSender,
+        cause: CauseId,
+    ) {
+        let Some(process) =
+            self.sandbox.processes.get_mut(&host).filter(|process| process.is_alive())
+        else {
+            return;
+        };
         if let Body::Running = process.body {
-            // The process is signalling itself; it handles the signal after the sending command ends.
+            // The process is signalling itself; it handles the signal after the sending command
+            // ends.
             process.self_signals.push((signal, sender, cause));
             return;
         }
@@ -31,7 +42,13 @@ impl Kernel<'_> {
     }
 
     /// Sends `signal` to a process of this Pod, or to one of another that can be seen from here.
-    pub fn signal_any(&mut self, host: HostPid, signal: Signal, sender: SignalSender, cause: CauseId) {
+    pub fn signal_any(
+        &mut self,
+        host: HostPid,
+        signal: Signal,
+        sender: SignalSender,
+        cause: CauseId,
+    ) {
         if self.sandbox.processes.contains_key(&host) {
             self.send_signal(host, signal, sender, cause);
         } else {
@@ -48,7 +65,8 @@ impl Kernel<'_> {
             .unwrap_or_default()
     }
 
-    /// Determines and records the outcome of a signal, without applying it. `handled` is the outcome of the handler, if any.
+    /// Determines and records the outcome of a signal, without applying it. `handled` is the
+    /// outcome of the handler, if any.
     pub fn resolve_signal(
         &mut self,
         host: HostPid,
@@ -57,7 +75,9 @@ impl Kernel<'_> {
         handled: Option<SignalOutcome>,
         cause: CauseId,
     ) -> SignalOutcome {
-        let Some(process) = self.sandbox.processes.get(&host) else { return SignalOutcome::NoEffect };
+        let Some(process) = self.sandbox.processes.get(&host) else {
+            return SignalOutcome::NoEffect;
+        };
         let is_uncatchable = matches!(signal, Signal::Kill | Signal::Stop);
         let is_external = matches!(sender, SignalSender::Runtime | SignalSender::Kernel);
         let is_protected = process.pid == 1 && !(is_uncatchable && is_external);
@@ -103,13 +123,19 @@ impl Kernel<'_> {
         cause: CauseId,
     ) {
         let Some(process) = self.sandbox.processes.get(&host) else { return };
-        let children = self.sandbox.processes.values().filter(|other| other.parent == Some(host) && other.is_alive());
+        let children = self
+            .sandbox
+            .processes
+            .values()
+            .filter(|other| other.parent == Some(host) && other.is_alive());
         let not_forwarded_to: Vec<Arc<str>> = match outcome {
             // A handler may still forward the signal, which is recorded separately.
             SignalOutcome::Handled => Vec::new(),
             // When PID 1 exits, the kernel kills all other processes.
             SignalOutcome::Terminated if process.pid == 1 => Vec::new(),
-            _ => children.map(|child| format!("PID {} ({})", child.pid, child.command()).into()).collect(),
+            _ => children
+                .map(|child| format!("PID {} ({})", child.pid, child.command()).into())
+                .collect(),
         };
         let record = SignalRecord {
             at: self.now,

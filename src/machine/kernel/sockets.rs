@@ -7,8 +7,8 @@ use super::Kernel;
 use super::process::{Body, HostPid};
 use super::shared::Timer;
 use crate::cri::{
-    Connection, HttpRequest, HttpResponse, MachineEventKind, Outgoing, OutgoingId, OutgoingResult, SocketId,
-    SocketOutcome, UDP,
+    Connection, HttpRequest, HttpResponse, MachineEventKind, Outgoing, OutgoingId, OutgoingResult,
+    SocketId, SocketOutcome, UDP,
 };
 use crate::fs::Errno;
 use podlab_engine::{CauseId, SimDuration, SimTime};
@@ -47,7 +47,8 @@ impl Kernel<'_> {
             return Err(Errno::AddressInUse);
         }
         if self.sandbox.listeners.insert(port, host).is_none() {
-            let cause = self.sandbox.processes.get(&host).map_or(CauseId::NONE, |process| process.cause);
+            let cause =
+                self.sandbox.processes.get(&host).map_or(CauseId::NONE, |process| process.cause);
             self.emit(cause, MachineEventKind::Listening { sandbox: id, port, open: true });
         }
         Ok(())
@@ -71,15 +72,21 @@ impl Kernel<'_> {
             self.stop_listening(*port, cause);
         }
         self.sandbox.udp_listeners.retain(|_, owner| *owner != host);
-        let broken: Vec<SocketId> =
-            self.sandbox.connections.iter().filter(|(_, open)| open.server == host).map(|(id, _)| *id).collect();
+        let broken: Vec<SocketId> = self
+            .sandbox
+            .connections
+            .iter()
+            .filter(|(_, open)| open.server == host)
+            .map(|(id, _)| *id)
+            .collect();
         for socket in broken {
             self.finish_socket(socket, SocketOutcome::Reset, Some(cause));
         }
         self.sandbox.pending_requests.retain(|_, pending| pending.process != host);
     }
 
-    /// Hands an inbound request to the listener and schedules the response; refuses at once if there is no listener.
+    /// Hands an inbound request to the listener and schedules the response; refuses at once if
+    /// there is no listener.
     pub fn accept_request(
         &mut self,
         socket: SocketId,
@@ -90,7 +97,11 @@ impl Kernel<'_> {
         // A listener on 127.0.0.1 accepts only loopback clients.
         let is_loopback_only = self.sandbox.loopback_ports.contains(&request.port);
         let is_reachable = !is_loopback_only || request.from.is_some_and(|ip| ip.is_loopback());
-        let listeners = if *request.method == *UDP { &self.sandbox.udp_listeners } else { &self.sandbox.listeners };
+        let listeners = if *request.method == *UDP {
+            &self.sandbox.udp_listeners
+        } else {
+            &self.sandbox.listeners
+        };
         let Some(server) = listeners.get(&request.port).copied().filter(|_| is_reachable) else {
             return self.refuse_connection(socket, reply_to, cause);
         };
@@ -101,12 +112,16 @@ impl Kernel<'_> {
             since: self.now,
             from: request.from,
         };
-        self.sandbox.connections.insert(socket, OpenConnection { connection, server, response: None, cause, reply_to });
+        self.sandbox
+            .connections
+            .insert(socket, OpenConnection { connection, server, response: None, cause, reply_to });
         self.deliver_request(socket, request);
     }
 
     pub(super) fn deliver_request(&mut self, socket: SocketId, request: HttpRequest) {
-        let Some(server) = self.sandbox.connections.get(&socket).map(|open| open.server) else { return };
+        let Some(server) = self.sandbox.connections.get(&socket).map(|open| open.server) else {
+            return;
+        };
         let Some(process) = self.sandbox.processes.get_mut(&server) else { return };
         if matches!(process.body, Body::Running) {
             return self.sandbox.backlog.push_back((socket, request));
@@ -149,12 +164,21 @@ impl Kernel<'_> {
         }
     }
 
-    fn refuse_connection(&mut self, socket: SocketId, reply_to: Option<OutgoingId>, cause: CauseId) {
+    fn refuse_connection(
+        &mut self,
+        socket: SocketId,
+        reply_to: Option<OutgoingId>,
+        cause: CauseId,
+    ) {
         match reply_to {
             Some(request) => self.complete_request(request, OutgoingResult::Refused),
             None => self.emit(
                 cause,
-                MachineEventKind::SocketDone { socket, outcome: SocketOutcome::Refused, took: SimDuration::ZERO },
+                MachineEventKind::SocketDone {
+                    socket,
+                    outcome: SocketOutcome::Refused,
+                    took: SimDuration::ZERO,
+                },
             ),
         }
     }
@@ -187,7 +211,12 @@ impl Kernel<'_> {
     }
 
     /// Completes a connection; `failure_cause` is what broke it, if anything did.
-    pub fn finish_socket(&mut self, socket: SocketId, outcome: SocketOutcome, failure_cause: Option<CauseId>) {
+    pub fn finish_socket(
+        &mut self,
+        socket: SocketId,
+        outcome: SocketOutcome,
+        failure_cause: Option<CauseId>,
+    ) {
         let Some(open) = self.sandbox.connections.remove(&socket) else { return };
         if let Some(request) = open.reply_to {
             let result = match outcome {
@@ -200,14 +229,18 @@ impl Kernel<'_> {
             return self.complete_request(request, result);
         }
         let took = self.now.since(open.connection.since);
-        self.emit(failure_cause.unwrap_or(open.cause), MachineEventKind::SocketDone { socket, outcome, took });
+        self.emit(
+            failure_cause.unwrap_or(open.cause),
+            MachineEventKind::SocketDone { socket, outcome, took },
+        );
     }
 
     /// Sends an outbound request. Requests to the process's own sandbox are handled locally.
     pub fn send_request(&mut self, process: HostPid, outgoing: Outgoing) -> OutgoingId {
         let request = OutgoingId(self.shared.allocate_id());
         self.sandbox.pending_requests.insert(request, PendingRequest { process, result: None });
-        let cause = self.sandbox.processes.get(&process).map_or(CauseId::NONE, |process| process.cause);
+        let cause =
+            self.sandbox.processes.get(&process).map_or(CauseId::NONE, |process| process.cause);
         match outgoing {
             Outgoing::Http { to, request: http } if self.is_local_connection(to) => {
                 let socket = SocketId(self.shared.allocate_id());
@@ -225,9 +258,10 @@ impl Kernel<'_> {
             Outgoing::Echo { to } if self.is_local_address(to) => {
                 self.complete_request(request, OutgoingResult::Echo { routers: 0 })
             }
-            outgoing => {
-                self.emit(cause, MachineEventKind::Outgoing { request, sandbox: self.sandbox.id, what: outgoing })
-            }
+            outgoing => self.emit(
+                cause,
+                MachineEventKind::Outgoing { request, sandbox: self.sandbox.id, what: outgoing },
+            ),
         }
         request
     }
@@ -236,9 +270,11 @@ impl Kernel<'_> {
         address.is_loopback() || self.sandbox.config.ip == Some(address)
     }
 
-    /// Whether a connection stays in the sandbox. With `hostNetwork`, a local port may belong to another Pod.
+    /// Whether a connection stays in the sandbox. With `hostNetwork`, a local port may belong to
+    /// another Pod.
     fn is_local_connection(&self, to: SocketAddr) -> bool {
-        let shares = self.sandbox.config.host_network && !self.sandbox.listeners.contains_key(&to.port());
+        let shares =
+            self.sandbox.config.host_network && !self.sandbox.listeners.contains_key(&to.port());
         self.is_local_address(to.ip()) && !shares
     }
 

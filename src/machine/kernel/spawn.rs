@@ -6,7 +6,9 @@ use super::Kernel;
 use super::container::Environment;
 use super::cpu::CpuAccount;
 use super::descriptor::OpenId;
-use super::process::{Body, ExitStatus, HostPid, PidNamespace, Process, ProcessState, SignalSet, WaitReason};
+use super::process::{
+    Body, ExitStatus, HostPid, PidNamespace, Process, ProcessState, SignalSet, WaitReason,
+};
 use crate::command::ToolProcess;
 use crate::cri::{ContainerId, ExecId};
 use crate::fs::view::{NodeRef, SETUID};
@@ -22,7 +24,8 @@ use podlab_engine::{CauseId, VecMap};
 /// How deep `#!` lines may point at scripts; Linux allows 4.
 const INTERPRETERS_MAX: usize = 4;
 
-/// How long a command line and its variables may be together: a quarter of a stack of 8 MiB (execve(2)).
+/// How long a command line and its variables may be together: a quarter of a stack of 8 MiB
+/// (execve(2)).
 const ARGUMENTS_MAX: usize = 2 << 20;
 
 #[derive(Clone, Debug)]
@@ -73,10 +76,12 @@ impl Kernel<'_> {
         let mut argv = argv.to_vec();
         for _ in 0..INTERPRETERS_MAX {
             let name = argv.first().ok_or(Errno::NotFound)?;
-            let (file, File { content, meta }) = self.find_executable(container, user, cwd, search_path, name)?;
+            let (file, File { content, meta }) =
+                self.find_executable(container, user, cwd, search_path, name)?;
             let text = match content {
                 Content::Executable(executable) => {
-                    let is_setuid = meta.mode & SETUID != 0 && self.honours_setuid(container, &executable);
+                    let is_setuid =
+                        meta.mode & SETUID != 0 && self.honours_setuid(container, &executable);
                     return Ok(ResolvedCommand {
                         executable,
                         argv: argv.into(),
@@ -100,8 +105,14 @@ impl Kernel<'_> {
 
     /// Shells and busybox give the privilege up as soon as they start.
     fn honours_setuid(&self, container: ContainerId, executable: &Executable) -> bool {
-        !matches!(executable, Executable::Shell(_) | Executable::Tool(Tool { flavour: Flavour::Busybox, .. }))
-            && self.sandbox.containers.get(&container).is_some_and(|it| !it.config.privileges.no_new_privileges)
+        !matches!(
+            executable,
+            Executable::Shell(_) | Executable::Tool(Tool { flavour: Flavour::Busybox, .. })
+        ) && self
+            .sandbox
+            .containers
+            .get(&container)
+            .is_some_and(|it| !it.config.privileges.no_new_privileges)
     }
 
     /// Looks `name` up by path or `$PATH`; returns the file's path and content.
@@ -133,12 +144,22 @@ impl Kernel<'_> {
 
     /// [`Self::execve`] with the process's current environment.
     pub fn execv(&mut self, host: HostPid, argv: &[String]) -> Result<(), Errno> {
-        let env = self.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)).ok_or(Errno::NoProcess)?;
+        let env = self
+            .sandbox
+            .processes
+            .get(&host)
+            .map(|process| Arc::clone(&process.env))
+            .ok_or(Errno::NoProcess)?;
         self.execve(host, argv, env)
     }
 
     /// Replaces the program of a process, keeping its PID and descriptors.
-    pub fn execve(&mut self, host: HostPid, argv: &[String], env: Environment) -> Result<(), Errno> {
+    pub fn execve(
+        &mut self,
+        host: HostPid,
+        argv: &[String],
+        env: Environment,
+    ) -> Result<(), Errno> {
         let (command, pid) = self.resolve_command(host, argv, &env)?;
         let body = self.new_body(&command, &env, pid);
         if let Some(process) = self.sandbox.processes.get_mut(&host) {
@@ -151,7 +172,12 @@ impl Kernel<'_> {
     }
 
     /// `fork` followed by `execve`.
-    pub fn spawn_command(&mut self, parent: HostPid, argv: &[String], env: Environment) -> Result<HostPid, Errno> {
+    pub fn spawn_command(
+        &mut self,
+        parent: HostPid,
+        argv: &[String],
+        env: Environment,
+    ) -> Result<HostPid, Errno> {
         let (command, _) = self.resolve_command(parent, argv, &env)?;
         let child = self.fork(parent, Body::Running).ok_or(Errno::Again)?;
         let pid = self.sandbox.processes.get(&child).map_or(0, |process| process.pid);
@@ -183,7 +209,12 @@ impl Kernel<'_> {
     }
 
     /// The path of the executable that `name` resolves to.
-    pub fn which(&mut self, host: HostPid, search_path: Option<&str>, name: &str) -> Option<String> {
+    pub fn which(
+        &mut self,
+        host: HostPid,
+        search_path: Option<&str>,
+        name: &str,
+    ) -> Option<String> {
         let process = self.sandbox.processes.get(&host)?;
         let (container, user, cwd) = (process.container?, process.user, Arc::clone(&process.cwd));
         self.find_executable(container, user, &cwd, search_path, name).ok().map(|(file, _)| file)
@@ -193,8 +224,10 @@ impl Kernel<'_> {
     pub fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
         match &*command.executable {
             Executable::Program(spec) => {
-                let subcommand = command.argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg));
-                let spec = subcommand.map_or_else(|| Arc::clone(spec), |subcommand| Arc::new(subcommand.clone()));
+                let subcommand =
+                    command.argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg));
+                let spec = subcommand
+                    .map_or_else(|| Arc::clone(spec), |subcommand| Arc::new(subcommand.clone()));
                 Body::Program(Box::new(Program::new(spec, self.now)))
             }
             Executable::Shell(dialect) => {
@@ -234,7 +267,8 @@ impl Kernel<'_> {
 
     /// Reaps all zombie children and returns their statuses.
     pub fn reap_children(&mut self, parent: HostPid) -> Vec<(HostPid, ExitStatus)> {
-        let ended = self.sandbox.processes.values().filter(|process| process.parent == Some(parent));
+        let ended =
+            self.sandbox.processes.values().filter(|process| process.parent == Some(parent));
         let ended: Vec<(HostPid, ExitStatus)> = ended
             .filter_map(|process| match process.state {
                 ProcessState::Zombie(status) => Some((process.host, status)),
@@ -253,7 +287,10 @@ impl Kernel<'_> {
         let last = self.sandbox.last_pids.get_or_insert_with(spawn.namespace, || 0);
         // With `hostPID`, the PID is the host PID.
         *last = if self.sandbox.config.host_pid { host.0 } else { *last + 1 };
-        let group = spawn.parent.and_then(|parent| self.sandbox.processes.get(&parent)).map_or(host, |it| it.group);
+        let group = spawn
+            .parent
+            .and_then(|parent| self.sandbox.processes.get(&parent))
+            .map_or(host, |it| it.group);
         let process = Process {
             host,
             group,

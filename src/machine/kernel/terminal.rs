@@ -1,7 +1,8 @@
 //! Terminals (ttys) and their line discipline: echo, erase, Ctrl-C, Ctrl-D and `\r\n` line ends.
 //!
-//! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do. **Not modelled.** Raw mode and
-//! everything that `stty` changes; shells with a line editor of their own get one from [`super::line_editor`].
+//! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do. **Not
+//! modelled.** Raw mode and everything that `stty` changes; shells with a line editor of their own
+//! get one from [`super::line_editor`].
 
 use std::collections::VecDeque;
 
@@ -88,7 +89,11 @@ impl Kernel<'_> {
     pub(super) fn read_terminal(&mut self, id: PipeId, limit: usize) -> ReadOutcome {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return ReadOutcome::Eof };
         let Some(mut line) = terminal.lines.pop_front() else {
-            return if terminal.is_hung_up { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(id) };
+            return if terminal.is_hung_up {
+                ReadOutcome::Eof
+            } else {
+                ReadOutcome::WouldBlock(id)
+            };
         };
         if line.len() > limit {
             terminal.lines.push_front(line.split_off(limit));
@@ -123,11 +128,14 @@ impl Kernel<'_> {
         }
         match owner {
             TerminalOwner::Exec(exec) => self.write_session(exec, LogStream::Stdout, bytes),
-            TerminalOwner::Container(container) => self.write_log(container, LogStream::Stdout, bytes),
+            TerminalOwner::Container(container) => {
+                self.write_log(container, LogStream::Stdout, bytes)
+            }
         }
     }
 
-    /// Signals the terminal's main process and all its descendants. Shells start background jobs with keyboard signals ignored.
+    /// Signals the terminal's main process and all its descendants. Shells start background jobs
+    /// with keyboard signals ignored.
     fn signal_from_terminal(&mut self, owner: TerminalOwner, signal: Signal, cause: CauseId) {
         for host in self.terminal_processes(owner) {
             self.send_signal(host, signal, SignalSender::Kernel, cause);
@@ -137,7 +145,9 @@ impl Kernel<'_> {
     fn terminal_processes(&self, owner: TerminalOwner) -> Vec<HostPid> {
         let first = match owner {
             TerminalOwner::Exec(exec) => self.exec_process(exec),
-            TerminalOwner::Container(container) => self.sandbox.containers.get(&container).and_then(|found| found.init),
+            TerminalOwner::Container(container) => {
+                self.sandbox.containers.get(&container).and_then(|found| found.init)
+            }
         };
         first.map(|first| self.process_tree(first)).unwrap_or_default()
     }

@@ -1,4 +1,5 @@
-//! A catalogue program as an admission webhook. A rules file decides the response to each AdmissionReview.
+//! A catalogue program as an admission webhook. A rules file decides the response to each
+//! AdmissionReview.
 //!
 //! ```yaml
 //! - path: /validate                      # the request path; every path when absent
@@ -10,10 +11,11 @@
 //! - when: request.operation == 'DELETE'
 //!   hang: true                           # or `status: 500` for a bug, `exit: 1` for one that ends the program
 //! ```
-//! Rules apply in order. Each matching rule adds its patch, warnings and latency; one that denies, hangs or fails is the last.
+//! Rules apply in order. Each matching rule adds its patch, warnings and latency; one that denies,
+//! hangs or fails is the last.
 //!
-//! A SubjectAccessReview is answered too. Then `request` is its `spec`, `allow: true` and `deny` decide, and without either the
-//! webhook has no opinion.
+//! A SubjectAccessReview is answered too. Then `request` is its `spec`, `allow: true` and `deny`
+//! decide, and without either the webhook has no opinion.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -79,8 +81,8 @@ impl Program {
             HttpResponse::plain(status, headers, body.into_bytes().into())
         };
         let outcome = read_rules(rules, host, kernel).and_then(|rules| {
-            let review: Value =
-                serde_json::from_slice(&request.body).map_err(|error| format!("the review cannot be read: {error}"))?;
+            let review: Value = serde_json::from_slice(&request.body)
+                .map_err(|error| format!("the review cannot be read: {error}"))?;
             apply_rules(&rules, request.path.split('?').next().unwrap_or_default(), &review)
         });
         let (outcome, latency) = match outcome {
@@ -97,7 +99,10 @@ impl Program {
                 if let Some(code) = exit {
                     self.exit_after_response(code, kernel.now);
                 }
-                Some((json_response(status, "panic: runtime error: invalid memory address".into()), latency))
+                Some((
+                    json_response(status, "panic: runtime error: invalid memory address".into()),
+                    latency,
+                ))
             }
         }
     }
@@ -106,7 +111,8 @@ impl Program {
 /// The file is read again for every review.
 fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<Rule>, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("the process is gone")?;
-    let (container, user) = (process.container.ok_or("the process has no container")?, process.user);
+    let (container, user) =
+        (process.container.ok_or("the process has no container")?, process.user);
     let view = kernel.view(container, user).ok_or("the container has no files")?;
     let bytes = view.read(path).map_err(|error| format!("open {path}: {error}"))?;
     let text = String::from_utf8_lossy(&bytes);
@@ -118,7 +124,11 @@ fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<
     }
 }
 
-fn apply_rules(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDuration), String> {
+fn apply_rules(
+    rules: &[Rule],
+    path: &str,
+    review: &Value,
+) -> Result<(Outcome, SimDuration), String> {
     let is_authorization = review["kind"] == "SubjectAccessReview";
     let request = &review[if is_authorization { "spec" } else { "request" }];
     let scope = Scope::default()
@@ -135,7 +145,8 @@ fn apply_rules(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, S
             continue;
         }
         if let Some(duration) = &rule.latency {
-            latency += parse_duration(duration).ok_or_else(|| format!("latency: {duration} is no duration"))?;
+            latency += parse_duration(duration)
+                .ok_or_else(|| format!("latency: {duration} is no duration"))?;
         }
         patch.extend(rule.patch.iter().cloned());
         warnings.extend(rule.warnings.iter().cloned());
@@ -143,10 +154,14 @@ fn apply_rules(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, S
             return Ok((Outcome::Hang, latency));
         }
         if rule.status.is_some() || rule.exit.is_some() {
-            return Ok((Outcome::HttpError(rule.status.unwrap_or(500), rule.exit), latency.max(DEFAULT_LATENCY)));
+            return Ok((
+                Outcome::HttpError(rule.status.unwrap_or(500), rule.exit),
+                latency.max(DEFAULT_LATENCY),
+            ));
         }
         if let Some(message) = &rule.deny {
-            let (code, reason) = (rule.code.unwrap_or(403), rule.reason.as_deref().unwrap_or("Forbidden"));
+            let (code, reason) =
+                (rule.code.unwrap_or(403), rule.reason.as_deref().unwrap_or("Forbidden"));
             rejection = Some(json!({"code": code, "reason": reason, "message": message}));
             break;
         }
@@ -157,7 +172,8 @@ fn apply_rules(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, S
     }
     if is_authorization {
         let status = json!({"allowed": is_allowed, "denied": rejection.is_some(), "reason": rejection.unwrap_or_default()["message"]});
-        let review = json!({"kind": review["kind"], "apiVersion": review["apiVersion"], "status": status});
+        let review =
+            json!({"kind": review["kind"], "apiVersion": review["apiVersion"], "status": status});
         return Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)));
     }
     let mut response = json!({"uid": request["uid"], "allowed": rejection.is_none()});

@@ -13,7 +13,8 @@ impl Program {
     /// Sends the signal that an argument stands for.
     pub(super) fn send_control_signal(&self, host: HostPid, kernel: &mut Kernel<'_>) -> ExitStatus {
         let spec = Arc::clone(&self.spec);
-        let (Some(control), Some(caller)) = (&spec.tells, kernel.sandbox.processes.get(&host)) else {
+        let (Some(control), Some(caller)) = (&spec.tells, kernel.sandbox.processes.get(&host))
+        else {
             return ExitStatus::Code(1);
         };
         let (pid, cause) = (caller.pid, caller.cause);
@@ -25,7 +26,8 @@ impl Program {
                 && other.name() == caller.name()
         };
         let signal = caller.argv.iter().rev().find_map(|arg| control.signals.get(arg)).copied();
-        let target = kernel.sandbox.processes.values().find(is_running_instance).map(|process| process.host);
+        let target =
+            kernel.sandbox.processes.values().find(is_running_instance).map(|process| process.host);
         let error_message = match (signal, target) {
             (Some(signal), Some(target)) => {
                 kernel.send_signal(target, signal, SignalSender::Process(pid), cause);

@@ -38,7 +38,9 @@ impl Program {
         kernel.shared.activity += data.memory_bytes().saturating_sub(self.held_bytes);
         self.held_bytes = data.memory_bytes();
         match self.update_memory(host, kernel) {
-            Ok(next_growth) => Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min()),
+            Ok(next_growth) => {
+                Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min())
+            }
             Err(status) => Step::Exit(status),
         }
     }
@@ -53,7 +55,8 @@ impl Program {
         self.requests += 1;
         self.in_flight += 1;
         self.cpu_spent += self.spec.cpu.per_request.0;
-        let response = self.data.as_mut()?.handle_request(request, &mut ServerContext::new(host, kernel));
+        let response =
+            self.data.as_mut()?.handle_request(request, &mut ServerContext::new(host, kernel));
         kernel.sandbox.make_ready(host);
         let (bytes, latency) = response?;
         Some((HttpResponse::plain(200, Vec::new(), bytes.into()), LATENCY + latency))

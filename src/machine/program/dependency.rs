@@ -1,4 +1,5 @@
-//! The startup dependency check: a program connects once to the server it `needs`, and exits if that fails.
+//! The startup dependency check: a program connects once to the server it `needs`, and exits if
+//! that fails.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -36,8 +37,13 @@ impl Program {
         });
     }
 
-    /// `Ok` once the server was reached or none is needed. Otherwise the step to return: wait or exit.
-    pub(super) fn poll_dependency_check(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+    /// `Ok` once the server was reached or none is needed. Otherwise the step to return: wait or
+    /// exit.
+    pub(super) fn poll_dependency_check(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<(), Step> {
         if self.dependency_check.is_some() && !self.signals.is_empty() {
             for signal in std::mem::take(&mut self.signals) {
                 self.handle_signal(signal, host, kernel);
@@ -55,12 +61,15 @@ impl Program {
                     }
                     Resolution::Records(name, records) => {
                         let (found, port) = (resolved_address(&name, &records), *port);
-                        let Some(address) = found else { return Err(self.fail_dependency_check(host, kernel)) };
+                        let Some(address) = found else {
+                            return Err(self.fail_dependency_check(host, kernel));
+                        };
                         self.dependency_check = Some(connect(address, port, host, kernel));
                     }
                     _ => return Err(self.fail_dependency_check(host, kernel)),
                 },
-                DependencyCheck::Connecting(request, until) => match kernel.take_response(*request) {
+                DependencyCheck::Connecting(request, until) => match kernel.take_response(*request)
+                {
                     Some(OutgoingResult::Connected) => {
                         self.dependency_check = None;
                         self.started_at = kernel.now;
@@ -93,5 +102,8 @@ impl Program {
 
 fn connect(address: IpAddr, port: u16, host: HostPid, kernel: &mut Kernel<'_>) -> DependencyCheck {
     let to = SocketAddr::new(address, port);
-    DependencyCheck::Connecting(kernel.send_request(host, Outgoing::Tcp { to }), kernel.now + CONNECT_TIMEOUT)
+    DependencyCheck::Connecting(
+        kernel.send_request(host, Outgoing::Tcp { to }),
+        kernel.now + CONNECT_TIMEOUT,
+    )
 }

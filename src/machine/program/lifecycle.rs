@@ -89,7 +89,8 @@ impl Program {
     /// Whether it has a handler for `signal`.
     #[must_use]
     pub fn handles(&self, signal: Signal) -> bool {
-        self.spec.signals.contains_key(&signal) || self.data.as_ref().is_some_and(|data| data.handles_signal(signal))
+        self.spec.signals.contains_key(&signal)
+            || self.data.as_ref().is_some_and(|data| data.handles_signal(signal))
     }
 
     /// Whether it reaps orphaned processes.
@@ -167,12 +168,15 @@ impl Program {
         let process = kernel.sandbox.processes.get(&host)?;
         // An entrypoint script checks its variables only when it is about to start its server.
         let server = &self.spec.options_for;
-        if !server.is_empty() && process.argv.get(1).is_some_and(|arg| arg != server && !arg.starts_with('-')) {
+        if !server.is_empty()
+            && process.argv.get(1).is_some_and(|arg| arg != server && !arg.starts_with('-'))
+        {
             return None;
         }
         let env = Arc::clone(&process.env);
         let is_set = |name: &String| env.get(name).is_some_and(|value| !value.is_empty());
-        let missing = self.spec.requires_env.iter().find(|required| !required.any_of.iter().any(is_set))?;
+        let missing =
+            self.spec.requires_env.iter().find(|required| !required.any_of.iter().any(is_set))?;
         write_line(host, 2, &missing.message, kernel);
         Some(ExitStatus::Code(missing.exit))
     }
@@ -198,9 +202,12 @@ impl Program {
 
     /// `exec "$@"`
     fn exec_arguments(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
-        let Some(process) = kernel.sandbox.processes.get(&host) else { return Step::Exit(ExitStatus::Code(1)) };
+        let Some(process) = kernel.sandbox.processes.get(&host) else {
+            return Step::Exit(ExitStatus::Code(1));
+        };
         let mut argv = process.argv[1..].to_vec();
-        if !self.spec.options_for.is_empty() && argv.first().is_some_and(|arg| arg.starts_with('-')) {
+        if !self.spec.options_for.is_empty() && argv.first().is_some_and(|arg| arg.starts_with('-'))
+        {
             argv.insert(0, self.spec.options_for.clone());
         }
         if argv.is_empty() {
@@ -221,7 +228,11 @@ impl Program {
     }
 
     /// Returns when the next port is due.
-    fn open_due_ports(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<SimTime>, ExitStatus> {
+    fn open_due_ports(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<SimTime>, ExitStatus> {
         if self.shutdown.is_some() {
             return Ok(None);
         }
@@ -234,7 +245,8 @@ impl Program {
             self.ports_opened += 1;
             let Some(port) = self.resolve_port(&listen.port, host, kernel) else { continue };
             if let Err(error) = kernel.listen(host, port) {
-                let text = format!("listen tcp :{port}: bind: {}", error.to_string().to_lowercase());
+                let text =
+                    format!("listen tcp :{port}: bind: {}", error.to_string().to_lowercase());
                 write_line(host, 2, &text, kernel);
                 return Err(ExitStatus::Code(1));
             }
@@ -277,16 +289,30 @@ impl Program {
         self.is_ready = is_ready;
     }
 
-    pub(super) fn resolve_duration(&self, template: &Template, host: HostPid, kernel: &mut Kernel<'_>) -> SimDuration {
+    pub(super) fn resolve_duration(
+        &self,
+        template: &Template,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> SimDuration {
         let Template(text) = template;
         if text.is_empty() {
             return SimDuration::ZERO;
         }
-        let filled = if text.contains("${") { Scope::for_process(host, kernel).expand(text) } else { text.clone() };
+        let filled = if text.contains("${") {
+            Scope::for_process(host, kernel).expand(text)
+        } else {
+            text.clone()
+        };
         parse_duration(&filled).unwrap_or_default()
     }
 
-    pub(super) fn resolve_port(&self, template: &Template, host: HostPid, kernel: &mut Kernel<'_>) -> Option<u16> {
+    pub(super) fn resolve_port(
+        &self,
+        template: &Template,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<u16> {
         let filled = Scope::for_process(host, kernel).expand(&template.0);
         filled.rsplit(':').next()?.trim().parse().ok()
     }
@@ -294,7 +320,12 @@ impl Program {
 
 /// Writes a line to one of the process's descriptors.
 pub fn write_line(host: HostPid, descriptor: i32, line: &str, kernel: &mut Kernel<'_>) {
-    let open = kernel.sandbox.processes.get(&host).and_then(|process| process.descriptors.get(&descriptor)).copied();
+    let open = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| process.descriptors.get(&descriptor))
+        .copied();
     if let Some(open) = open {
         // A program that cannot write its log goes on without it.
         let _unwritten = kernel.write(open, format!("{line}\n").as_bytes());

@@ -1,5 +1,5 @@
-//! Running catalogue programs. They start, log, listen, respond, use memory, handle signals, drain and exit as their
-//! [`ProgramSpec`](super::image::spec::ProgramSpec) describes.
+//! Running catalogue programs. They start, log, listen, respond, use memory, handle signals, drain
+//! and exit as their [`ProgramSpec`](super::image::spec::ProgramSpec) describes.
 
 mod admission;
 pub mod builtin;

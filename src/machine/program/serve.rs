@@ -30,12 +30,19 @@ impl Program {
             return self.forward_to_builtin(host, socket, request, kernel);
         }
         let spec = Arc::clone(&self.spec);
-        let port = |listen: &&ListenSpec| self.resolve_port(&listen.port, host, kernel) == Some(request.port);
+        let port = |listen: &&ListenSpec| {
+            self.resolve_port(&listen.port, host, kernel) == Some(request.port)
+        };
         let listen = spec.listen.iter().find(port)?;
         let weight = self.count_request(request);
         if *request.method == *RAW_TCP {
-            let is_web = !listen.routes.is_empty() || listen.document_root.is_some() || listen.admission.is_some();
-            return Some((if is_web { http::bad_request() } else { HttpResponse::text(200, "") }, FILE_LATENCY));
+            let is_web = !listen.routes.is_empty()
+                || listen.document_root.is_some()
+                || listen.admission.is_some();
+            return Some((
+                if is_web { http::bad_request() } else { HttpResponse::text(200, "") },
+                FILE_LATENCY,
+            ));
         }
         let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
         let path = request.path.split('?').next().unwrap_or_default();
@@ -46,7 +53,8 @@ impl Program {
             };
             is_path && route.method.as_ref().is_none_or(|method| **method == *request.method)
         };
-        let api_response = self.monitor().and_then(|monitor| monitor.handle_http(&request.path, kernel.now));
+        let api_response =
+            self.monitor().and_then(|monitor| monitor.handle_http(&request.path, kernel.now));
         let (response, latency) = match (listen.routes.iter().find(matches), &listen.admission) {
             _ if api_response.is_some() => {
                 let (status, body) = api_response.unwrap_or_default();
@@ -61,14 +69,18 @@ impl Program {
         };
         let number = |template: &Option<Template>| scope.expand(&template.as_ref()?.0).parse().ok();
         let (response, latency) = match number(&listen.capacity).filter(|capacity| *capacity > 0) {
-            Some(capacity) => match self.enqueue(capacity, number(&listen.queue), latency, weight, kernel.now) {
-                Some(latency) => (response, latency),
-                None => (queue_full_response(), FILE_LATENCY),
-            },
+            Some(capacity) => {
+                match self.enqueue(capacity, number(&listen.queue), latency, weight, kernel.now) {
+                    Some(latency) => (response, latency),
+                    None => (queue_full_response(), FILE_LATENCY),
+                }
+            }
             None => (response, latency),
         };
         let mut response = response;
-        if number(&listen.keepalive_requests).is_some_and(|limit| closes_connection(self.requests, limit)) {
+        if number(&listen.keepalive_requests)
+            .is_some_and(|limit| closes_connection(self.requests, limit))
+        {
             response.headers.push(("Connection".to_owned(), "close".to_owned()));
         }
         self.count_response(response.status, latency, weight);
@@ -122,17 +134,26 @@ impl Program {
 
     /// Whether the route's `hangsAfter` has passed.
     fn hangs(&self, route: &RouteSpec, scope: &Scope, kernel: &Kernel<'_>) -> bool {
-        let after = route.hangs_after.as_ref().and_then(|after| parse_duration(&scope.expand(&after.0)));
+        let after =
+            route.hangs_after.as_ref().and_then(|after| parse_duration(&scope.expand(&after.0)));
         after.is_some_and(|after| kernel.now.since(self.started_at) >= after)
     }
 
-    fn route_response(&mut self, route: &RouteSpec, scope: &Scope, kernel: &Kernel<'_>) -> (HttpResponse, SimDuration) {
+    fn route_response(
+        &mut self,
+        route: &RouteSpec,
+        scope: &Scope,
+        kernel: &Kernel<'_>,
+    ) -> (HttpResponse, SimDuration) {
         let age = kernel.now.since(self.started_at);
         let duration = |text: &str| parse_duration(&scope.expand(text));
         let is_early = duration(&route.ready_after.0).is_some_and(|after| age < after);
         let is_unready = route.when_ready && !self.is_ready;
-        let is_broken =
-            route.fails_after.as_ref().and_then(|after| duration(&after.0)).is_some_and(|after| age >= after);
+        let is_broken = route
+            .fails_after
+            .as_ref()
+            .and_then(|after| duration(&after.0))
+            .is_some_and(|after| age >= after);
         self.leaked_bytes += route.leaks.0;
         let status = match (is_early, is_broken) {
             (true, _) => 503,
@@ -142,20 +163,27 @@ impl Program {
         };
         let body = match status {
             503 if is_early => "not ready\n".to_owned(),
-            500 if is_unready => "[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n".to_owned(),
+            500 if is_unready => {
+                "[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n".to_owned()
+            }
             500 if is_broken => "broken\n".to_owned(),
             _ => scope.expand(&route.body),
         };
         if let Some(code) = route.exit {
             self.exit_after_response(code, kernel.now);
         }
-        let headers = route.headers.iter().map(|(name, value)| (name.clone(), scope.expand(value))).collect();
-        (HttpResponse::plain(status, headers, body.into_bytes().into()), duration(&route.latency.0).unwrap_or_default())
+        let headers =
+            route.headers.iter().map(|(name, value)| (name.clone(), scope.expand(value))).collect();
+        (
+            HttpResponse::plain(status, headers, body.into_bytes().into()),
+            duration(&route.latency.0).unwrap_or_default(),
+        )
     }
 }
 
-/// Whether this response closes its keep-alive connection. Connections are not tracked: one response in `limit` closes, and the
-/// count is hashed so that round-robin clients do not always lose the same connection.
+/// Whether this response closes its keep-alive connection. Connections are not tracked: one
+/// response in `limit` closes, and the count is hashed so that round-robin clients do not always
+/// lose the same connection.
 fn closes_connection(requests: u64, limit: u64) -> bool {
     let mixed = requests.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     limit > 0 && (mixed ^ mixed >> 32).is_multiple_of(limit)
@@ -166,13 +194,21 @@ fn queue_full_response() -> HttpResponse {
 }
 
 /// A file below the document root, or 404.
-fn serve_file(listen: &ListenSpec, scope: &Scope, host: HostPid, file: &str, kernel: &mut Kernel<'_>) -> HttpResponse {
+fn serve_file(
+    listen: &ListenSpec,
+    scope: &Scope,
+    host: HostPid,
+    file: &str,
+    kernel: &mut Kernel<'_>,
+) -> HttpResponse {
     let missing = |text: &str| HttpResponse::plain(404, Vec::new(), text.as_bytes().into());
     let Some(root) = &listen.document_root else { return missing("404 page not found\n") };
     let page = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
     let not_found = listen.not_found.as_deref().unwrap_or(page);
     let Some(process) = kernel.sandbox.processes.get(&host) else { return missing(not_found) };
-    let (Some(container), user) = (process.container, process.user) else { return missing(not_found) };
+    let (Some(container), user) = (process.container, process.user) else {
+        return missing(not_found);
+    };
     let root = path::absolute(&process.cwd, &scope.expand(&root.0));
     let Some(view) = kernel.view(container, user) else { return missing(not_found) };
     let index = if file.ends_with('/') { "index.html" } else { "" };

@@ -34,7 +34,13 @@ impl Program {
         }
     }
 
-    fn start_shutdown(&mut self, code: i32, reaction: &ReactionSpec, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn start_shutdown(
+        &mut self,
+        code: i32,
+        reaction: &ReactionSpec,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         let earliest = kernel.now + self.resolve_duration(&reaction.after, host, kernel);
         let latest = match &reaction.drain_timeout {
             Some(template) => kernel.now + self.resolve_duration(template, host, kernel),
@@ -42,15 +48,24 @@ impl Program {
         };
         // A second signal may cut a drain short: the earlier exit wins.
         let drains = reaction.drain;
-        let shutdown =
-            Shutdown { code, earliest, latest, drains, last_log: reaction.last_log.clone(), log_to_stderr: false };
+        let shutdown = Shutdown {
+            code,
+            earliest,
+            latest,
+            drains,
+            last_log: reaction.last_log.clone(),
+            log_to_stderr: false,
+        };
         if self.shutdown.as_ref().is_some_and(|old| !old.drains && old.earliest <= earliest) {
             return;
         }
         self.shutdown = Some(shutdown);
         if !reaction.keep_listening {
-            let cause =
-                kernel.sandbox.processes.get(&host).map_or(podlab_engine::CauseId::NONE, |process| process.cause);
+            let cause = kernel
+                .sandbox
+                .processes
+                .get(&host)
+                .map_or(podlab_engine::CauseId::NONE, |process| process.cause);
             let listeners = kernel.sandbox.listeners.iter().filter(|(_, owner)| **owner == host);
             let ports: Vec<u16> = listeners.map(|(port, _)| *port).collect();
             for port in ports {
@@ -77,7 +92,11 @@ impl Program {
     }
 
     /// The exit time set by the spec's `ends`.
-    pub(super) fn scheduled_exit_at(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
+    pub(super) fn scheduled_exit_at(
+        &self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<SimTime> {
         let ends = self.spec.ends.as_ref().filter(|_| self.shutdown.is_none())?;
         let after = Scope::for_process(host, kernel).expand(&ends.after.0);
         Some(self.started_at + parse_duration(&after)?)
@@ -92,19 +111,27 @@ impl Program {
         let code = Scope::for_process(host, kernel).expand(&ends.exit.0).parse().unwrap_or(0);
         let now = kernel.now;
         let last_log = ends.log.clone();
-        self.shutdown =
-            Some(Shutdown { code, earliest: now, latest: now, drains: false, last_log, log_to_stderr: true });
+        self.shutdown = Some(Shutdown {
+            code,
+            earliest: now,
+            latest: now,
+            drains: false,
+            last_log,
+            log_to_stderr: true,
+        });
     }
 
     /// Exits as soon as all in-flight requests have their responses.
     pub(super) fn exit_after_response(&mut self, code: i32, now: SimTime) {
-        let (earliest, latest, drains, last_log, log_to_stderr) = (now, SimTime::MAX, true, Vec::new(), true);
+        let (earliest, latest, drains, last_log, log_to_stderr) =
+            (now, SimTime::MAX, true, Vec::new(), true);
         self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
     }
 
     /// Exits at once, on behalf of the cluster component that the program stands for.
     pub fn quit(&mut self, now: SimTime, code: i32) {
-        let (earliest, latest, drains, last_log, log_to_stderr) = (now, now, false, Vec::new(), true);
+        let (earliest, latest, drains, last_log, log_to_stderr) =
+            (now, now, false, Vec::new(), true);
         self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
     }
 }

@@ -35,7 +35,11 @@ impl Scope {
     }
 
     #[must_use]
-    pub fn from_environment(argv: &Arc<[String]>, env: &Arc<Variables>, hostname: &Arc<str>) -> Self {
+    pub fn from_environment(
+        argv: &Arc<[String]>,
+        env: &Arc<Variables>,
+        hostname: &Arc<str>,
+    ) -> Self {
         let (argv, env, hostname) = (Arc::clone(argv), Arc::clone(env), Arc::clone(hostname));
         Self { argv, env, hostname, ..Self::default() }
     }
@@ -83,7 +87,11 @@ impl Scope {
 
     fn value(&self, expression: &str) -> String {
         if let Some((name, alternative)) = expression.split_once(":+") {
-            return if self.value(name).is_empty() { String::new() } else { self.expand(alternative) };
+            return if self.value(name).is_empty() {
+                String::new()
+            } else {
+                self.expand(alternative)
+            };
         }
         let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
         let found = match name.split_once(':') {
@@ -103,7 +111,11 @@ impl Scope {
     fn argument(&self, name: &str) -> Option<String> {
         let arguments = self.argv.get(1..)?;
         if let Ok(number) = name.parse::<usize>() {
-            return arguments.iter().filter(|argument| !argument.starts_with('-')).nth(number.checked_sub(1)?).cloned();
+            return arguments
+                .iter()
+                .filter(|argument| !argument.starts_with('-'))
+                .nth(number.checked_sub(1)?)
+                .cloned();
         }
         for (index, argument) in arguments.iter().enumerate() {
             let Some(option) = argument.strip_prefix('-') else { continue };
@@ -139,13 +151,20 @@ mod tests {
     fn arguments_variables_and_defaults_are_filled_in() {
         let argv = ["http-echo", "-text=hello", "--listen", ":80", "extra"].map(String::from);
         let env = BTreeMap::from([("PORT".to_owned(), "8080".to_owned())]);
-        let scope =
-            Scope { argv: argv.into(), env: Variables::Own(env).into(), hostname: "web-1".into(), ..Scope::default() };
+        let scope = Scope {
+            argv: argv.into(),
+            env: Variables::Own(env).into(),
+            hostname: "web-1".into(),
+            ..Scope::default()
+        };
         assert_eq!(scope.expand("${arg:text} on ${arg:listen:-:5678}"), "hello on :80");
         assert_eq!(scope.expand("${env:PORT}/${env:NONE:-x} ${hostname}"), "8080/x web-1");
         assert_eq!(scope.expand("${env:PORT:+set}${env:NONE:+set}"), "set");
         assert_eq!(scope.expand("${env:NONE:-I am ${hostname}}!"), "I am web-1!");
         let request = HttpRequest::get(80, "/work?ms=5");
-        assert_eq!(scope.with_request(&request, 3).expand("${path} ${query:ms}ms ${requests}"), "/work 5ms 3");
+        assert_eq!(
+            scope.with_request(&request, 3).expand("${path} ${query:ms}ms ${requests}"),
+            "/work 5ms 3"
+        );
     }
 }

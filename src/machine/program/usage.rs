@@ -29,7 +29,10 @@ impl Program {
                 None => self.started_at,
             });
         }
-        Ok(self.grown_until.filter(|until| *until > kernel.now).map(|until| until.min(kernel.now + GROWTH_STEP)))
+        Ok(self
+            .grown_until
+            .filter(|until| *until > kernel.now)
+            .map(|until| until.min(kernel.now + GROWTH_STEP)))
     }
 
     fn memory_usage(&self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
@@ -56,7 +59,8 @@ impl Program {
     #[must_use]
     pub fn cpu_spent(&self, now: SimTime, scope: &Scope) -> u64 {
         let idle = parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0);
-        let idle_micros = u128::from(idle) * u128::from(now.since(self.started_at).as_micros()) / 1_000;
+        let idle_micros =
+            u128::from(idle) * u128::from(now.since(self.started_at).as_micros()) / 1_000;
         u64::try_from(idle_micros).unwrap_or(u64::MAX).saturating_add(self.cpu_spent.as_micros())
     }
 
@@ -72,7 +76,11 @@ impl Program {
 
     fn resolve_bytes(&self, template: &Template, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
         let Template(text) = template;
-        let filled = if text.contains("${") { Scope::for_process(host, kernel).expand(text) } else { text.clone() };
+        let filled = if text.contains("${") {
+            Scope::for_process(host, kernel).expand(text)
+        } else {
+            text.clone()
+        };
         parse_bytes(&filled).unwrap_or(0)
     }
 }

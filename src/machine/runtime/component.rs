@@ -1,4 +1,5 @@
-//! Cluster components whose process runs in a container while their logic is simulated outside the machine.
+//! Cluster components whose process runs in a container while their logic is simulated outside the
+//! machine.
 
 use super::Machine;
 use crate::cri::ContainerId;
@@ -7,7 +8,8 @@ use crate::program::{self, Program};
 use podlab_engine::{SimDuration, SimTime};
 
 impl Machine {
-    /// The component that a container runs, such as `metrics-server`; `None` for ordinary programs and stopped containers.
+    /// The component that a container runs, such as `metrics-server`; `None` for ordinary programs
+    /// and stopped containers.
     #[must_use]
     pub fn component_of(&self, id: ContainerId) -> Option<&str> {
         let sandbox = self.sandboxes.get(self.containers.get(&id)?)?;
@@ -39,7 +41,10 @@ impl Machine {
         let Some(sandbox) = self.containers.get(&id).copied() else { return };
         self.with_kernel(now, sandbox, |kernel| {
             let first = kernel.sandbox.containers.get(&id).and_then(|container| container.init);
-            let Some(process) = first.and_then(|first| kernel.sandbox.processes.get_mut(&first)) else { return };
+            let Some(process) = first.and_then(|first| kernel.sandbox.processes.get_mut(&first))
+            else {
+                return;
+            };
             if let Body::Program(program) = &mut process.body {
                 update(program);
             }

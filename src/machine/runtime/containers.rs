@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{
-    Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId, LogLine, MachineEvent,
-    MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId, SignalRecord, SignalSender,
+    Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId,
+    LogLine, MachineEvent, MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId,
+    SignalRecord, SignalSender,
 };
 use crate::fs::{File, Node, path};
 use crate::image::Image;
@@ -23,7 +24,8 @@ impl Machine {
     /// Makes a container; it does not run yet.
     ///
     /// # Errors
-    /// [`RuntimeError::NotFound`], [`RuntimeError::ImageMissing`], [`RuntimeError::NoCommand`], [`RuntimeError::Mount`].
+    /// [`RuntimeError::NotFound`], [`RuntimeError::ImageMissing`], [`RuntimeError::NoCommand`],
+    /// [`RuntimeError::Mount`].
     pub fn create_container(
         &mut self,
         now: SimTime,
@@ -55,17 +57,31 @@ impl Machine {
             if let MountSource::Volume(handle) = &mount.source
                 && !self.shared.volumes.contains_key(handle)
             {
-                return Err(RuntimeError::Mount(format!("volume {} is not mounted on the node", handle.0)));
+                return Err(RuntimeError::Mount(format!(
+                    "volume {} is not mounted on the node",
+                    handle.0
+                )));
             }
         }
         let confinement = Confinement::load(&config, &self.shared.host)?;
         let id = ContainerId(self.allocate_id());
-        let holder = self.sandboxes.get_mut(&sandbox).ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
+        let holder = self
+            .sandboxes
+            .get_mut(&sandbox)
+            .ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
         let holder = Arc::make_mut(holder);
         let config = Arc::new(config);
-        let env = Arc::new(Variables::of_container(Arc::clone(&config), Arc::clone(&image), &holder.config.hostname));
+        let env = Arc::new(Variables::of_container(
+            Arc::clone(&config),
+            Arc::clone(&image),
+            &holder.config.hostname,
+        ));
         let mut root = image.root.clone();
-        if let Some(file) = config.termination_message_path.as_deref().filter(|file| *file != "/dev/termination-log") {
+        if let Some(file) = config
+            .termination_message_path
+            .as_deref()
+            .filter(|file| *file != "/dev/termination-log")
+        {
             // The kubelet mounts a file there that every user may write.
             let made = root.put(&path::parts("/", file), Node::File(File::new("", 0o666)));
             made.map_err(|error| RuntimeError::Mount(format!("{file}: {error}")))?;
@@ -101,8 +117,14 @@ impl Machine {
     /// Starts a container's first process.
     ///
     /// # Errors
-    /// [`RuntimeError::Start`] when the command cannot be run: the container has then exited with code 128.
-    pub fn start_container(&mut self, now: SimTime, id: ContainerId, cause: CauseId) -> Result<(), RuntimeError> {
+    /// [`RuntimeError::Start`] when the command cannot be run: the container has then exited with
+    /// code 128.
+    pub fn start_container(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        cause: CauseId,
+    ) -> Result<(), RuntimeError> {
         self.catch_up(now);
         let sandbox = self.sandbox_id_of(id)?;
         self.update_host_cgroups(Some(id));
@@ -126,7 +148,9 @@ impl Machine {
         let sandbox = self.sandbox_id_of(id)?;
         let first = self.container(id).and_then(|container| container.init);
         let first = first.ok_or(RuntimeError::WrongState("CONTAINER_EXITED"))?;
-        self.with_kernel(now, sandbox, |kernel| kernel.send_signal(first, signal, SignalSender::Runtime, cause));
+        self.with_kernel(now, sandbox, |kernel| {
+            kernel.send_signal(first, signal, SignalSender::Runtime, cause)
+        });
         Ok(())
     }
 
@@ -134,7 +158,12 @@ impl Machine {
     ///
     /// # Errors
     /// [`RuntimeError::NotFound`].
-    pub fn update_container(&mut self, now: SimTime, id: ContainerId, cgroup: Cgroup) -> Result<(), RuntimeError> {
+    pub fn update_container(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        cgroup: Cgroup,
+    ) -> Result<(), RuntimeError> {
         self.catch_up(now);
         // Usage so far is accounted under the old limits.
         self.settle_cpu(now);
@@ -161,7 +190,11 @@ impl Machine {
             self.terminated.record(home, container);
         }
         self.with_kernel(now, sandbox, |kernel| {
-            kernel.exit_container(id, crate::kernel::process::ExitStatus::Signal(Signal::Kill), cause);
+            kernel.exit_container(
+                id,
+                crate::kernel::process::ExitStatus::Signal(Signal::Kill),
+                cause,
+            );
             if let Some(container) = kernel.sandbox.containers.remove(&id) {
                 let freed = container.layer_bytes + container.log.bytes;
                 let disk = &mut kernel.shared.disk;
@@ -210,7 +243,10 @@ impl Machine {
             command: process.command(),
             is_zombie: matches!(process.state, ProcessState::Zombie(_)),
             since: process.started_at,
-            handles: Signal::ALL.into_iter().filter(|signal| process.body.handles(*signal).is_some()).collect(),
+            handles: Signal::ALL
+                .into_iter()
+                .filter(|signal| process.body.handles(*signal).is_some())
+                .collect(),
         };
         sandbox.processes.values().map(info).collect()
     }
@@ -219,18 +255,26 @@ impl Machine {
     #[must_use]
     pub fn termination_message(&self, id: ContainerId) -> String {
         let Some(container) = self.container(id) else { return String::new() };
-        let file = container.config.termination_message_path.as_deref().unwrap_or("/dev/termination-log");
+        let file =
+            container.config.termination_message_path.as_deref().unwrap_or("/dev/termination-log");
         let parts = path::parts("/", file);
         let bytes = match container.root.get(&parts) {
             Some(Node::File(file)) => file.bytes(),
             _ => return String::new(),
         };
-        String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX)..]).into_owned()
+        String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX)..])
+            .into_owned()
     }
 
     /// Runs a command in a running container. Completes with [`MachineEventKind::ExecFinished`],
     /// [`MachineEventKind::ExecFailed`] or [`MachineEventKind::ExecTimedOut`].
-    pub fn exec(&mut self, now: SimTime, id: ContainerId, config: ExecConfig, cause: CauseId) -> ExecId {
+    pub fn exec(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        config: ExecConfig,
+        cause: CauseId,
+    ) -> ExecId {
         self.catch_up(now);
         let exec = ExecId(self.allocate_id());
         match self.sandbox_id_of(id) {

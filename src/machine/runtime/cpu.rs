@@ -1,11 +1,11 @@
 //! CPU allocation: each container's demand, capped by its limit and by the machine's capacity.
 //!
-//! Models `cpu.stat` of cgroup v2. Accounts are settled on read ([`Machine::settle_cpu`]), not by a timer. Demand since the
-//! last settlement is granted up to the container's quota (`cpu.max`) and, under contention, in proportion to requests
-//! (`cpu.weight`). All times are in microseconds.
+//! Models `cpu.stat` of cgroup v2. Accounts are settled on read ([`Machine::settle_cpu`]), not by a
+//! timer. Demand since the last settlement is granted up to the container's quota (`cpu.max`) and,
+//! under contention, in proportion to requests (`cpu.weight`). All times are in microseconds.
 //!
-//! **Simplified.** A throttled container loses the time it did not get; its responses are not delayed. Weights are flat,
-//! without the QoS and Pod cgroup hierarchy.
+//! **Simplified.** A throttled container loses the time it did not get; its responses are not
+//! delayed. Weights are flat, without the QoS and Pod cgroup hierarchy.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,8 @@ use crate::cri::ContainerId;
 use crate::kernel::Sandbox;
 use podlab_engine::SimTime;
 
-/// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2 of 1024.
+/// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2
+/// of 1024.
 const WEIGHT_MIN: u64 = 2;
 /// In millicores. Source: the kubelet's `MaxShares`, 262,144 shares of 1,024 to a core.
 const WEIGHT_MAX: u64 = 256_000;
@@ -50,7 +51,8 @@ impl CpuAccounts {
 }
 
 impl Machine {
-    /// Settles the accounts of all containers; cheap enough to be done whenever somebody reads them.
+    /// Settles the accounts of all containers; cheap enough to be done whenever somebody reads
+    /// them.
     pub fn settle_cpu(&mut self, now: SimTime) {
         let mut demands = Vec::new();
         for sandbox in self.sandboxes.values() {
@@ -90,7 +92,8 @@ impl Machine {
         self.cpu.throttled_percent = percent.min(100);
     }
 
-    /// Processor time that a container was granted, in microseconds, as of the last [`settle_cpu`](Self::settle_cpu).
+    /// Processor time that a container was granted, in microseconds, as of the last
+    /// [`settle_cpu`](Self::settle_cpu).
     #[must_use]
     pub fn container_cpu_micros(&self, id: ContainerId) -> u64 {
         self.cpu.containers.get(&id).map_or(0, |account| account.granted)
@@ -106,7 +109,8 @@ impl Machine {
 /// The CPU time that each container of a sandbox has demanded since it started.
 fn demanded(sandbox: &Sandbox, now: SimTime) -> BTreeMap<ContainerId, u64> {
     let started = sandbox.containers.values().filter(|container| container.started_at.is_some());
-    let mut demanded: BTreeMap<_, _> = started.map(|container| (container.id, container.exited_cpu_micros)).collect();
+    let mut demanded: BTreeMap<_, _> =
+        started.map(|container| (container.id, container.exited_cpu_micros)).collect();
     for process in sandbox.processes.values().filter(|process| process.is_alive()) {
         if let Some(demanded) = process.container.and_then(|id| demanded.get_mut(&id)) {
             *demanded += process.cpu_spent(now, &sandbox.config.hostname);
@@ -120,18 +124,23 @@ fn cpu_time(micros: u64, milli: u64) -> u64 {
     u64::try_from(u128::from(micros) * u128::from(milli) / 1_000).unwrap_or(u64::MAX)
 }
 
-/// Weighted max-min fairness: demands below their fair share are met, and the surplus goes to the others.
+/// Weighted max-min fairness: demands below their fair share are met, and the surplus goes to the
+/// others.
 fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
     // Ascending by demand per weight, cross-multiplied to avoid fractions.
     demands.sort_by(|one, two| {
-        let (one_side, two_side) =
-            (u128::from(one.micros) * u128::from(two.weight), u128::from(two.micros) * u128::from(one.weight));
+        let (one_side, two_side) = (
+            u128::from(one.micros) * u128::from(two.weight),
+            u128::from(two.micros) * u128::from(one.weight),
+        );
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
     });
     let mut weights: u64 = demands.iter().map(|demand| demand.weight).sum();
     let mut granted = Vec::with_capacity(demands.len());
     for demand in demands {
-        let fair = u64::try_from(u128::from(left) * u128::from(demand.weight) / u128::from(weights.max(1)));
+        let fair = u64::try_from(
+            u128::from(left) * u128::from(demand.weight) / u128::from(weights.max(1)),
+        );
         let micros = demand.micros.min(fair.unwrap_or(u64::MAX));
         left -= micros;
         weights -= demand.weight;

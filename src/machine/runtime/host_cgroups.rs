@@ -1,6 +1,8 @@
-//! The cgroups of Pods below the machine's `/sys/fs/cgroup`, named as the systemd driver names them.
+//! The cgroups of Pods below the machine's `/sys/fs/cgroup`, named as the systemd driver names
+//! them.
 //!
-//! **Simplified:** they have only the files for requests and limits, and those of a Pod are the sums over its running containers.
+//! **Simplified:** they have only the files for requests and limits, and those of a Pod are the
+//! sums over its running containers.
 
 use super::Machine;
 use crate::cri::{Cgroup, ContainerId, Mount, MountSource};
@@ -13,23 +15,38 @@ const KUBEPODS: [&str; 4] = ["sys", "fs", "cgroup", "kubepods.slice"];
 impl Machine {
     /// The files are kept only from the time when a container that can see them is `starting`.
     pub(super) fn update_host_cgroups(&mut self, starting: Option<ContainerId>) {
-        self.has_host_cgroups |=
-            starting.and_then(|id| self.container(id)).is_some_and(|it| it.config.mounts.iter().any(shows_cgroups));
+        self.has_host_cgroups |= starting
+            .and_then(|id| self.container(id))
+            .is_some_and(|it| it.config.mounts.iter().any(shows_cgroups));
         if !self.has_host_cgroups {
             return;
         }
         let mut files = Vec::new();
         let mut add = |folder: &str, limits| {
-            files.extend(limit_files(&limits).map(|(name, text)| (format!("{folder}/{name}"), text)))
+            files
+                .extend(limit_files(&limits).map(|(name, text)| (format!("{folder}/{name}"), text)))
         };
         for sandbox in self.sandboxes.values() {
-            let running = || sandbox.containers.values().filter(|container| container.exit.is_none());
-            let Some((first, total)) = running().next().zip(running().map(limits_of).reduce(sum)) else { continue };
-            let slice = format!("/{}-pod{}.slice", slice_prefix(first), sandbox.config.uid.replace('-', "_"));
+            let running =
+                || sandbox.containers.values().filter(|container| container.exit.is_none());
+            let Some((first, total)) = running().next().zip(running().map(limits_of).reduce(sum))
+            else {
+                continue;
+            };
+            let slice = format!(
+                "/{}-pod{}.slice",
+                slice_prefix(first),
+                sandbox.config.uid.replace('-', "_")
+            );
             add(&slice, total);
-            running().for_each(|it| add(&format!("{slice}/cri-containerd-{}.scope", it.id), limits_of(it)));
+            running().for_each(|it| {
+                add(&format!("{slice}/cri-containerd-{}.scope", it.id), limits_of(it))
+            });
         }
-        let tree = Directory::from_files(files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())), 0o444);
+        let tree = Directory::from_files(
+            files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())),
+            0o444,
+        );
         // Fails only if a Pod has put a file in the place of /sys.
         drop(self.shared.host.put(&KUBEPODS, Node::Directory(tree)));
     }

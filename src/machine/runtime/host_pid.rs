@@ -1,4 +1,5 @@
-//! What `hostPID` Pods share with the machine: its services, and signals to the processes of other Pods.
+//! What `hostPID` Pods share with the machine: its services, and signals to the processes of other
+//! Pods.
 //!
 //! **Not modelled.** The processes of systemd and the container runtime.
 
@@ -19,11 +20,16 @@ impl Machine {
 
     pub(super) fn deliver_cross_pod_signals(&mut self, now: SimTime) {
         for (host, signal, cause) in std::mem::take(&mut self.shared.outgoing_signals) {
-            let target =
-                self.sandboxes.iter().find(|(_, sandbox)| sandbox.processes.contains_key(&host)).map(|(id, _)| *id);
+            let target = self
+                .sandboxes
+                .iter()
+                .find(|(_, sandbox)| sandbox.processes.contains_key(&host))
+                .map(|(id, _)| *id);
             if let Some(target) = target {
                 // The sender is outside the target's namespace, so `SIGKILL` reaches PID 1.
-                self.with_kernel(now, target, |kernel| kernel.send_signal(host, signal, SignalSender::Runtime, cause));
+                self.with_kernel(now, target, |kernel| {
+                    kernel.send_signal(host, signal, SignalSender::Runtime, cause)
+                });
             }
         }
     }

@@ -46,16 +46,25 @@ fn a_wrong_architecture_exits_with_an_exec_format_error() {
 #[test]
 fn termination_records_survive_container_removal() {
     let mut bench = Bench::new();
-    let sandbox = bench.sandbox(SandboxConfig { namespace: "shop".into(), name: "web".into(), ..Default::default() });
-    let id =
-        bench.start_in(sandbox, ContainerConfig { name: "app".into(), image: "nginx".into(), ..Default::default() });
+    let sandbox = bench.sandbox(SandboxConfig {
+        namespace: "shop".into(),
+        name: "web".into(),
+        ..Default::default()
+    });
+    let id = bench.start_in(
+        sandbox,
+        ContainerConfig { name: "app".into(), image: "nginx".into(), ..Default::default() },
+    );
     bench.seconds(1);
     bench.machine.signal(bench.now, id, Signal::Quit, podlab_engine::CauseId::NONE).unwrap();
     bench.seconds(1);
     bench.machine.remove_sandbox(bench.now, sandbox, podlab_engine::CauseId::NONE);
     let known = bench.machine.termination_records("shop", "web");
     assert_eq!(known.len(), 1);
-    assert_eq!((known[0].signal_records[0].signal, known[0].exit.as_ref().unwrap().code), (Signal::Quit, 0));
+    assert_eq!(
+        (known[0].signal_records[0].signal, known[0].exit.as_ref().unwrap().code),
+        (Signal::Quit, 0)
+    );
     assert!(known[0].lines.iter().any(|line| line.text.contains("gracefully shutting down")));
     assert_eq!(bench.machine.termination_records("shop", "other"), []);
 }

@@ -10,7 +10,8 @@ use crate::kernel::shared::Timer;
 use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
-    /// Starts a pull. Completes with [`MachineEventKind::ImagePulled`] or [`MachineEventKind::ImagePullFailed`].
+    /// Starts a pull. Completes with [`MachineEventKind::ImagePulled`] or
+    /// [`MachineEventKind::ImagePullFailed`].
     ///
     /// # Errors
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::Down`].
@@ -37,11 +38,25 @@ impl Machine {
     }
 
     /// Stores an image at once if a pull would succeed, and returns whether it would.
-    pub fn pull_image_at_once(&mut self, now: SimTime, image: &str, credentials: Vec<Credentials>) -> bool {
+    pub fn pull_image_at_once(
+        &mut self,
+        now: SimTime,
+        image: &str,
+        credentials: Vec<Credentials>,
+    ) -> bool {
         let Ok(reference) = parse(image) else { return false };
         let id = PullId(self.allocate_id());
-        let pull = Pull { id, reference, credentials, requested_at: now, started_at: now, cause: CauseId::NONE };
-        let Ok(image) = self.images.pull_result(&pull, &self.catalogue, &self.registries) else { return false };
+        let pull = Pull {
+            id,
+            reference,
+            credentials,
+            requested_at: now,
+            started_at: now,
+            cause: CauseId::NONE,
+        };
+        let Ok(image) = self.images.pull_result(&pull, &self.catalogue, &self.registries) else {
+            return false;
+        };
         let size = image.info.size;
         let fits = size <= self.shared.disk.free();
         if fits && self.images.insert(image) {
@@ -122,7 +137,8 @@ impl Machine {
         Ok(info)
     }
 
-    /// Imports a catalogue image as if from an archive (`ctr image import`). It has no registry digest, only its ID.
+    /// Imports a catalogue image as if from an archive (`ctr image import`). It has no registry
+    /// digest, only its ID.
     ///
     /// # Errors
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::ImageMissing`].
@@ -154,5 +170,6 @@ impl Machine {
 }
 
 fn parse(image: &str) -> Result<Reference, RuntimeError> {
-    Reference::parse(image).map_err(|reason| RuntimeError::InvalidImageName { image: image.into(), reason })
+    Reference::parse(image)
+        .map_err(|reason| RuntimeError::InvalidImageName { image: image.into(), reason })
 }

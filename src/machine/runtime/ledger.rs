@@ -1,7 +1,8 @@
 //! Keeps what all machines together hold of the host's memory within podlab's limits.
 //!
-//! Nothing is accounted for byte by byte. A machine is measured once its processes have done enough to have stored much, so
-//! an idle machine costs nothing, and a limit is passed by a few MiB before it takes effect.
+//! Nothing is accounted for byte by byte. A machine is measured once its processes have done enough
+//! to have stored much, so an idle machine costs nothing, and a limit is passed by a few MiB before
+//! it takes effect.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,7 +16,8 @@ use crate::fs::Census;
 use crate::kernel::limits::Restrictions;
 use crate::kernel::process::ExitStatus;
 
-/// The activity, in bytes, after which a machine is measured: in a large cluster, and in a small one.
+/// The activity, in bytes, after which a machine is measured: in a large cluster, and in a small
+/// one.
 const INTERVAL_MIN: u64 = 64 << 10;
 const INTERVAL_MAX: u64 = 2 << 20;
 /// A machine with many files is measured less often, by so much for each.
@@ -57,7 +59,8 @@ impl Ledger {
         self.total.file_bytes + self.detached_bytes + self.total.memory_bytes
     }
 
-    /// Whether the machine has done enough to be measured, or has not heard what is refused now; cheap.
+    /// Whether the machine has done enough to be measured, or has not heard what is refused now;
+    /// cheap.
     #[must_use]
     pub fn is_due(&self, machine: &Machine) -> bool {
         if machine.shared.restrictions != self.restrictions() {
@@ -67,15 +70,23 @@ impl Ledger {
         let activity = machine.shared.activity;
         let share = Limit::FileBytes.for_nodes(self.nodes) / self.nodes.max(1) / 4;
         let entries = || self.machines.get(&machine.config.name).map_or(0, |known| known.entries);
-        activity >= share.clamp(INTERVAL_MIN, INTERVAL_MAX) && activity >= entries() * INTERVAL_PER_ENTRY
+        activity >= share.clamp(INTERVAL_MIN, INTERVAL_MAX)
+            && activity >= entries() * INTERVAL_PER_ENTRY
     }
 
-    /// The machines that hold much. Deleting takes no activity, so they have to be measured from time to time.
+    /// The machines that hold much. Deleting takes no activity, so they have to be measured from
+    /// time to time.
     #[must_use]
     pub fn large_machines(&self) -> Vec<Arc<str>> {
         let is_restricted = self.restrictions() != Restrictions::default();
-        let is_large = |known: &Footprint| is_restricted || known.file_bytes + known.memory_bytes >= 4 * INTERVAL_MAX;
-        self.machines.iter().filter(|(_, known)| is_large(known)).map(|(name, _)| Arc::clone(name)).collect()
+        let is_large = |known: &Footprint| {
+            is_restricted || known.file_bytes + known.memory_bytes >= 4 * INTERVAL_MAX
+        };
+        self.machines
+            .iter()
+            .filter(|(_, known)| is_large(known))
+            .map(|(name, _)| Arc::clone(name))
+            .collect()
     }
 
     /// Measures a machine and enforces the limits on it. Returns those that are exceeded.
@@ -108,7 +119,8 @@ impl Ledger {
 
     fn restrictions(&self) -> Restrictions {
         Restrictions {
-            are_files_full: self.total.file_bytes + self.detached_bytes > Limit::FileBytes.for_nodes(self.nodes),
+            are_files_full: self.total.file_bytes + self.detached_bytes
+                > Limit::FileBytes.for_nodes(self.nodes),
             are_processes_full: self.total.processes > Limit::Processes.for_nodes(self.nodes),
         }
     }
@@ -132,13 +144,19 @@ impl Machine {
                 footprint.file_bytes += container.log.held_bytes();
                 footprint.memory_bytes += sandbox.held_bytes(container.id);
             }
-            footprint.processes += sandbox.processes.values().filter(|it| it.is_shell_or_tool()).count() as u64;
+            footprint.processes +=
+                sandbox.processes.values().filter(|it| it.is_shell_or_tool()).count() as u64;
         }
 
-        Footprint { file_bytes: footprint.file_bytes + files.bytes(), entries: files.entries(), ..footprint }
+        Footprint {
+            file_bytes: footprint.file_bytes + files.bytes(),
+            entries: files.entries(),
+            ..footprint
+        }
     }
 
-    /// Returns whether there was a container worth killing. `reason` becomes the last line of its log.
+    /// Returns whether there was a container worth killing. `reason` becomes the last line of its
+    /// log.
     fn kill_largest_container(&mut self, now: SimTime, reason: &str) -> bool {
         let Some((sandbox, container)) = self.largest_container() else { return false };
         self.with_kernel(now, sandbox, |kernel| {

@@ -1,13 +1,16 @@
-//! Login sessions: root's commands on the machine itself, which need neither the kubelet nor an API server.
+//! Login sessions: root's commands on the machine itself, which need neither the kubelet nor an API
+//! server.
 //!
-//! The kernel runs processes only in containers, so a session is one that shares the machine's files, processes and network.
+//! The kernel runs processes only in containers, so a session is one that shares the machine's
+//! files, processes and network.
 
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{
-    ContainerConfig, DnsConfig, ExecConfig, ExecId, Mount, MountSource, RuntimeError, SandboxConfig, SandboxId,
+    ContainerConfig, DnsConfig, ExecConfig, ExecId, Mount, MountSource, RuntimeError,
+    SandboxConfig, SandboxId,
 };
 use crate::image::Reference;
 use crate::kernel::Sandbox;
@@ -38,10 +41,19 @@ impl Machine {
     ///
     /// # Errors
     /// [`RuntimeError::Down`], or [`RuntimeError::Start`] if the machine's programs were deleted.
-    pub fn log_in(&mut self, now: SimTime, login: Login, cause: CauseId) -> Result<(SandboxId, ExecId), RuntimeError> {
-        let image = Reference::parse(OPERATING_SYSTEM).ok().and_then(|reference| self.catalogue.get(&reference));
+    pub fn log_in(
+        &mut self,
+        now: SimTime,
+        login: Login,
+        cause: CauseId,
+    ) -> Result<(SandboxId, ExecId), RuntimeError> {
+        let image = Reference::parse(OPERATING_SYSTEM)
+            .ok()
+            .and_then(|reference| self.catalogue.get(&reference));
         let image = image.ok_or_else(|| RuntimeError::ImageMissing(OPERATING_SYSTEM.into()))?;
-        if let Some(devices) = image.root.entry("dev").filter(|_| self.shared.host.get(&["dev", "null"]).is_none()) {
+        if let Some(devices) =
+            image.root.entry("dev").filter(|_| self.shared.host.get(&["dev", "null"]).is_none())
+        {
             self.shared.host.put(&["dev"], devices.clone()).expect("the root is a directory");
         }
         let config = SandboxConfig {
@@ -69,7 +81,8 @@ impl Machine {
             ..ContainerConfig::default()
         };
         let created = self.create_from_image(now, sandbox, config, image);
-        let started = created.and_then(|container| self.start_container(now, container, cause).map(|()| container));
+        let started = created
+            .and_then(|container| self.start_container(now, container, cause).map(|()| container));
         let container = started.inspect_err(|_| self.remove_sandbox(now, sandbox, cause))?;
         Ok((sandbox, self.exec(now, container, login.command, cause)))
     }

@@ -20,7 +20,9 @@ pub mod volumes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId};
+use super::cri::{
+    ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId,
+};
 use super::image::Catalogue;
 use super::image::store::Store;
 use super::kernel::process::HostPid;
@@ -31,8 +33,8 @@ use podlab_engine::{SimTime, VecMap};
 
 /// One simulated host.
 ///
-/// Each call takes the current time, which must not run backwards. [`Machine::advance`] returns the events caused by calls and
-/// by the passing of time.
+/// Each call takes the current time, which must not run backwards. [`Machine::advance`] returns the
+/// events caused by calls and by the passing of time.
 #[derive(Clone, Debug)]
 pub struct Machine {
     config: Arc<MachineConfig>,
@@ -66,7 +68,8 @@ impl Machine {
     /// A computer that has just been switched on.
     #[must_use]
     pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
-        // Ids of different machines must differ: the machine's name decides where its numbers begin.
+        // Ids of different machines must differ: the machine's name decides where its numbers
+        // begin.
         let first = fnv1a(&config.name) << 24 >> 1;
         let shared = Shared::new(&config, first);
         Self {
@@ -128,11 +131,15 @@ impl Machine {
         while self.shared.agenda.next_at().is_some_and(|at| at <= now) {
             let Some((at, timer)) = self.shared.agenda.pop() else { return };
             match timer {
-                Timer::Process(sandbox, host, generation) => self.wake_process(at, sandbox, host, generation),
+                Timer::Process(sandbox, host, generation) => {
+                    self.wake_process(at, sandbox, host, generation)
+                }
                 Timer::Response(sandbox, socket) => {
                     self.with_kernel(at, sandbox, |kernel| kernel.send_response(socket))
                 }
-                Timer::ExecTimeout(sandbox, exec) => self.with_kernel(at, sandbox, |kernel| kernel.time_out_exec(exec)),
+                Timer::ExecTimeout(sandbox, exec) => {
+                    self.with_kernel(at, sandbox, |kernel| kernel.time_out_exec(exec))
+                }
                 Timer::Pull(pull) => self.finish_pull(at, pull),
             }
         }
@@ -143,7 +150,12 @@ impl Machine {
     }
 
     /// Calls `act` on a sandbox's kernel, then runs its processes until they block.
-    pub(super) fn with_kernel(&mut self, now: SimTime, id: SandboxId, act: impl FnOnce(&mut Kernel<'_>)) {
+    pub(super) fn with_kernel(
+        &mut self,
+        now: SimTime,
+        id: SandboxId,
+        act: impl FnOnce(&mut Kernel<'_>),
+    ) {
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);
             self.shared.other_sandboxes = others.map(|(_, sandbox)| Arc::clone(sandbox)).collect();
@@ -151,8 +163,12 @@ impl Machine {
         }
         let Some(sandbox) = self.sandboxes.get_mut(&id) else { return };
         let first_new = self.shared.events.len();
-        let mut kernel =
-            Kernel { now, sandbox: Arc::make_mut(sandbox), shared: &mut self.shared, root: Arc::default() };
+        let mut kernel = Kernel {
+            now,
+            sandbox: Arc::make_mut(sandbox),
+            shared: &mut self.shared,
+            root: Arc::default(),
+        };
         act(&mut kernel);
         kernel.run();
         self.index_events(first_new, id);
@@ -191,7 +207,9 @@ impl Machine {
 }
 
 fn fnv1a(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+    })
 }
 
 #[cfg(test)]

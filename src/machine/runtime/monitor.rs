@@ -1,4 +1,5 @@
-//! Monitoring calls: access to a Prometheus container's state and files, and servers' response counters.
+//! Monitoring calls: access to a Prometheus container's state and files, and servers' response
+//! counters.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +25,9 @@ impl Machine {
     /// Responses sent per HTTP status; `None` if there are none.
     #[must_use]
     pub fn response_counts(&self, id: ContainerId) -> Option<&BTreeMap<u16, u64>> {
-        self.program(id).map(Program::responses_by_status).filter(|response_counts| !response_counts.is_empty())
+        self.program(id)
+            .map(Program::responses_by_status)
+            .filter(|response_counts| !response_counts.is_empty())
     }
 
     /// How often the main process was signalled to reload its configuration.
@@ -40,7 +43,12 @@ impl Machine {
     }
 
     /// Mutable access to the state of a Prometheus container.
-    pub fn with_monitor<R>(&mut self, now: SimTime, id: ContainerId, act: impl FnOnce(&mut Monitor) -> R) -> Option<R> {
+    pub fn with_monitor<R>(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        act: impl FnOnce(&mut Monitor) -> R,
+    ) -> Option<R> {
         let sandbox = self.containers.get(&id).copied()?;
         let mut result = None;
         self.with_kernel(now, sandbox, |kernel| {
@@ -53,16 +61,29 @@ impl Machine {
         result
     }
 
-    /// The path and text of each file that matches `pattern`; only its last component may contain a `*`.
-    pub fn read_matching_files(&mut self, now: SimTime, id: ContainerId, pattern: &str) -> Vec<(String, String)> {
+    /// The path and text of each file that matches `pattern`; only its last component may contain a
+    /// `*`.
+    pub fn read_matching_files(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        pattern: &str,
+    ) -> Vec<(String, String)> {
         let (folder, last) = pattern.rsplit_once('/').unwrap_or(("", pattern));
         let mut names = vec![last.to_owned()];
         if let Some((prefix, end)) = last.split_once('*') {
-            let is_match = |name: &str| name.starts_with(prefix) && name.ends_with(end) && !name.starts_with("..");
+            let is_match = |name: &str| {
+                name.starts_with(prefix) && name.ends_with(end) && !name.starts_with("..")
+            };
             names.clear();
             self.with_view(now, id, |view| {
                 if let Ok(NodeRef::Directory(found)) = view.find(folder) {
-                    names.extend(found.iter().map(|(name, _)| name.to_string()).filter(|name| is_match(name)));
+                    names.extend(
+                        found
+                            .iter()
+                            .map(|(name, _)| name.to_string())
+                            .filter(|name| is_match(name)),
+                    );
                 }
             });
         }

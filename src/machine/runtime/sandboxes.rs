@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use super::{Machine, fnv1a};
 use crate::cri::{
-    Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId, SocketId, SocketOutcome,
+    Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId,
+    SocketId, SocketOutcome,
 };
 use crate::image::ProgramSpec;
 use crate::kernel::cpu::CpuAccount;
@@ -118,11 +119,19 @@ impl Machine {
     }
 
     fn drop_sockets_of(&mut self, now: SimTime, id: SandboxId) {
-        let lost: Vec<SocketId> =
-            self.sockets.iter().filter(|(_, sandbox)| **sandbox == id).map(|(socket, _)| *socket).collect();
+        let lost: Vec<SocketId> = self
+            .sockets
+            .iter()
+            .filter(|(_, sandbox)| **sandbox == id)
+            .map(|(socket, _)| *socket)
+            .collect();
         for socket in lost {
             self.sockets.remove(&socket);
-            let what = MachineEventKind::SocketDone { socket, outcome: SocketOutcome::Reset, took: Default::default() };
+            let what = MachineEventKind::SocketDone {
+                socket,
+                outcome: SocketOutcome::Reset,
+                took: Default::default(),
+            };
             self.shared.events.push(MachineEvent { at: now, cause: CauseId::NONE, what });
         }
     }
@@ -136,7 +145,9 @@ impl Machine {
     pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
         let hash = fnv1a(uid);
         let candidates = self.pod_hashes.iter().filter(move |(_, other)| **other == hash);
-        candidates.filter_map(|(id, _)| self.sandbox(*id)).filter(move |sandbox| *sandbox.config.uid == *uid)
+        candidates
+            .filter_map(|(id, _)| self.sandbox(*id))
+            .filter(move |sandbox| *sandbox.config.uid == *uid)
     }
 
     #[must_use]
@@ -155,9 +166,18 @@ impl Machine {
         self.is_on = false;
         for sandbox in self.sandboxes.values_mut() {
             let sandbox = Arc::make_mut(sandbox);
-            for container in sandbox.containers.values_mut().filter(|container| container.init.is_some()) {
+            for container in
+                sandbox.containers.values_mut().filter(|container| container.init.is_some())
+            {
                 let reason = ExitReason::Unknown;
-                container.mark_exited(Exit { code: 255, signal: None, reason, message: "".into(), at: now, cause });
+                container.mark_exited(Exit {
+                    code: 255,
+                    signal: None,
+                    reason,
+                    message: "".into(),
+                    at: now,
+                    cause,
+                });
                 container.memory = 0;
             }
             sandbox.is_ready = false;
@@ -182,7 +202,8 @@ impl Machine {
         self.shared.volumes.retain(|_, volume| !volume.options.in_memory);
     }
 
-    /// Boots again. Containers that were running have exited with code 255, and sandboxes are not ready.
+    /// Boots again. Containers that were running have exited with code 255, and sandboxes are not
+    /// ready.
     pub fn power_on(&mut self, now: SimTime) {
         self.catch_up(now);
         self.is_on = true;

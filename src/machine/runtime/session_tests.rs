@@ -65,7 +65,8 @@ fn a_shell_at_a_terminal_prompts_echoes_and_ends() {
     assert_eq!(console.type_in("if true\r"), "if true\r\n> ");
     assert_eq!(console.type_in("then echo yes; fi\r"), "then echo yes; fi\r\nyes\r\n/etc # ");
     assert_eq!(console.type_in("nope\r"), "nope\r\nsh: nope: not found\r\n/etc # ");
-    // Three lines back in the history; what is shown on the way ends with the line and its continuation.
+    // Three lines back in the history; what is shown on the way ends with the line and its
+    // continuation.
     assert!(console.type_in("\x1b[A\x1b[A\x1b[A\r").ends_with("\r\n> "));
     assert_eq!(console.type_in("\x03"), "^C\r\n/etc # ");
     assert_eq!(console.type_in("exit 3\r"), "exit 3\r\n[exit 3]");
@@ -102,7 +103,10 @@ fn a_pipe_feeds_commands_one_by_one() {
     let live = StreamOptions { stdin: true, tty: false };
     let mut console = Console::exec("busybox:1.36", &["sh"], live);
     assert_eq!(console.read_output(), "");
-    assert_eq!(console.type_in("echo one\nread x; echo \"<$x>\"\nrest of it\ncat <<E\n"), "one\n<rest of it>\n");
+    assert_eq!(
+        console.type_in("echo one\nread x; echo \"<$x>\"\nrest of it\ncat <<E\n"),
+        "one\n<rest of it>\n"
+    );
     assert_eq!(console.type_in("here\nE\nfalse\n"), "here\n");
     console.bench.machine.close_stdin(console.bench.now, console.exec);
     assert_eq!(console.read_output(), "[exit 1]");
@@ -124,14 +128,18 @@ fn attach_streams_output_and_accepts_input() {
     assert_eq!(exit.code, 4);
     let lines: Vec<Arc<str>> =
         console.bench.machine.logs(console.container).map(|line| Arc::clone(&line.text)).collect();
-    assert_eq!(lines.iter().map(|line| line.trim_end()).collect::<Vec<_>>(), ["/ # echo hi", "hi", "/ # exit 4"]);
+    assert_eq!(
+        lines.iter().map(|line| line.trim_end()).collect::<Vec<_>>(),
+        ["/ # echo hi", "hi", "/ # exit 4"]
+    );
 }
 
 #[test]
 fn stdin_once_closes_with_the_first_client() {
     let mut bench = Bench::new();
     let command = ["cat"].map(str::to_owned).to_vec();
-    let config = ContainerConfig { command, stdin: true, stdin_once: true, ..container("busybox:1.36") };
+    let config =
+        ContainerConfig { command, stdin: true, stdin_once: true, ..container("busybox:1.36") };
     let container = bench.start(config);
     let exec = bench.machine.attach(bench.now, container, true, CauseId::NONE).unwrap();
     let mut console = Console { bench, container, exec, seen: 0 };
@@ -146,7 +154,9 @@ fn tar_takes_files_out_and_brings_them_in() {
     let mut console = Console::exec("busybox:1.36", &["tar", "cf", "-", "/etc/hostname"], live);
     console.bench.seconds(1);
     let archive = console.bench.events.iter().find_map(|event| match &event.what {
-        MachineEventKind::ExecOutput { bytes, stream: LogStream::Stdout, .. } => Some(bytes.to_vec()),
+        MachineEventKind::ExecOutput { bytes, stream: LogStream::Stdout, .. } => {
+            Some(bytes.to_vec())
+        }
         _ => None,
     });
     let archive = archive.unwrap();
@@ -186,12 +196,18 @@ fn clients_of_data_servers_have_prompts_of_their_own() {
     assert_eq!(psql.type_in("create table i\r"), "create table i\r\npostgres-# ");
     assert_eq!(psql.type_in("(a int);\r"), "(a int);\r\nCREATE TABLE\r\npostgres=# ");
     assert_eq!(psql.type_in("begin;\r"), "begin;\r\nBEGIN\r\npostgres=*# ");
-    assert_eq!(psql.type_in("insert into i values (1);\r"), "insert into i values (1);\r\nINSERT 0 1\r\npostgres=*# ");
+    assert_eq!(
+        psql.type_in("insert into i values (1);\r"),
+        "insert into i values (1);\r\nINSERT 0 1\r\npostgres=*# "
+    );
     assert_eq!(
         psql.type_in("selec;\r"),
         "selec;\r\nERROR:  syntax error at or near \"selec\"\r\nLINE 1: selec;\r\n        ^\r\npostgres=!# "
     );
     assert_eq!(psql.type_in("commit;\r"), "commit;\r\nROLLBACK\r\npostgres=# ");
-    assert_eq!(psql.type_in("select * from i;\r"), "select * from i;\r\n a \r\n---\r\n(0 rows)\r\n\r\npostgres=# ");
+    assert_eq!(
+        psql.type_in("select * from i;\r"),
+        "select * from i;\r\n a \r\n---\r\n(0 rows)\r\n\r\npostgres=# "
+    );
     assert_eq!(psql.type_in("\\q\r"), "\\q\r\n[exit 0]");
 }

@@ -2,39 +2,69 @@
 
 use super::Machine;
 use crate::cri::{
-    Connection, HttpRequest, MachineEvent, MachineEventKind, Outgoing, OutgoingId, OutgoingResult, SandboxId, SocketId,
-    SocketOutcome,
+    Connection, HttpRequest, MachineEvent, MachineEventKind, Outgoing, OutgoingId, OutgoingResult,
+    SandboxId, SocketId, SocketOutcome,
 };
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
 impl Machine {
-    /// Sends an HTTP request into a sandbox. Completes with [`MachineEventKind::SocketDone`]; if the server never responds,
-    /// cancel it with [`Machine::close_socket`].
-    pub fn http_request(&mut self, now: SimTime, sandbox: SandboxId, request: HttpRequest, cause: CauseId) -> SocketId {
+    /// Sends an HTTP request into a sandbox. Completes with [`MachineEventKind::SocketDone`]; if
+    /// the server never responds, cancel it with [`Machine::close_socket`].
+    pub fn http_request(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        request: HttpRequest,
+        cause: CauseId,
+    ) -> SocketId {
         self.catch_up(now);
         let socket = SocketId(self.allocate_id());
         if self.is_unreachable(sandbox) {
             self.emit_unreachable(now, socket, cause);
         } else {
             self.sockets.insert(socket, sandbox);
-            self.with_kernel(now, sandbox, |kernel| kernel.accept_request(socket, request, None, cause));
+            self.with_kernel(now, sandbox, |kernel| {
+                kernel.accept_request(socket, request, None, cause)
+            });
         }
         socket
     }
 
     /// Opens a TCP connection into a sandbox and closes it again.
-    pub fn tcp_connect(&mut self, now: SimTime, sandbox: SandboxId, port: u16, cause: CauseId) -> SocketId {
+    pub fn tcp_connect(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        port: u16,
+        cause: CauseId,
+    ) -> SocketId {
         let listens = self.listening_ports(sandbox).contains(&port);
         self.connect(now, sandbox, listens, cause)
     }
 
-    /// Like [`Self::tcp_connect`], but from inside the sandbox, as for port forwarding: it also reaches 127.0.0.1.
-    pub fn local_connect(&mut self, now: SimTime, sandbox: SandboxId, port: u16, cause: CauseId) -> SocketId {
-        let listens = self.sandboxes.get(&sandbox).is_some_and(|sandbox| sandbox.listeners.contains_key(&port));
+    /// Like [`Self::tcp_connect`], but from inside the sandbox, as for port forwarding: it also
+    /// reaches 127.0.0.1.
+    pub fn local_connect(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        port: u16,
+        cause: CauseId,
+    ) -> SocketId {
+        let listens = self
+            .sandboxes
+            .get(&sandbox)
+            .is_some_and(|sandbox| sandbox.listeners.contains_key(&port));
         self.connect(now, sandbox, listens, cause)
     }
 
-    fn connect(&mut self, now: SimTime, sandbox: SandboxId, listens: bool, cause: CauseId) -> SocketId {
+    fn connect(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        listens: bool,
+        cause: CauseId,
+    ) -> SocketId {
         self.catch_up(now);
         let socket = SocketId(self.allocate_id());
         if self.is_unreachable(sandbox) {
@@ -45,8 +75,15 @@ impl Machine {
         socket
     }
 
-    /// Connects from the machine's own network on behalf of a sandbox. Completes like [`Self::http_request`].
-    pub fn dial(&mut self, now: SimTime, sandbox: SandboxId, what: Outgoing, cause: CauseId) -> SocketId {
+    /// Connects from the machine's own network on behalf of a sandbox. Completes like
+    /// [`Self::http_request`].
+    pub fn dial(
+        &mut self,
+        now: SimTime,
+        sandbox: SandboxId,
+        what: Outgoing,
+        cause: CauseId,
+    ) -> SocketId {
         self.catch_up(now);
         let request = OutgoingId(self.allocate_id());
         self.dialled.insert(request, now);
@@ -106,7 +143,11 @@ impl Machine {
                 OutgoingResult::NoRoute => SocketOutcome::Unreachable,
                 _ => SocketOutcome::Reset,
             };
-            let what = MachineEventKind::SocketDone { socket: SocketId(request.0), outcome, took: now.since(since) };
+            let what = MachineEventKind::SocketDone {
+                socket: SocketId(request.0),
+                outcome,
+                took: now.since(since),
+            };
             self.shared.events.push(MachineEvent { at: now, cause: CauseId::NONE, what });
         }
     }
@@ -116,8 +157,11 @@ impl Machine {
     }
 
     fn emit_unreachable(&mut self, now: SimTime, socket: SocketId, cause: CauseId) {
-        let what =
-            MachineEventKind::SocketDone { socket, outcome: SocketOutcome::Unreachable, took: SimDuration::ZERO };
+        let what = MachineEventKind::SocketDone {
+            socket,
+            outcome: SocketOutcome::Unreachable,
+            took: SimDuration::ZERO,
+        };
         self.shared.events.push(MachineEvent { at: now, cause, what });
     }
 }

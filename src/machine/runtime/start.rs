@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use crate::cri::{
-    ContainerId, ContainerState, ExecConfig, ExecId, Exit, ExitReason, LogStream, MachineEventKind, RuntimeError,
+    ContainerId, ContainerState, ExecConfig, ExecId, Exit, ExitReason, LogStream, MachineEventKind,
+    RuntimeError,
 };
 use crate::fs::{Directory, Errno, Node, path};
 use crate::image::spec::{EndSpec, LogSpec, ProgramSpec, Template};
@@ -21,14 +22,23 @@ use podlab_engine::{CauseId, VecMap};
 /// The architecture of every machine; the kubelet reports it as `kubernetes.io/arch`.
 const ARCHITECTURE: &str = "amd64";
 
-/// Stands in for a binary of another architecture or a script without `#!`: runc prints the error and exits with 255.
+/// Stands in for a binary of another architecture or a script without `#!`: runc prints the error
+/// and exits with 255.
 fn exec_format_error_command(argv: Arc<[String]>) -> ResolvedCommand {
     let named = argv.first().map_or("", String::as_str);
     let text = format!("exec {named}: exec format error");
     let log = vec![LogSpec { text, stderr: true, ..LogSpec::default() }];
-    let ends = Some(EndSpec { after: Template("0s".into()), exit: Template("255".into()), log: Vec::new() });
+    let ends = Some(EndSpec {
+        after: Template("0s".into()),
+        exit: Template("255".into()),
+        log: Vec::new(),
+    });
     let program = ProgramSpec { log, ends, ..ProgramSpec::default() };
-    ResolvedCommand { executable: Arc::new(Executable::Program(Arc::new(program))), argv, set_user: None }
+    ResolvedCommand {
+        executable: Arc::new(Executable::Program(Arc::new(program))),
+        argv,
+        set_user: None,
+    }
 }
 
 /// runc's message for a command that cannot be run.
@@ -52,11 +62,14 @@ impl Kernel<'_> {
         if container.state != ContainerState::Created {
             return Err(RuntimeError::WrongState("CONTAINER_EXITED"));
         }
-        let is_wrong_arch = container.image.spec.architecture.as_deref().is_some_and(|built| built != ARCHITECTURE);
-        let (argv, env, user) = (Arc::clone(&container.argv), Arc::clone(&container.env), container.user());
+        let is_wrong_arch =
+            container.image.spec.architecture.as_deref().is_some_and(|built| built != ARCHITECTURE);
+        let (argv, env, user) =
+            (Arc::clone(&container.argv), Arc::clone(&container.env), container.user());
         let cwd = working_dir(container);
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
-            // runc creates the working directory (`prepareRootfs` in `libcontainer/rootfs_linux.go`).
+            // runc creates the working directory (`prepareRootfs` in
+            // `libcontainer/rootfs_linux.go`).
             let parts = path::parts("/", &cwd);
             if !parts.is_empty() && container.root.get(&parts).is_none() {
                 let folder = Node::Directory(Directory::default());
@@ -104,25 +117,50 @@ impl Kernel<'_> {
         Ok(())
     }
 
-    /// What runs in a container of an unknown image. A command that somebody types into, such as a shell, runs as it is, and so does one that the catalogue describes.
-    fn stand_in_command(&mut self, id: ContainerId, has_command: bool, cause: CauseId) -> Option<ResolvedCommand> {
+    /// What runs in a container of an unknown image. A command that somebody types into, such as a
+    /// shell, runs as it is, and so does one that the catalogue describes.
+    fn stand_in_command(
+        &mut self,
+        id: ContainerId,
+        has_command: bool,
+        cause: CauseId,
+    ) -> Option<ResolvedCommand> {
         let Container { config, argv, image, .. } = self.sandbox.containers.get(&id)?;
-        let mut expected =
-            config.stand_in.clone().filter(|_| !(has_command && (config.stdin || image.spec.stand_in)))?;
+        let mut expected = config
+            .stand_in
+            .clone()
+            .filter(|_| !(has_command && (config.stdin || image.spec.stand_in)))?;
         // A sidecar is often probed on its neighbour's port.
         expected.ports.retain(|port| !self.sandbox.listeners.contains_key(port));
         let program = Executable::Program(Arc::new(stand_in::program(&config.image, &expected)));
-        let command = ResolvedCommand { executable: Arc::new(program), argv: Arc::clone(argv), set_user: None };
+        let command = ResolvedCommand {
+            executable: Arc::new(program),
+            argv: Arc::clone(argv),
+            set_user: None,
+        };
         let note = stand_in::note(&config.image, &expected).into();
         self.emit(cause, MachineEventKind::NotModelled { container: id, note });
         Some(command)
     }
 
-    fn fail_start(&mut self, id: ContainerId, command: &str, error: Errno, cause: CauseId) -> RuntimeError {
+    fn fail_start(
+        &mut self,
+        id: ContainerId,
+        command: &str,
+        error: Errno,
+        cause: CauseId,
+    ) -> RuntimeError {
         let failure = RuntimeError::Start(start_error_message(command, error));
         let now = self.now;
         let reason = ExitReason::StartError;
-        let exit = Exit { code: 128, signal: None, reason, message: failure.to_string().into(), at: now, cause };
+        let exit = Exit {
+            code: 128,
+            signal: None,
+            reason,
+            message: failure.to_string().into(),
+            at: now,
+            cause,
+        };
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
             container.mark_exited(exit);
         }
@@ -149,22 +187,37 @@ impl Kernel<'_> {
     }
 
     /// The standard streams of a container's first process.
-    fn container_descriptors(&mut self, id: ContainerId) -> (Option<StdinSink>, VecMap<i32, OpenId>) {
-        let config =
-            self.sandbox.containers.get(&id).map(|container| Arc::clone(&container.config)).unwrap_or_default();
+    fn container_descriptors(
+        &mut self,
+        id: ContainerId,
+    ) -> (Option<StdinSink>, VecMap<i32, OpenId>) {
+        let config = self
+            .sandbox
+            .containers
+            .get(&id)
+            .map(|container| Arc::clone(&container.config))
+            .unwrap_or_default();
         if config.tty {
             let terminal = self.new_terminal(TerminalOwner::Container(id));
             let kinds = [0; 3].map(|_| OpenKind::Terminal(terminal));
             return (Some(StdinSink::Terminal(terminal)), self.standard_descriptors(kinds));
         }
         let outputs = [OpenKind::Log(id, LogStream::Stdout), OpenKind::Log(id, LogStream::Stderr)];
-        let (stdin_sink, input) = if config.stdin { self.stdin_pipe() } else { (None, self.open_kind(OpenKind::Null)) };
+        let (stdin_sink, input) =
+            if config.stdin { self.stdin_pipe() } else { (None, self.open_kind(OpenKind::Null)) };
         (stdin_sink, self.with_outputs(input, outputs))
     }
 
     /// The standard streams of an exec's first process.
-    fn exec_descriptors(&mut self, exec: ExecId, config: &ExecConfig) -> (SessionIo, VecMap<i32, OpenId>) {
-        let outputs = [OpenKind::Capture(exec, LogStream::Stdout), OpenKind::Capture(exec, LogStream::Stderr)];
+    fn exec_descriptors(
+        &mut self,
+        exec: ExecId,
+        config: &ExecConfig,
+    ) -> (SessionIo, VecMap<i32, OpenId>) {
+        let outputs = [
+            OpenKind::Capture(exec, LogStream::Stdout),
+            OpenKind::Capture(exec, LogStream::Stderr),
+        ];
         match config.live {
             None => {
                 let input = self.open_kind(OpenKind::Text(config.stdin.as_slice().into(), 0));
@@ -173,7 +226,10 @@ impl Kernel<'_> {
             Some(live) if live.tty => {
                 let terminal = self.new_terminal(TerminalOwner::Exec(exec));
                 let kinds = [0; 3].map(|_| OpenKind::Terminal(terminal));
-                (SessionIo::Streaming(Some(StdinSink::Terminal(terminal))), self.standard_descriptors(kinds))
+                (
+                    SessionIo::Streaming(Some(StdinSink::Terminal(terminal))),
+                    self.standard_descriptors(kinds),
+                )
             }
             Some(live) if live.stdin => {
                 let (stdin_sink, input) = self.stdin_pipe();
@@ -197,21 +253,34 @@ impl Kernel<'_> {
     }
 
     /// Starts the first process of an exec.
-    pub(super) fn start_exec(&mut self, exec: ExecId, id: ContainerId, config: ExecConfig, cause: CauseId) {
+    pub(super) fn start_exec(
+        &mut self,
+        exec: ExecId,
+        id: ContainerId,
+        config: ExecConfig,
+        cause: CauseId,
+    ) {
         let ready = self.sandbox.containers.get(&id).filter(|container| container.init.is_some());
         let Some(container) = ready else {
             let error = RuntimeError::WrongState("CONTAINER_EXITED");
             return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
         };
-        let (env, user, cwd) = (Arc::clone(&container.env), container.user(), working_dir(container));
+        let (env, user, cwd) =
+            (Arc::clone(&container.env), container.user(), working_dir(container));
         let search = env.get("PATH").map(String::as_str);
-        let is_expected = container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
-        let config = if is_expected { ExecConfig { argv: vec!["/bin/true".into()], ..config } } else { config };
+        let is_expected =
+            container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
+        let config = if is_expected {
+            ExecConfig { argv: vec!["/bin/true".into()], ..config }
+        } else {
+            config
+        };
         let command = match self.find_command(id, user, &cwd, search, &config.argv) {
             Ok(command) => command,
             Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
             Err(error) => {
-                let reason = start_error_message(config.argv.first().map_or("", String::as_str), error);
+                let reason =
+                    start_error_message(config.argv.first().map_or("", String::as_str), error);
                 let error = RuntimeError::Exec { exec: exec.to_string(), reason };
                 return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
             }

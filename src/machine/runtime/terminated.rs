@@ -1,5 +1,5 @@
-//! Records of terminated containers that were sent signals, so that a Pod's shutdown can be inspected after its removal. A real
-//! runtime keeps nothing of the kind.
+//! Records of terminated containers that were sent signals, so that a Pod's shutdown can be
+//! inspected after its removal. A real runtime keeps nothing of the kind.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -58,13 +58,22 @@ impl TerminatedContainers {
 }
 
 impl Machine {
-    /// Records for a Pod's removed containers that were sent signals, followed by its existing containers.
+    /// Records for a Pod's removed containers that were sent signals, followed by its existing
+    /// containers.
     #[must_use]
     pub fn termination_records(&self, namespace: &str, pod: &str) -> Vec<Arc<TerminationRecord>> {
-        let removed = self.terminated.0.iter().filter(|one| *one.namespace == *namespace && *one.pod == *pod).cloned();
-        let own = self.sandboxes().filter(|own| *own.config.namespace == *namespace && *own.config.name == *pod);
-        let present = own
-            .flat_map(|sandbox| sandbox.containers.values().map(|one| Arc::new(TerminationRecord::new(sandbox, one))));
+        let removed = self
+            .terminated
+            .0
+            .iter()
+            .filter(|one| *one.namespace == *namespace && *one.pod == *pod)
+            .cloned();
+        let own = self
+            .sandboxes()
+            .filter(|own| *own.config.namespace == *namespace && *own.config.name == *pod);
+        let present = own.flat_map(|sandbox| {
+            sandbox.containers.values().map(|one| Arc::new(TerminationRecord::new(sandbox, one)))
+        });
         removed.chain(present).collect()
     }
 }

@@ -8,8 +8,8 @@ use crate::kernel::process::ExitStatus;
 use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
-    /// Kills the container with the highest OOM score: its share of memory in thousandths plus `oom_score_adj` (proc(5)). The
-    /// whole container dies because of `memory.oom.group`.
+    /// Kills the container with the highest OOM score: its share of memory in thousandths plus
+    /// `oom_score_adj` (proc(5)). The whole container dies because of `memory.oom.group`.
     pub(super) fn run_oom_killer(&mut self, now: SimTime) {
         let capacity = self.config.memory_bytes.max(1);
         let score = |container: &Container| {
@@ -17,7 +17,9 @@ impl Machine {
             share + i64::from(container.config.oom_score_adj)
         };
         let running = self.containers().filter(|container| container.init.is_some());
-        let Some(victim) = running.max_by_key(|container| (score(container), container.id)) else { return };
+        let Some(victim) = running.max_by_key(|container| (score(container), container.id)) else {
+            return;
+        };
         let (container, sandbox) = (victim.id, victim.sandbox);
         let process = victim.argv.first().map_or("", |name| base_name(name)).into();
         self.with_kernel(now, sandbox, |kernel| {
@@ -29,7 +31,9 @@ impl Machine {
     /// What a container uses; nothing when it does not run.
     #[must_use]
     pub fn container_usage(&self, id: ContainerId) -> Usage {
-        let Some(sandbox) = self.containers.get(&id).and_then(|sandbox| self.sandboxes.get(sandbox)) else {
+        let Some(sandbox) =
+            self.containers.get(&id).and_then(|sandbox| self.sandboxes.get(sandbox))
+        else {
             return Usage::default();
         };
         let Some(container) = sandbox.containers.get(&id) else { return Usage::default() };
@@ -79,15 +83,21 @@ impl Machine {
     /// What a Pod uses: the sum over its containers.
     #[must_use]
     pub fn sandbox_usage(&self, id: SandboxId) -> Usage {
-        let containers = self.sandboxes.get(&id).into_iter().flat_map(|sandbox| sandbox.containers.keys());
+        let containers =
+            self.sandboxes.get(&id).into_iter().flat_map(|sandbox| sandbox.containers.keys());
         containers.map(|id| self.container_usage(*id)).fold(Usage::default(), sum)
     }
 
     /// What the machine uses: all containers, and for the disk also images and volumes.
     #[must_use]
     pub fn usage(&self) -> Usage {
-        let all = self.containers.keys().map(|id| self.container_usage(*id)).fold(Usage::default(), sum);
-        Usage { cpu_milli: all.cpu_milli.min(self.config.cpu_milli), disk_bytes: self.shared.disk.used, ..all }
+        let all =
+            self.containers.keys().map(|id| self.container_usage(*id)).fold(Usage::default(), sum);
+        Usage {
+            cpu_milli: all.cpu_milli.min(self.config.cpu_milli),
+            disk_bytes: self.shared.disk.used,
+            ..all
+        }
     }
 }
 

@@ -18,7 +18,12 @@ impl Machine {
     }
 
     /// Attaches an external volume with its contents: a PVC, or the files of a ConfigMap or Secret.
-    pub fn attach_volume(&mut self, handle: VolumeHandle, contents: Directory, options: VolumeOptions) {
+    pub fn attach_volume(
+        &mut self,
+        handle: VolumeHandle,
+        contents: Directory,
+        options: VolumeOptions,
+    ) {
         self.shared.volumes.insert(handle, Volume::new(contents, options, false));
     }
 
@@ -64,12 +69,14 @@ impl Machine {
 
     /// Fills the machine's disk up to `free` bytes, as logs or a runaway job would; used by faults.
     pub fn fill_disk(&mut self, free: u64) {
-        let filler = self.shared.disk.capacity.saturating_sub(free).saturating_sub(self.shared.disk.used);
+        let filler =
+            self.shared.disk.capacity.saturating_sub(free).saturating_sub(self.shared.disk.used);
         self.shared.disk.used += filler;
         self.filler_bytes += filler;
     }
 
-    /// Makes as many empty files as the disk can still hold, as a cache that never cleans up would; used by faults.
+    /// Makes as many empty files as the disk can still hold, as a cache that never cleans up would;
+    /// used by faults.
     pub fn fill_inodes(&mut self) {
         let disk = &mut self.shared.disk;
         let filler = disk.inodes().saturating_sub(disk.inodes_used);
@@ -77,7 +84,8 @@ impl Machine {
         self.filler_inodes += filler;
     }
 
-    /// Removes what [`fill_disk`](Self::fill_disk) and [`fill_inodes`](Self::fill_inodes) filled the disk with.
+    /// Removes what [`fill_disk`](Self::fill_disk) and [`fill_inodes`](Self::fill_inodes) filled
+    /// the disk with.
     pub fn free_disk(&mut self) {
         let disk = &mut self.shared.disk;
         disk.used = disk.used.saturating_sub(std::mem::take(&mut self.filler_bytes));
@@ -88,14 +96,24 @@ impl Machine {
     ///
     /// # Errors
     /// As `open` does; [`Errno::NotFound`] too when there is no such container.
-    pub fn read_file(&mut self, now: SimTime, id: ContainerId, file: &str) -> Result<Arc<Vec<u8>>, Errno> {
+    pub fn read_file(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        file: &str,
+    ) -> Result<Arc<Vec<u8>>, Errno> {
         let mut result = Err(Errno::NotFound);
         self.with_view(now, id, |view| result = view.read(file));
         result
     }
 
     /// When a file, as a container sees it, was last written.
-    pub fn modified_at(&mut self, now: SimTime, id: ContainerId, file: &str) -> Result<SimTime, Errno> {
+    pub fn modified_at(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        file: &str,
+    ) -> Result<SimTime, Errno> {
         let mut result = Err(Errno::NotFound);
         self.with_view(now, id, |view| {
             result = view.find(file).and_then(|found| match found {
@@ -108,7 +126,13 @@ impl Machine {
     }
 
     /// Writes a file as a container sees it (`kubectl cp`).
-    pub fn write_file(&mut self, now: SimTime, id: ContainerId, file: &str, bytes: &[u8]) -> Result<(), Errno> {
+    pub fn write_file(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        file: &str,
+        bytes: &[u8],
+    ) -> Result<(), Errno> {
         let mut result = Err(Errno::NotFound);
         self.with_view(now, id, |view| {
             result = view.truncate(file).and_then(|()| view.write(file, None, bytes)).map(|_| ());
@@ -116,7 +140,12 @@ impl Machine {
         result
     }
 
-    pub(super) fn with_view(&mut self, now: SimTime, id: ContainerId, act: impl FnOnce(&mut View<'_>)) {
+    pub(super) fn with_view(
+        &mut self,
+        now: SimTime,
+        id: ContainerId,
+        act: impl FnOnce(&mut View<'_>),
+    ) {
         let Some(sandbox) = self.containers.get(&id).copied() else { return };
         self.with_kernel(now, sandbox, |kernel| {
             if let Some(mut view) = kernel.view(id, 0) {

@@ -1,7 +1,8 @@
-//! AppArmor profiles: rules for files, capabilities and the network. What no rule allows is denied, and `deny` wins.
+//! AppArmor profiles: rules for files, capabilities and the network. What no rule allows is denied,
+//! and `deny` wins.
 //!
-//! Source: apparmor.d(5). **Not modelled.** Includes, variables, child profiles, address families and `apparmor_parser`: every
-//! profile in `/etc/apparmor.d` counts as loaded.
+//! Source: apparmor.d(5). **Not modelled.** Includes, variables, child profiles, address families
+//! and `apparmor_parser`: every profile in `/etc/apparmor.d` counts as loaded.
 
 use regex::Regex;
 
@@ -38,12 +39,21 @@ impl Profile {
     }
 
     fn parse(name: &str, text: &str) -> Option<Self> {
-        let words: Vec<&str> =
-            text.lines().flat_map(|line| line.split('#').take(1)).flat_map(str::split_whitespace).collect();
-        let start = words.windows(2).position(|pair| pair[0] == "profile" && pair[1].trim_matches('"') == name)?;
+        let words: Vec<&str> = text
+            .lines()
+            .flat_map(|line| line.split('#').take(1))
+            .flat_map(str::split_whitespace)
+            .collect();
+        let start = words
+            .windows(2)
+            .position(|pair| pair[0] == "profile" && pair[1].trim_matches('"') == name)?;
         let mut blocks = words[start + 2..].split(|word| matches!(*word, "{" | "}"));
         let only_complains = blocks.next()?.iter().any(|flags| flags.contains("complain"));
-        let rules = blocks.next()?.split_inclusive(|word| word.ends_with([',', '>'])).filter_map(Rule::parse).collect();
+        let rules = blocks
+            .next()?
+            .split_inclusive(|word| word.ends_with([',', '>']))
+            .filter_map(Rule::parse)
+            .collect();
         Some(Self { only_complains, rules })
     }
 
@@ -56,7 +66,9 @@ impl Profile {
 
     pub(super) fn allows_capability(&self, name: &str) -> bool {
         self.allows(|target| match target {
-            Target::Capabilities(names) => names.is_empty() || names.iter().any(|it| it.eq_ignore_ascii_case(name)),
+            Target::Capabilities(names) => {
+                names.is_empty() || names.iter().any(|it| it.eq_ignore_ascii_case(name))
+            }
             _ => false,
         })
     }
@@ -67,7 +79,9 @@ impl Profile {
 
     /// `deny` rules hold in complain mode too.
     fn allows(&self, covers: impl Fn(&Target) -> bool) -> bool {
-        let has_rule = |denies: bool| self.rules.iter().any(|rule| rule.denies == denies && covers(&rule.target));
+        let has_rule = |denies: bool| {
+            self.rules.iter().any(|rule| rule.denies == denies && covers(&rule.target))
+        };
         !has_rule(true) && (self.only_complains || has_rule(false))
     }
 }
@@ -77,11 +91,17 @@ impl Rule {
     fn parse(words: &[&str]) -> Option<Self> {
         let denies = words.contains(&"deny");
         let words = words.iter().map(|word| word.trim_end_matches(','));
-        let words: Vec<&str> = words.skip_while(|word| matches!(*word, "audit" | "allow" | "deny" | "owner")).collect();
+        let words: Vec<&str> = words
+            .skip_while(|word| matches!(*word, "audit" | "allow" | "deny" | "owner"))
+            .collect();
         let target = match words.as_slice() {
             ["file"] => Target::AllFiles,
-            ["capability", names @ ..] => Target::Capabilities(names.iter().map(|name| (*name).to_owned()).collect()),
-            ["network", kinds @ ..] if kinds.iter().all(|kind| matches!(*kind, "inet" | "tcp" | "stream")) => {
+            ["capability", names @ ..] => {
+                Target::Capabilities(names.iter().map(|name| (*name).to_owned()).collect())
+            }
+            ["network", kinds @ ..]
+                if kinds.iter().all(|kind| matches!(*kind, "inet" | "tcp" | "stream")) =>
+            {
                 Target::Network
             }
             ["file", glob, access] | [glob, access] | [access, glob] if glob.starts_with('/') => {
@@ -106,6 +126,7 @@ fn glob_to_regex(glob: &str) -> Option<Regex> {
         (r"\]", "]"),
         (r"\-", "-"),
     ];
-    let pattern = SYNTAX.iter().fold(regex::escape(glob), |pattern, (from, to)| pattern.replace(from, to));
+    let pattern =
+        SYNTAX.iter().fold(regex::escape(glob), |pattern, (from, to)| pattern.replace(from, to));
     Regex::new(&format!("^({pattern})$")).ok()
 }

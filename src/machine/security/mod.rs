@@ -1,4 +1,5 @@
-//! What confines a container besides its user: capabilities, a seccomp filter and an AppArmor profile.
+//! What confines a container besides its user: capabilities, a seccomp filter and an AppArmor
+//! profile.
 
 mod apparmor;
 mod seccomp;
@@ -25,13 +26,18 @@ impl Confinement {
     pub(crate) fn load(config: &ContainerConfig, host: &Directory) -> Result<Self, RuntimeError> {
         let seccomp = match &config.seccomp {
             SecurityProfile::Unconfined => None,
-            SecurityProfile::RuntimeDefault => Some(seccomp::Filter::runtime_default(config.privileges)),
-            SecurityProfile::Localhost(file) => Some(seccomp::Filter::load(file, host).map_err(RuntimeError::Seccomp)?),
+            SecurityProfile::RuntimeDefault => {
+                Some(seccomp::Filter::runtime_default(config.privileges))
+            }
+            SecurityProfile::Localhost(file) => {
+                Some(seccomp::Filter::load(file, host).map_err(RuntimeError::Seccomp)?)
+            }
         };
         let apparmor = match &config.apparmor {
-            SecurityProfile::Localhost(name) => {
-                Some(apparmor::Profile::find(name, host).ok_or_else(|| RuntimeError::AppArmor(name.to_string()))?)
-            }
+            SecurityProfile::Localhost(name) => Some(
+                apparmor::Profile::find(name, host)
+                    .ok_or_else(|| RuntimeError::AppArmor(name.to_string()))?,
+            ),
             _ => None,
         };
         Ok(Self {
@@ -53,14 +59,20 @@ impl Confinement {
         if self.seccomp.as_ref().is_some_and(|filter| !filter.allows(call)) {
             return Err(Errno::NotPermitted);
         }
-        if call == Syscall::Socket && self.apparmor.as_ref().is_some_and(|profile| !profile.allows_network()) {
+        if call == Syscall::Socket
+            && self.apparmor.as_ref().is_some_and(|profile| !profile.allows_network())
+        {
             return Err(Errno::Denied);
         }
         Ok(())
     }
 
     /// `access` is `r`, `w` or `x`. The path is computed only if there is a profile.
-    pub(crate) fn check_file(&self, access: char, path: impl FnOnce() -> Result<String, Errno>) -> Result<(), Errno> {
+    pub(crate) fn check_file(
+        &self,
+        access: char,
+        path: impl FnOnce() -> Result<String, Errno>,
+    ) -> Result<(), Errno> {
         match &self.apparmor {
             Some(profile) if !profile.allows_file(&path()?, access) => Err(Errno::Denied),
             _ => Ok(()),
@@ -72,7 +84,9 @@ impl Confinement {
         match &config.apparmor {
             SecurityProfile::Unconfined => "unconfined\n".into(),
             SecurityProfile::RuntimeDefault => "cri-containerd.apparmor.d (enforce)\n".into(),
-            SecurityProfile::Localhost(name) if self.apparmor.as_ref().is_some_and(|it| it.only_complains) => {
+            SecurityProfile::Localhost(name)
+                if self.apparmor.as_ref().is_some_and(|it| it.only_complains) =>
+            {
                 format!("{name} (complain)\n")
             }
             SecurityProfile::Localhost(name) => format!("{name} (enforce)\n"),

@@ -1,6 +1,7 @@
 //! seccomp profiles in the JSON format of the OCI runtime specification.
 //!
-//! **Not modelled.** Conditions on arguments and `errnoRet`: every action that blocks a call makes it fail with `EPERM`.
+//! **Not modelled.** Conditions on arguments and `errnoRet`: every action that blocks a call makes
+//! it fail with `EPERM`.
 
 use serde::Deserialize;
 
@@ -78,15 +79,23 @@ impl Filter {
 
     pub(super) fn load(file: &str, host: &Directory) -> Result<Self, String> {
         let path = format!("{PROFILE_DIR}/{file}");
-        let text = host
-            .text(&path)
-            .ok_or_else(|| format!("cannot load seccomp profile \"{path}\": open {path}: no such file or directory"))?;
-        serde_json::from_str(&text).map_err(|error| format!("decoding seccomp profile failed \"{path}\": {error}"))
+        let text = host.text(&path).ok_or_else(|| {
+            format!(
+                "cannot load seccomp profile \"{path}\": open {path}: no such file or directory"
+            )
+        })?;
+        serde_json::from_str(&text)
+            .map_err(|error| format!("decoding seccomp profile failed \"{path}\": {error}"))
     }
 
     pub(super) fn allows(&self, call: Syscall) -> bool {
-        let rule =
-            self.syscalls.iter().find(|rule| rule.names.iter().any(|name| call.names().contains(&name.as_str())));
-        matches!(rule.map_or(&self.default_action, |rule| &rule.action).as_str(), ALLOW | "SCMP_ACT_LOG")
+        let rule = self
+            .syscalls
+            .iter()
+            .find(|rule| rule.names.iter().any(|name| call.names().contains(&name.as_str())));
+        matches!(
+            rule.map_or(&self.default_action, |rule| &rule.action).as_str(),
+            ALLOW | "SCMP_ACT_LOG"
+        )
     }
 }

@@ -27,12 +27,18 @@ impl ExpandedAssignment {
     /// `name=text`
     #[must_use]
     pub fn text(name: &str, text: &str) -> Self {
-        Self { name: name.to_owned(), subscript: None, value: Value::Text(text.to_owned()), is_append: false }
+        Self {
+            name: name.to_owned(),
+            subscript: None,
+            value: Value::Text(text.to_owned()),
+            is_append: false,
+        }
     }
 }
 
 impl Expander<'_, '_> {
-    /// With `applies` (no command follows), each assignment takes effect at once, so that later ones see it.
+    /// With `applies` (no command follows), each assignment takes effect at once, so that later
+    /// ones see it.
     pub fn expand_assignments(
         &mut self,
         assignments: &[Assignment],
@@ -45,7 +51,11 @@ impl Expander<'_, '_> {
                 // Memoized, so that a resumed expansion does not assign twice.
                 self.memoized(|this| {
                     let done = this.state.apply(&change);
-                    if done { Ok(MemoValue::Text(None)) } else { Err(this.read_only_error(&change.name)) }
+                    if done {
+                        Ok(MemoValue::Text(None))
+                    } else {
+                        Err(this.read_only_error(&change.name))
+                    }
                 })?;
             }
             changes.push(change);
@@ -55,7 +65,11 @@ impl Expander<'_, '_> {
 
     fn expand_assignment(&mut self, assignment: &Assignment) -> Result<ExpandedAssignment, Pause> {
         let name = assignment.name.to_string();
-        let subscript = assignment.subscript.as_ref().map(|subscript| self.subscript(&name, subscript)).transpose()?;
+        let subscript = assignment
+            .subscript
+            .as_ref()
+            .map(|subscript| self.subscript(&name, subscript))
+            .transpose()?;
         let value = match &assignment.value {
             AssignedValue::Text(word) => {
                 let mut text = self.text(word)?;
@@ -63,9 +77,12 @@ impl Expander<'_, '_> {
                     let before = self.memoized(|this| {
                         let old = match &subscript {
                             None => this.state.value(&name),
-                            Some(subscript) => {
-                                this.state.elements(&name).into_iter().find(|(at, _)| at == subscript).map(|it| it.1)
-                            }
+                            Some(subscript) => this
+                                .state
+                                .elements(&name)
+                                .into_iter()
+                                .find(|(at, _)| at == subscript)
+                                .map(|it| it.1),
                         };
                         Ok(MemoValue::Text(old.map(|old| old.to_string())))
                     })?;
@@ -77,9 +94,14 @@ impl Expander<'_, '_> {
                 let mut list = Vec::new();
                 for (subscript, word) in words {
                     match subscript {
-                        Some(subscript) => list.push((Some(self.subscript(&name, subscript)?), self.text(word)?)),
-                        None => list
-                            .extend(self.arguments(std::slice::from_ref(word))?.into_iter().map(|text| (None, text))),
+                        Some(subscript) => {
+                            list.push((Some(self.subscript(&name, subscript)?), self.text(word)?))
+                        }
+                        None => list.extend(
+                            self.arguments(std::slice::from_ref(word))?
+                                .into_iter()
+                                .map(|text| (None, text)),
+                        ),
                     }
                 }
                 Value::List(list)
@@ -103,7 +125,9 @@ impl State {
             None => old.into_iter().collect(),
         };
         match (value, subscript) {
-            (Value::Text(text), Some(subscript)) => drop(elements.insert(subscript.clone(), text.as_str().into())),
+            (Value::Text(text), Some(subscript)) => {
+                drop(elements.insert(subscript.clone(), text.as_str().into()))
+            }
             (Value::Text(_), None) => {}
             (Value::List(list), _) => {
                 if !is_append {

@@ -1,4 +1,5 @@
-//! Execution of compound commands (`if`, `while`, `for`, `case`), and `break`, `continue` and `return`.
+//! Execution of compound commands (`if`, `while`, `for`, `case`), and `break`, `continue` and
+//! `return`.
 
 use std::sync::Arc;
 
@@ -18,39 +19,69 @@ use crate::kernel::cpu::BUILTIN_COST;
 use crate::kernel::process::HostPid;
 
 impl Shell {
-    pub fn push_command(&mut self, command: &Command, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn push_command(
+        &mut self,
+        command: &Command,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         match command {
             Command::Simple(command) => {
-                self.frames.push(Frame::Simple { command: Arc::clone(command), memo: Memo::new(), substituted: None });
+                self.frames.push(Frame::Simple {
+                    command: Arc::clone(command),
+                    memo: Memo::new(),
+                    substituted: None,
+                });
                 Flow::Continue
             }
-            Command::Compound(node, redirects) if redirects.is_empty() => self.push_compound(node, host, kernel),
+            Command::Compound(node, redirects) if redirects.is_empty() => {
+                self.push_compound(node, host, kernel)
+            }
             Command::Compound(node, redirects) => {
                 let (node, redirects) = (Arc::clone(node), Arc::clone(redirects));
                 self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
                 Flow::Continue
             }
             Command::Function(function) => {
-                let here = if self.state.is_command { "environment".into() } else { Arc::clone(&self.state.name) };
+                let here = if self.state.is_command {
+                    "environment".into()
+                } else {
+                    Arc::clone(&self.state.name)
+                };
                 let source = Some(self.state.source.clone().unwrap_or(here));
                 let function = Function { source, ..(**function).clone() };
-                Arc::make_mut(&mut self.state.functions).insert(Arc::clone(&function.name), Arc::new(function));
+                Arc::make_mut(&mut self.state.functions)
+                    .insert(Arc::clone(&function.name), Arc::new(function));
                 self.state.status = 0;
                 Flow::Continue
             }
         }
     }
 
-    pub fn push_compound(&mut self, node: &Arc<Compound>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn push_compound(
+        &mut self,
+        node: &Arc<Compound>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         match &**node {
-            Compound::Group(items) => self.frames.push(Frame::List { items: Arc::clone(items), next: 0 }),
+            Compound::Group(items) => {
+                self.frames.push(Frame::List { items: Arc::clone(items), next: 0 })
+            }
             Compound::Subshell(items) => return self.subshell(Arc::clone(items), host, kernel),
             Compound::If(arms, _) => {
                 self.frames.push(Frame::If { node: Arc::clone(node), arm: 0 });
-                self.frames.extend(arms.first().map(|(items, _)| Frame::List { items: Arc::clone(items), next: 0 }));
+                self.frames.extend(
+                    arms.first()
+                        .map(|(items, _)| Frame::List { items: Arc::clone(items), next: 0 }),
+                );
             }
             Compound::Loop { condition, .. } => {
-                self.frames.push(Frame::Loop { node: Arc::clone(node), in_condition: true, status: 0 });
+                self.frames.push(Frame::Loop {
+                    node: Arc::clone(node),
+                    in_condition: true,
+                    status: 0,
+                });
                 self.frames.push(Frame::List { items: Arc::clone(condition), next: 0 });
             }
             Compound::For { .. } => {
@@ -75,7 +106,9 @@ impl Shell {
             self.frames.push(Frame::List { items, next: 0 });
         } else {
             self.state.status = 0;
-            self.frames.extend(otherwise.as_ref().map(|items| Frame::List { items: Arc::clone(items), next: 0 }));
+            self.frames.extend(
+                otherwise.as_ref().map(|items| Frame::List { items: Arc::clone(items), next: 0 }),
+            );
         }
     }
 
@@ -120,7 +153,8 @@ impl Shell {
                         values
                     }
                     Err(pause) => {
-                        let frame = Frame::For { node: Arc::clone(&node), values: None, next: 0, memo };
+                        let frame =
+                            Frame::For { node: Arc::clone(&node), values: None, next: 0, memo };
                         return self.handle_pause(pause, frame, host, kernel);
                     }
                 }
@@ -154,11 +188,26 @@ impl Shell {
         host: HostPid,
         kernel: &'a mut Kernel<'m>,
     ) -> Expander<'a, 'm> {
-        Expander { state: &mut self.state, frames: &self.frames, memo, host, kernel, memo_cursor: 0, is_text: false }
+        Expander {
+            state: &mut self.state,
+            frames: &self.frames,
+            memo,
+            host,
+            kernel,
+            memo_cursor: 0,
+            is_text: false,
+        }
     }
 
-    /// Handles an interrupted expansion: starts the substitution that it needs, or exits with its error.
-    pub fn handle_pause(&mut self, pause: Pause, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    /// Handles an interrupted expansion: starts the substitution that it needs, or exits with its
+    /// error.
+    pub fn handle_pause(
+        &mut self,
+        pause: Pause,
+        frame: Frame,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         match pause {
             Pause::Substitute(items) => {
                 self.frames.push(frame);
@@ -173,7 +222,8 @@ impl Shell {
                 self.report_error(&text, host, kernel);
                 self.close_process_substitutions(host, kernel);
                 // A bash subshell exits with 1 instead.
-                let is_bash_subshell = self.state.subshell_depth > 0 && self.state.dialect == Dialect::Bash;
+                let is_bash_subshell =
+                    self.state.subshell_depth > 0 && self.state.dialect == Dialect::Bash;
                 self.exit(if is_bash_subshell { 1 } else { code }, host, kernel);
                 Flow::Continue
             }
@@ -196,7 +246,9 @@ impl Shell {
             Compound::Arithmetic(word) => {
                 eval_arithmetic(&mut expander, word, &mut trace).map(|status| (status, Vec::new()))
             }
-            Compound::Test(test) => eval_test(&mut expander, test).map(|holds| (i32::from(!holds), Vec::new())),
+            Compound::Test(test) => {
+                eval_test(&mut expander, test).map(|holds| (i32::from(!holds), Vec::new()))
+            }
             _ => Ok((0, Vec::new())),
         };
         if !trace.is_empty() && outcome.is_ok() {
@@ -211,7 +263,8 @@ impl Shell {
             }
             Ok((status, bodies)) => {
                 self.state.status = status;
-                self.frames.extend(bodies.into_iter().rev().map(|items| Frame::List { items, next: 0 }));
+                self.frames
+                    .extend(bodies.into_iter().rev().map(|items| Frame::List { items, next: 0 }));
                 Flow::Continue
             }
             Err(pause) => self.handle_pause(pause, Frame::Expanding { node, memo }, host, kernel),
@@ -229,7 +282,9 @@ impl Shell {
     ) -> Flow {
         let targets = self.expander(&mut memo, host, kernel).expand_redirects(&redirects);
         match targets {
-            Err(pause) => self.handle_pause(pause, Frame::Redirecting { node, redirects, memo }, host, kernel),
+            Err(pause) => {
+                self.handle_pause(pause, Frame::Redirecting { node, redirects, memo }, host, kernel)
+            }
             Ok(targets) => match self.redirect(&targets, host, kernel) {
                 Ok(saved) => {
                     self.close_process_substitutions(host, kernel);
@@ -246,11 +301,24 @@ impl Shell {
     }
 
     /// `break` and `continue`: leaves `levels` loops, or goes on with the last of them.
-    pub fn leave_loop(&mut self, levels: usize, is_continue: bool, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub fn leave_loop(
+        &mut self,
+        levels: usize,
+        is_continue: bool,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         self.state.status = 0;
         let is_loop = |frame: &&Frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. });
-        let is_boundary = |frame: &&Frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. });
-        let depth = self.frames.iter().rev().take_while(|frame| !is_boundary(frame)).filter(is_loop).count();
+        let is_boundary =
+            |frame: &&Frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. });
+        let depth = self
+            .frames
+            .iter()
+            .rev()
+            .take_while(|frame| !is_boundary(frame))
+            .filter(is_loop)
+            .count();
         let mut left = levels.min(depth);
         while left > 0 {
             let Some(frame) = self.frames.pop() else { return };
@@ -261,7 +329,9 @@ impl Shell {
             left -= 1;
             if left == 0 && is_continue {
                 self.frames.push(match frame {
-                    Frame::Loop { node, status, .. } => Frame::Loop { node, in_condition: false, status },
+                    Frame::Loop { node, status, .. } => {
+                        Frame::Loop { node, in_condition: false, status }
+                    }
                     other => other,
                 });
             }
@@ -270,7 +340,8 @@ impl Shell {
 
     /// `return`: `false` when there is nothing to return from.
     pub fn leave_function(&mut self, status: i32, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
-        let is_end = |frame: &Frame| matches!(frame, Frame::Function { .. } | Frame::Sourced { .. });
+        let is_end =
+            |frame: &Frame| matches!(frame, Frame::Function { .. } | Frame::Sourced { .. });
         if !self.frames.iter().any(is_end) {
             return false;
         }
@@ -313,7 +384,11 @@ fn select_case_bodies(
     Ok((0, bodies))
 }
 
-fn eval_arithmetic(expander: &mut Expander<'_, '_>, word: &Word, trace: &mut String) -> Result<i32, Pause> {
+fn eval_arithmetic(
+    expander: &mut Expander<'_, '_>,
+    word: &Word,
+    trace: &mut String,
+) -> Result<i32, Pause> {
     let text = expander.text(word)?;
     *trace = format!("(( {} ))", text.trim());
     Ok(i32::from(expander.eval_arithmetic(&text)? == 0))
@@ -360,10 +435,16 @@ fn matches_regex(state: &mut State, text: &str, pattern: &str) -> bool {
     state.effort += text.len() + (1 + pattern.len()) * 64;
     let Ok(regex) = regex::Regex::new(pattern) else { return false };
     let groups = regex.captures(text);
-    let group =
-        |group: Option<regex::Match<'_>>| (None, group.map_or(String::new(), |group| group.as_str().to_owned()));
+    let group = |group: Option<regex::Match<'_>>| {
+        (None, group.map_or(String::new(), |group| group.as_str().to_owned()))
+    };
     let list = groups.iter().flat_map(|groups| groups.iter().map(group)).collect();
     let name = "BASH_REMATCH".to_owned();
-    state.apply(&ExpandedAssignment { name, subscript: None, value: Value::List(list), is_append: false });
+    state.apply(&ExpandedAssignment {
+        name,
+        subscript: None,
+        value: Value::List(list),
+        is_append: false,
+    });
     groups.is_some()
 }

@@ -1,6 +1,7 @@
 //! Backslash escapes (`echo`, `printf`, `$'…'`, backquotes) and shell quoting.
 
-/// `\n`, `\t`, `\\`, `\0nn`, `\xhh`… of `echo -e` and `printf`. Says also whether `\c` ended the output.
+/// `\n`, `\t`, `\\`, `\0nn`, `\xhh`… of `echo -e` and `printf`. Says also whether `\c` ended the
+/// output.
 #[must_use]
 pub fn unescape(text: &str, octal_needs_zero: bool) -> (String, bool) {
     unescape_with(text, octal_needs_zero, true)
@@ -50,7 +51,11 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
     (out, false)
 }
 
-fn read_char_code(chars: &mut std::iter::Peekable<std::str::Chars<'_>>, radix: u32, digits: usize) -> char {
+fn read_char_code(
+    chars: &mut std::iter::Peekable<std::str::Chars<'_>>,
+    radix: u32,
+    digits: usize,
+) -> char {
     let mut value = 0;
     for _ in 0..digits {
         let Some(next) = chars.peek().and_then(|c| c.to_digit(radix)) else { break };
@@ -66,7 +71,8 @@ pub fn ansi_c(text: &str) -> String {
     unescape(&text.replace("\\'", "'").replace("\\\"", "\""), false).0
 }
 
-/// Inside backquotes a backslash protects only `$`, `` ` `` and itself, between double quotes `"` as well.
+/// Inside backquotes a backslash protects only `$`, `` ` `` and itself, between double quotes `"`
+/// as well.
 #[must_use]
 pub fn unescape_backquoted(text: &str, is_quoted: bool) -> String {
     let mut out = String::with_capacity(text.len());

@@ -1,7 +1,8 @@
 //! Word expansion: from the words of a script to the arguments of a command.
 //!
-//! A command substitution needs another process and takes time, so expansion can pause midway. It then restarts from the
-//! beginning with a [`Memo`] of the values looked up so far, so that it sees the same values and assigns nothing twice.
+//! A command substitution needs another process and takes time, so expansion can pause midway. It
+//! then restarts from the beginning with a [`Memo`] of the values looked up so far, so that it sees
+//! the same values and assigns nothing twice.
 
 use std::sync::Arc;
 
@@ -71,7 +72,10 @@ impl Piece {
 
     #[must_use]
     pub fn expanded(text: impl Into<String>, quotes: Quotes) -> Self {
-        Self::new(text, if quotes == Quotes::Inside { PieceKind::Quoted } else { PieceKind::Expanded })
+        Self::new(
+            text,
+            if quotes == Quotes::Inside { PieceKind::Quoted } else { PieceKind::Expanded },
+        )
     }
 }
 
@@ -142,9 +146,16 @@ impl Expander<'_, '_> {
     }
 
     fn out_of_memory(&self) -> Pause {
-        let error = self.state.by_dialect("Out of space", "xrealloc: cannot allocate memory", "out of memory");
+        let error = self.state.by_dialect(
+            "Out of space",
+            "xrealloc: cannot allocate memory",
+            "out of memory",
+        );
         let size = TEXT_MAX >> 20;
-        Pause::Fail(format!("{error} (podlab's limits: {size} MiB in a string, {ARGUMENTS_MAX} words)"), 2)
+        Pause::Fail(
+            format!("{error} (podlab's limits: {size} MiB in a string, {ARGUMENTS_MAX} words)"),
+            2,
+        )
     }
 
     pub fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {
@@ -203,13 +214,15 @@ impl Expander<'_, '_> {
                 vec![Piece::expanded(text.trim_end_matches('\n'), *quotes)]
             }
             Part::Process(list, is_input) => {
-                let file = self.memoized(|_| Err(Pause::ProcessSubstitute(Arc::clone(list), *is_input)))?;
+                let file =
+                    self.memoized(|_| Err(Pause::ProcessSubstitute(Arc::clone(list), *is_input)))?;
                 vec![Piece::new(text_of(file).unwrap_or_default(), PieceKind::Quoted)]
             }
             Part::Arithmetic(word, quotes) => {
                 let text = self.text(word)?;
                 let value = self.memoized(|this| {
-                    this.eval_arithmetic(&text).map(|value| MemoValue::Text(Some(value.to_string())))
+                    this.eval_arithmetic(&text)
+                        .map(|value| MemoValue::Text(Some(value.to_string())))
                 })?;
                 vec![Piece::expanded(text_of(value).unwrap_or_default(), *quotes)]
             }
@@ -229,10 +242,18 @@ impl Expander<'_, '_> {
         }
         let process = self.kernel.sandbox.processes.get(&self.host);
         let found = process.and_then(|process| Some((process.container?, process.user)));
-        let passwd = found.and_then(|(container, user)| self.kernel.view(container, user)?.read("/etc/passwd").ok());
-        let text = passwd.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).unwrap_or_default();
-        let line = text.lines().map(|line| line.split(':').collect::<Vec<_>>()).find(|fields| fields[0] == name);
-        Ok(line.and_then(|fields| fields.get(5).map(|home| (*home).to_owned())).unwrap_or_else(|| format!("~{name}")))
+        let passwd = found.and_then(|(container, user)| {
+            self.kernel.view(container, user)?.read("/etc/passwd").ok()
+        });
+        let text =
+            passwd.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).unwrap_or_default();
+        let line = text
+            .lines()
+            .map(|line| line.split(':').collect::<Vec<_>>())
+            .find(|fields| fields[0] == name);
+        Ok(line
+            .and_then(|fields| fields.get(5).map(|home| (*home).to_owned()))
+            .unwrap_or_else(|| format!("~{name}")))
     }
 
     /// Replays the next memo entry, or runs `look_up` and records its result.
@@ -262,9 +283,12 @@ impl Expander<'_, '_> {
     pub(super) fn list_values(&mut self, name: &Name) -> Result<Vec<String>, Pause> {
         let looked_up = self.memoized(|this| {
             Ok(MemoValue::List(match name {
-                Name::Elements(list, _) if this.state.variables.contains_key(list) => {
-                    this.state.elements(list).into_iter().map(|(_, value)| value.to_string()).collect()
-                }
+                Name::Elements(list, _) if this.state.variables.contains_key(list) => this
+                    .state
+                    .elements(list)
+                    .into_iter()
+                    .map(|(_, value)| value.to_string())
+                    .collect(),
                 Name::Elements(list, _) => this.dynamic_array(list),
                 _ => this.state.positional.to_vec(),
             }))
@@ -277,32 +301,47 @@ impl Expander<'_, '_> {
 
     /// The separator of `$*`: the first character of `$IFS`.
     pub(super) fn join_separator(&self) -> String {
-        self.state.value("IFS").map_or(Some(' '), |value| value.chars().next()).map(String::from).unwrap_or_default()
+        self.state
+            .value("IFS")
+            .map_or(Some(' '), |value| value.chars().next())
+            .map(String::from)
+            .unwrap_or_default()
     }
 
     pub(super) fn value_of(&mut self, name: &Name) -> Result<Option<String>, Pause> {
         let special = match name {
             Name::Variable(name) => return self.variable(name),
             Name::Each | Name::Elements(_, false) => {
-                return self.list_values(name).map(|values| (!values.is_empty()).then(|| values.join(" ")));
+                return self
+                    .list_values(name)
+                    .map(|values| (!values.is_empty()).then(|| values.join(" ")));
             }
             Name::Joined | Name::Elements(_, true) => {
                 let join_separator = self.join_separator();
-                return self.list_values(name).map(|values| (!values.is_empty()).then(|| values.join(&join_separator)));
+                return self
+                    .list_values(name)
+                    .map(|values| (!values.is_empty()).then(|| values.join(&join_separator)));
             }
             Name::Element(name, subscript) => {
                 let subscript = self.subscript(name, subscript)?;
                 let elements = self.state.elements(name);
-                let found = elements.into_iter().find(|(key, _)| *key == subscript).map(|(_, value)| value.to_string());
+                let found = elements
+                    .into_iter()
+                    .find(|(key, _)| *key == subscript)
+                    .map(|(_, value)| value.to_string());
                 found.or_else(|| match subscript {
-                    Subscript::Index(index) => self.dynamic_array(name).into_iter().nth(usize::try_from(index).ok()?),
+                    Subscript::Index(index) => {
+                        self.dynamic_array(name).into_iter().nth(usize::try_from(index).ok()?)
+                    }
                     Subscript::Name(_) => None,
                 })
             }
             Name::Positional(number) => self.state.positional.get(number - 1).cloned(),
             Name::Count => Some(self.state.positional.len().to_string()),
             Name::Status => Some(self.state.status.to_string()),
-            Name::Flags => Some(self.state.options.flags(self.state.dialect, self.state.is_command)),
+            Name::Flags => {
+                Some(self.state.options.flags(self.state.dialect, self.state.is_command))
+            }
             Name::Pid => Some(self.state.pid.to_string()),
             Name::LastBackground => self.state.last_background.map(|pid| pid.to_string()),
             Name::Shell => Some(self.state.name.to_string()),
@@ -321,8 +360,13 @@ impl Expander<'_, '_> {
             return Ok(Subscript::Index(index));
         }
         // Negative indexes count from the end.
-        let last = self.state.elements(name).into_iter().next_back().map(|(subscript, _)| subscript);
-        Ok(Subscript::Index(if let Some(Subscript::Index(last)) = last { last + 1 + index } else { index }))
+        let last =
+            self.state.elements(name).into_iter().next_back().map(|(subscript, _)| subscript);
+        Ok(Subscript::Index(if let Some(Subscript::Index(last)) = last {
+            last + 1 + index
+        } else {
+            index
+        }))
     }
 
     /// The files that a pattern stands for; `None` when it is no pattern or matches nothing.

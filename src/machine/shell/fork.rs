@@ -17,15 +17,22 @@ use crate::signal::Signal;
 
 impl Shell {
     /// Forks a subshell that runs `frames`.
-    fn fork(&mut self, frames: Vec<Frame>, host: HostPid, kernel: &mut Kernel<'_>) -> Option<HostPid> {
-        // Charged first, so that the child inherits the cost and a chain of forks cannot run in zero time.
+    fn fork(
+        &mut self,
+        frames: Vec<Frame>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<HostPid> {
+        // Charged first, so that the child inherits the cost and a chain of forks cannot run in
+        // zero time.
         kernel.charge_cpu(host, FORK_COST);
         let mut child = Self {
             state: self.state.clone(),
             frames,
             pending_traps: Vec::new(),
             exited_children: Vec::new(),
-            errexit_ignored: self.errexit_ignored || self.frames.iter().any(Frame::suppresses_errexit),
+            errexit_ignored: self.errexit_ignored
+                || self.frames.iter().any(Frame::suppresses_errexit),
             may_exec: true,
             exit_status: None,
             cpu_micros: 0,
@@ -36,7 +43,10 @@ impl Shell {
         child.state.jobs.clear();
         child.state.is_interactive = false;
         // What was trapped has its default action again; what was ignored stays ignored.
-        child.state.traps.retain(|condition, action| *condition != TrapCondition::Exit && action.is_empty());
+        child
+            .state
+            .traps
+            .retain(|condition, action| *condition != TrapCondition::Exit && action.is_empty());
         kernel.fork(host, Body::Shell(Box::new(child)))
     }
 
@@ -79,8 +89,15 @@ impl Shell {
             }
             let pid = process.pid;
             self.state.last_background = Some(pid);
-            let number =
-                self.state.jobs.iter().filter(|job| !job.is_waited).map(|job| job.number).max().unwrap_or(0) + 1;
+            let number = self
+                .state
+                .jobs
+                .iter()
+                .filter(|job| !job.is_waited)
+                .map(|job| job.number)
+                .max()
+                .unwrap_or(0)
+                + 1;
             self.state.jobs.push(Job {
                 host: child,
                 pid,
@@ -95,7 +112,12 @@ impl Shell {
     }
 
     /// A pipeline: one command runs here, several run in processes of their own.
-    pub fn pipeline(&mut self, pipeline: &Pipeline, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn pipeline(
+        &mut self,
+        pipeline: &Pipeline,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         if let [command] = pipeline.commands.as_slice() {
             if pipeline.is_negated {
                 self.frames.push(Frame::Not);
@@ -107,8 +129,10 @@ impl Shell {
         for (index, command) in pipeline.commands.iter().enumerate() {
             let is_last = index + 1 == pipeline.commands.len();
             let pipe = (!is_last).then(|| kernel.pipe());
-            let chain =
-                AndOrList { first: Pipeline { is_negated: false, commands: vec![command.clone()] }, rest: Vec::new() };
+            let chain = AndOrList {
+                first: Pipeline { is_negated: false, commands: vec![command.clone()] },
+                rest: Vec::new(),
+            };
             let frames = vec![Frame::Chain { chain: Arc::new(chain), next: 0 }];
             let Some(child) = self.fork(frames, host, kernel) else {
                 [input.take(), pipe.map(|it| it.0), pipe.map(|it| it.1)]
@@ -141,7 +165,11 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        self.frames.push(Frame::Pipeline { members: members.clone(), is_negated, command: Arc::clone(&command) });
+        self.frames.push(Frame::Pipeline {
+            members: members.clone(),
+            is_negated,
+            command: Arc::clone(&command),
+        });
         self.reap_children(host, kernel);
         self.frames.pop();
         for (process, status) in &mut members {
@@ -163,13 +191,23 @@ impl Shell {
     }
 
     /// `$(…)`
-    pub fn start_command_substitution(&mut self, items: List, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn start_command_substitution(
+        &mut self,
+        items: List,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         let (reading, writing) = kernel.pipe();
         match self.fork(vec![Frame::List { items, next: 0 }], host, kernel) {
             Some(process) => {
                 set_descriptor(process, 1, writing, kernel);
                 self.init_substitution_shell(process, kernel);
-                self.frames.push(Frame::Substitution { process, pipe: reading, output: Vec::new(), is_eof: false });
+                self.frames.push(Frame::Substitution {
+                    process,
+                    pipe: reading,
+                    output: Vec::new(),
+                    is_eof: false,
+                });
             }
             None => {
                 kernel.release(reading);
@@ -200,7 +238,8 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         let (reading, writing) = kernel.pipe();
-        let (own, other, descriptor) = if is_input { (reading, writing, 1) } else { (writing, reading, 0) };
+        let (own, other, descriptor) =
+            if is_input { (reading, writing, 1) } else { (writing, reading, 0) };
         let Some(child) = self.fork(vec![Frame::List { items, next: 0 }], host, kernel) else {
             kernel.release(reading);
             kernel.release(writing);
@@ -210,7 +249,8 @@ impl Shell {
         };
         set_descriptor(child, descriptor, other, kernel);
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Flow::Continue };
-        let free = (3..64).rev().find(|number| !process.descriptors.contains_key(number)).unwrap_or(63);
+        let free =
+            (3..64).rev().find(|number| !process.descriptors.contains_key(number)).unwrap_or(63);
         process.descriptors.insert(free, own);
         self.process_substitutions.push(free);
         if let Some(memo) = self.frames.last_mut().and_then(Frame::memo) {
@@ -219,11 +259,13 @@ impl Shell {
         Flow::Continue
     }
 
-    /// Closes the descriptors opened by [`Self::start_process_substitution`], once the command has its own copies.
+    /// Closes the descriptors opened by [`Self::start_process_substitution`], once the command has
+    /// its own copies.
     pub fn close_process_substitutions(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for descriptor in std::mem::take(&mut self.process_substitutions) {
             let process = kernel.sandbox.processes.get_mut(&host);
-            if let Some(open) = process.and_then(|process| process.descriptors.remove(&descriptor)) {
+            if let Some(open) = process.and_then(|process| process.descriptors.remove(&descriptor))
+            {
                 kernel.release(open);
             }
         }
@@ -277,10 +319,18 @@ impl Shell {
     }
 
     /// Waits for the foreground command.
-    pub fn step_child(&mut self, process: HostPid, command: Arc<str>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn step_child(
+        &mut self,
+        process: HostPid,
+        command: Arc<str>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         self.frames.push(Frame::Child { process, command: Arc::clone(&command) });
         self.reap_children(host, kernel);
-        let Some(exit) = self.take_exit_status(process) else { return Flow::Block(WaitReason::Child) };
+        let Some(exit) = self.take_exit_status(process) else {
+            return Flow::Block(WaitReason::Child);
+        };
         self.frames.pop();
         self.state.status = exit.code();
         self.state.pipe_status = Arc::new([exit.code()]);

@@ -162,7 +162,9 @@ impl Frame {
     #[must_use]
     pub fn foreground(&self) -> Option<Arc<str>> {
         match self {
-            Self::Child { command, .. } | Self::Pipeline { command, .. } => Some(Arc::clone(command)),
+            Self::Child { command, .. } | Self::Pipeline { command, .. } => {
+                Some(Arc::clone(command))
+            }
             Self::Substitution { .. } => Some("$(…)".into()),
             Self::Write { .. } => Some("write".into()),
             _ => None,
@@ -173,7 +175,9 @@ impl Frame {
     #[must_use]
     pub fn waits_for(&self, process: HostPid) -> bool {
         match self {
-            Self::Child { process: own, .. } | Self::Substitution { process: own, .. } => *own == process,
+            Self::Child { process: own, .. } | Self::Substitution { process: own, .. } => {
+                *own == process
+            }
             Self::Pipeline { members, .. } => members.iter().any(|(own, _)| *own == process),
             _ => false,
         }

@@ -14,7 +14,11 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
         let mut next = Vec::new();
         for base in found {
             let join = |name: &str| {
-                if base.is_empty() || base.ends_with('/') { format!("{base}{name}") } else { format!("{base}/{name}") }
+                if base.is_empty() || base.ends_with('/') {
+                    format!("{base}{name}")
+                } else {
+                    format!("{base}/{name}")
+                }
             };
             if !pattern::is_pattern(part) {
                 let file = join(&part.replace('\\', ""));
@@ -23,9 +27,12 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
                 }
                 continue;
             }
-            let names = view.list(&path::absolute(cwd, if base.is_empty() { "." } else { &base })).unwrap_or_default();
-            let is_match =
-                |name: &&Arc<str>| (part.starts_with('.') || !name.starts_with('.')) && pattern::matches(part, name);
+            let names = view
+                .list(&path::absolute(cwd, if base.is_empty() { "." } else { &base }))
+                .unwrap_or_default();
+            let is_match = |name: &&Arc<str>| {
+                (part.starts_with('.') || !name.starts_with('.')) && pattern::matches(part, name)
+            };
             next.extend(names.iter().filter(is_match).map(|name| join(name)));
         }
         found = next;

@@ -1,7 +1,9 @@
-//! Reads commands from standard input: a piped script, or an interactive session with prompts and Ctrl-C.
+//! Reads commands from standard input: a piped script, or an interactive session with prompts and
+//! Ctrl-C.
 //!
-//! Models `cmdloop` of dash and busybox ash and `reader_loop` of bash. Prompts are those of the images: busybox's
-//! `FEATURE_EDITING` default `\w \$ `, dash's `# `, and Debian's `/etc/bash.bashrc` for bash.
+//! Models `cmdloop` of dash and busybox ash and `reader_loop` of bash. Prompts are those of the
+//! images: busybox's `FEATURE_EDITING` default `\w \$ `, dash's `# `, and Debian's
+//! `/etc/bash.bashrc` for bash.
 
 use super::Shell;
 use super::frame::{Frame, ScriptOrigin};
@@ -27,8 +29,18 @@ pub struct InputBuffer {
 
 impl Shell {
     /// Reads the next command from standard input and runs it, or waits for more of it.
-    pub fn step_stdin(&mut self, mut input: InputBuffer, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
-        let open = kernel.sandbox.processes.get(&host).and_then(|process| process.descriptors.get(&0)).copied();
+    pub fn step_stdin(
+        &mut self,
+        mut input: InputBuffer,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let open = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| process.descriptors.get(&0))
+            .copied();
         let Some(open) = open else { return Flow::Continue };
         let terminal = kernel.terminal_of(open);
         if terminal.is_some() && !self.state.is_interactive {
@@ -119,7 +131,13 @@ impl Shell {
         }
     }
 
-    fn prompt(&mut self, is_continued: bool, terminal: Option<PipeId>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn prompt(
+        &mut self,
+        is_continued: bool,
+        terminal: Option<PipeId>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         let prompt = self.state.value(if is_continued { "PS2" } else { "PS1" }).unwrap_or_default();
         let text = self.expand_prompt(&prompt, host, kernel);
         Self::write_stderr(&text, host, kernel);
@@ -140,12 +158,17 @@ impl Shell {
             match c {
                 '\\' if self.state.dialect != Dialect::Dash => match rest.next() {
                     Some('w') => {
-                        match cwd.strip_prefix(&*home).filter(|below| home.len() > 1 && is_at_path_boundary(below)) {
+                        match cwd
+                            .strip_prefix(&*home)
+                            .filter(|below| home.len() > 1 && is_at_path_boundary(below))
+                        {
                             Some(below) => out += &format!("~{below}"),
                             None => out += cwd,
                         }
                     }
-                    Some('W') => out += cwd.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("/"),
+                    Some('W') => {
+                        out += cwd.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("/")
+                    }
                     Some('$') => out.push(if is_root { '#' } else { '$' }),
                     Some('u') => out += if is_root { "root" } else { "I have no name!" },
                     Some('h' | 'H') => out += &kernel.sandbox.config.hostname,
@@ -159,7 +182,9 @@ impl Shell {
                 '$' => {
                     let is_braced = rest.next_if_eq(&'{').is_some();
                     let mut name = String::new();
-                    while let Some(letter) = rest.next_if(|c| c.is_ascii_alphanumeric() || *c == '_') {
+                    while let Some(letter) =
+                        rest.next_if(|c| c.is_ascii_alphanumeric() || *c == '_')
+                    {
                         name.push(letter);
                     }
                     if is_braced {

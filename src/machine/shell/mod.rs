@@ -1,13 +1,15 @@
 //! A POSIX shell interpreter that runs scripts step by step in virtual time.
 //!
-//! A shell is a value: its execution state is a stack of [`Frame`]s, so it can be suspended at any command, cloned and resumed.
-//! It never blocks; it returns to the kernel what it waits for. The behaviour is that of dash 0.5.12, bash 5.2 and busybox ash
-//! 1.35, as measured; where they differ, [`Dialect`] decides.
+//! A shell is a value: its execution state is a stack of [`Frame`]s, so it can be suspended at any
+//! command, cloned and resumed. It never blocks; it returns to the kernel what it waits for. The
+//! behaviour is that of dash 0.5.12, bash 5.2 and busybox ash 1.35, as measured; where they differ,
+//! [`Dialect`] decides.
 //!
-//! **Not modelled.** Job control, aliases in scripts, `coproc`, `select`, extended patterns such as `@(a|b)`.
-//! These are either reported or taken literally.
+//! **Not modelled.** Job control, aliases in scripts, `coproc`, `select`, extended patterns such as
+//! `@(a|b)`. These are either reported or taken literally.
 //!
-//! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`], [`interactive`].
+//! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
+//! [`interactive`].
 
 pub mod arithmetic;
 pub mod assign;

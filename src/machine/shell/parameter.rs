@@ -9,13 +9,19 @@ use crate::image::Dialect;
 
 impl Expander<'_, '_> {
     /// Expands a parameter; `$@` and arrays give several pieces.
-    pub fn parameter(&mut self, parameter: &Parameter, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
+    pub fn parameter(
+        &mut self,
+        parameter: &Parameter,
+        quotes: Quotes,
+    ) -> Result<Vec<Piece>, Pause> {
         let Parameter { name, operation } = parameter;
         if self.is_multi_valued(name, operation, quotes) {
             return self.expand_multi_valued(name, operation, quotes);
         }
         if *operation == Operation::Length {
-            return self.length(name).map(|length| vec![Piece::expanded(length.to_string(), quotes)]);
+            return self
+                .length(name)
+                .map(|length| vec![Piece::expanded(length.to_string(), quotes)]);
         }
         if *operation == Operation::Indirect {
             return self.indirect(name, quotes);
@@ -26,7 +32,9 @@ impl Expander<'_, '_> {
             Colon::Without => value.is_none(),
         };
         match operation {
-            Operation::Default(colon, word) if is_missing(colon) => return self.operand(word, quotes),
+            Operation::Default(colon, word) if is_missing(colon) => {
+                return self.operand(word, quotes);
+            }
             Operation::Assign(colon, word) if is_missing(colon) => {
                 let text = self.text(word)?;
                 // Set again on a second attempt, to the same text.
@@ -40,10 +48,14 @@ impl Expander<'_, '_> {
             Operation::ErrorIfUnset(colon, word) if is_missing(colon) => {
                 return Err(self.unset_error(name, *colon, word.as_ref())?);
             }
-            Operation::Alternative(colon, _) if is_missing(colon) => return Ok(vec![Piece::expanded("", quotes)]),
+            Operation::Alternative(colon, _) if is_missing(colon) => {
+                return Ok(vec![Piece::expanded("", quotes)]);
+            }
             Operation::Alternative(_, word) => return self.operand(word, quotes),
             Operation::Default(..) | Operation::Assign(..) | Operation::ErrorIfUnset(..) => {}
-            _ if value.is_none() && !matches!(name, Name::Each | Name::Joined | Name::Elements(..)) => {
+            _ if value.is_none()
+                && !matches!(name, Name::Each | Name::Joined | Name::Elements(..)) =>
+            {
                 self.check_unset(name)?;
             }
             _ => {}
@@ -70,7 +82,12 @@ impl Expander<'_, '_> {
         (is_each || *operation == Operation::Keys) && !has_own_rule
     }
 
-    fn expand_multi_valued(&mut self, name: &Name, operation: &Operation, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
+    fn expand_multi_valued(
+        &mut self,
+        name: &Name,
+        operation: &Operation,
+        quotes: Quotes,
+    ) -> Result<Vec<Piece>, Pause> {
         let mut values = match (operation, name) {
             (Operation::Keys, Name::Elements(name, _)) => {
                 let key = |(subscript, _)| match subscript {
@@ -99,11 +116,15 @@ impl Expander<'_, '_> {
                 values.into_iter().skip(index(start)).take(index(length)).collect()
             };
         } else if !matches!(operation, Operation::Value | Operation::Keys) {
-            values =
-                values.into_iter().map(|value| self.apply_operation(value, operation)).collect::<Result<_, _>>()?;
+            values = values
+                .into_iter()
+                .map(|value| self.apply_operation(value, operation))
+                .collect::<Result<_, _>>()?;
         }
-        let piece =
-            |(index, value): (usize, String)| Piece { starts_field: index > 0, ..Piece::expanded(value, quotes) };
+        let piece = |(index, value): (usize, String)| Piece {
+            starts_field: index > 0,
+            ..Piece::expanded(value, quotes)
+        };
         let pieces = values.into_iter().enumerate().map(piece);
         // Outside quotes, empty values vanish.
         Ok(pieces.filter(|piece| quotes == Quotes::Inside || !piece.text.is_empty()).collect())
@@ -125,15 +146,26 @@ impl Expander<'_, '_> {
         if !self.state.options.nounset {
             return Ok(());
         }
-        let text = self.state.by_dialect("parameter not set", "unbound variable", "parameter not set");
-        let sign = if matches!(name, Name::Positional(_)) && self.state.dialect == Dialect::Bash { "$" } else { "" };
-        Err(Pause::Fail(format!("{sign}{}: {text}", display_name(name)), self.state.status_by_dialect(2, 127)))
+        let text =
+            self.state.by_dialect("parameter not set", "unbound variable", "parameter not set");
+        let sign = if matches!(name, Name::Positional(_)) && self.state.dialect == Dialect::Bash {
+            "$"
+        } else {
+            ""
+        };
+        Err(Pause::Fail(
+            format!("{sign}{}: {text}", display_name(name)),
+            self.state.status_by_dialect(2, 127),
+        ))
     }
 
     fn indirect(&mut self, name: &Name, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
         let target = self.value_of(name)?.unwrap_or_default();
         if target.is_empty() {
-            return Err(Pause::Fail(format!("{}: invalid indirect expansion", display_name(name)), 1));
+            return Err(Pause::Fail(
+                format!("{}: invalid indirect expansion", display_name(name)),
+                1,
+            ));
         }
         let target = match target.parse::<usize>() {
             Ok(number) if number > 0 => Name::Positional(number),
@@ -142,14 +174,24 @@ impl Expander<'_, '_> {
         Ok(vec![Piece::expanded(self.value_of(&target)?.unwrap_or_default(), quotes)])
     }
 
-    fn unset_error(&mut self, name: &Name, colon: Colon, word: Option<&Word>) -> Result<Pause, Pause> {
+    fn unset_error(
+        &mut self,
+        name: &Name,
+        colon: Colon,
+        word: Option<&Word>,
+    ) -> Result<Pause, Pause> {
         let text = match word {
             Some(word) => self.text(word)?,
-            None if colon == Colon::With && self.state.dialect == Dialect::Bash => "parameter null or not set".into(),
+            None if colon == Colon::With && self.state.dialect == Dialect::Bash => {
+                "parameter null or not set".into()
+            }
             None if colon == Colon::With => "parameter not set or null".into(),
             None => "parameter not set".into(),
         };
-        Ok(Pause::Fail(format!("{}: {text}", display_name(name)), self.state.status_by_dialect(2, 127)))
+        Ok(Pause::Fail(
+            format!("{}: {text}", display_name(name)),
+            self.state.status_by_dialect(2, 127),
+        ))
     }
 
     pub(super) fn read_only_error(&self, name: &str) -> Pause {
@@ -176,13 +218,21 @@ impl Expander<'_, '_> {
             Operation::Replace { pattern, replacement, is_everywhere, anchor } => {
                 let pattern = self.pattern(pattern)?;
                 let replacement = self.text(replacement)?;
-                let change = Replacement { pattern: &pattern, text: &replacement, is_everywhere: *is_everywhere };
+                let change = Replacement {
+                    pattern: &pattern,
+                    text: &replacement,
+                    is_everywhere: *is_everywhere,
+                };
                 change.apply(&value, *anchor, &mut self.state.effort)
             }
             Operation::Upper(false) => value.to_uppercase(),
             Operation::Lower(false) => value.to_lowercase(),
-            Operation::Upper(true) => map_first_char(&value, |first| first.to_uppercase().collect()),
-            Operation::Lower(true) => map_first_char(&value, |first| first.to_lowercase().collect()),
+            Operation::Upper(true) => {
+                map_first_char(&value, |first| first.to_uppercase().collect())
+            }
+            Operation::Lower(true) => {
+                map_first_char(&value, |first| first.to_lowercase().collect())
+            }
             Operation::Quoted => format!("'{}'", value.replace('\'', "'\\''")),
             _ => value,
         })
@@ -216,17 +266,24 @@ impl Expander<'_, '_> {
         let process = self.kernel.sandbox.processes.get(&self.host);
         Some(match name {
             "PPID" => {
-                let parent = process?.parent.and_then(|parent| self.kernel.sandbox.processes.get(&parent));
+                let parent =
+                    process?.parent.and_then(|parent| self.kernel.sandbox.processes.get(&parent));
                 parent.map_or(0, |parent| parent.pid).to_string()
             }
             // Debian's dash is built without it.
             "LINENO" if dialect != Dialect::Dash => self.state.line.to_string(),
             "RANDOM" if dialect != Dialect::Dash => self.state.next_random().to_string(),
-            "HOSTNAME" if dialect != Dialect::Dash => self.kernel.sandbox.config.hostname.to_string(),
-            "EPOCHSECONDS" if dialect != Dialect::Dash => (crate::command::basics::START_UNIX_SECONDS
-                + i64::try_from(self.kernel.now.as_secs()).unwrap_or(0))
-            .to_string(),
-            "SECONDS" if is_bash => self.kernel.now.since(self.state.started_at).as_secs().to_string(),
+            "HOSTNAME" if dialect != Dialect::Dash => {
+                self.kernel.sandbox.config.hostname.to_string()
+            }
+            "EPOCHSECONDS" if dialect != Dialect::Dash => {
+                (crate::command::basics::START_UNIX_SECONDS
+                    + i64::try_from(self.kernel.now.as_secs()).unwrap_or(0))
+                .to_string()
+            }
+            "SECONDS" if is_bash => {
+                self.kernel.now.since(self.state.started_at).as_secs().to_string()
+            }
             "UID" | "EUID" if is_bash => process?.user.to_string(),
             "BASHPID" if is_bash => process?.pid.to_string(),
             "BASH_VERSION" if is_bash => "5.2.15(1)-release".into(),

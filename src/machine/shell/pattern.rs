@@ -40,7 +40,9 @@ impl Pattern {
             }
             let next = match c {
                 '\\' if at + 1 < chars.len() => at + 2,
-                '[' if at < last => match_bracket(&chars, at, '\0').map_or(at + 1, |(_, next)| next),
+                '[' if at < last => {
+                    match_bracket(&chars, at, '\0').map_or(at + 1, |(_, next)| next)
+                }
                 _ => at + 1,
             };
             elements.push(Element::One(chars[at..next].to_vec()));
@@ -56,8 +58,14 @@ impl Pattern {
         self
     }
 
-    /// The length in characters of the shortest or longest matching prefix. Adds the steps taken to `effort`.
-    pub fn match_prefix(&self, text: impl Iterator<Item = char>, extent: Extent, effort: &mut usize) -> Option<usize> {
+    /// The length in characters of the shortest or longest matching prefix. Adds the steps taken to
+    /// `effort`.
+    pub fn match_prefix(
+        &self,
+        text: impl Iterator<Item = char>,
+        extent: Extent,
+        effort: &mut usize,
+    ) -> Option<usize> {
         // NFA states: the reachable positions in the pattern, ascending.
         let (mut states, mut next) = (Vec::new(), Vec::new());
         self.add_state(0, &mut states);
@@ -185,7 +193,9 @@ fn match_bracket(pattern: &[char], p: usize, c: char) -> Option<(bool, usize)> {
                 at = end + 2;
             }
             low => {
-                if pattern.get(at + 1) == Some(&'-') && pattern.get(at + 2).is_some_and(|high| *high != ']') {
+                if pattern.get(at + 1) == Some(&'-')
+                    && pattern.get(at + 2).is_some_and(|high| *high != ']')
+                {
                     found |= (*low..=pattern[at + 2]).contains(&c);
                     at += 3;
                 } else {

@@ -1,4 +1,5 @@
-//! Redirections: opening files, here-documents, duplicating descriptors, and putting everything back.
+//! Redirections: opening files, here-documents, duplicating descriptors, and putting everything
+//! back.
 
 use super::Shell;
 use super::ast::{Redirect, RedirectAction, Word};
@@ -31,7 +32,8 @@ impl Expander<'_, '_> {
         let mut targets = Vec::new();
         for Redirect { descriptor, action } in redirects {
             let (input, output) = (descriptor.unwrap_or(0), descriptor.unwrap_or(1));
-            let new = if self.state.options.noclobber { OpenMode::NoClobber } else { OpenMode::Write };
+            let new =
+                if self.state.options.noclobber { OpenMode::NoClobber } else { OpenMode::Write };
             targets.push(match action {
                 RedirectAction::Read(word) => self.file(input, word, OpenMode::Read)?,
                 RedirectAction::Write(word) => self.file(output, word, new)?,
@@ -46,9 +48,10 @@ impl Expander<'_, '_> {
                     let text = document.get().map(|word| self.text(word)).transpose()?;
                     Target::Text(input, text.unwrap_or_default())
                 }
-                RedirectAction::Both(word, appends) => {
-                    Target::Both(self.text(word)?, if *appends { OpenMode::Append } else { OpenMode::Write })
-                }
+                RedirectAction::Both(word, appends) => Target::Both(
+                    self.text(word)?,
+                    if *appends { OpenMode::Append } else { OpenMode::Write },
+                ),
             });
         }
         Ok(targets)
@@ -121,7 +124,10 @@ impl Shell {
                 let number = source.trim_end_matches('-').parse::<i32>().ok();
                 if number.is_none() {
                     let text = format!("{source}: ambiguous redirect");
-                    return Err(self.state.by_dialect("Bad fd number", &text, "redir error").to_owned());
+                    return Err(self
+                        .state
+                        .by_dialect("Bad fd number", &text, "redir error")
+                        .to_owned());
                 }
                 let open = number.and_then(|number| process?.descriptors.get(&number).copied());
                 let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
@@ -135,11 +141,21 @@ impl Shell {
         Ok(())
     }
 
-    fn open(&self, file: &str, mode: OpenMode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, String> {
+    fn open(
+        &self,
+        file: &str,
+        mode: OpenMode,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<OpenId, String> {
         if file.is_empty() {
             return Err(self.open_error_message(file, mode, Errno::NotFound));
         }
-        let cwd = kernel.sandbox.processes.get(&host).map_or_else(|| "/".into(), |process| process.cwd.clone());
+        let cwd = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .map_or_else(|| "/".into(), |process| process.cwd.clone());
         let result = kernel.open_path(host, &path::absolute(&cwd, file), mode);
         result.map_err(|error| self.open_error_message(file, mode, error))
     }
@@ -150,12 +166,20 @@ impl Shell {
         match (self.state.dialect, error) {
             (Dialect::Bash, Errno::Exists) => format!("{file}: cannot overwrite existing file"),
             (Dialect::Bash, error) => format!("{file}: {error}"),
-            (Dialect::Dash, Errno::NotFound) if is_read => format!("cannot open {file}: No such file"),
-            (Dialect::Dash, Errno::NotFound) => format!("cannot create {file}: Directory nonexistent"),
+            (Dialect::Dash, Errno::NotFound) if is_read => {
+                format!("cannot open {file}: No such file")
+            }
+            (Dialect::Dash, Errno::NotFound) => {
+                format!("cannot create {file}: Directory nonexistent")
+            }
             (Dialect::Dash, error) if is_read => format!("cannot open {file}: {error}"),
             (Dialect::Dash, error) => format!("cannot create {file}: {error}"),
-            (Dialect::Ash, Errno::NotFound) if is_read => format!("can't open {file}: no such file"),
-            (Dialect::Ash, Errno::NotFound) => format!("can't create {file}: nonexistent directory"),
+            (Dialect::Ash, Errno::NotFound) if is_read => {
+                format!("can't open {file}: no such file")
+            }
+            (Dialect::Ash, Errno::NotFound) => {
+                format!("can't create {file}: nonexistent directory")
+            }
             (Dialect::Ash, error) if is_read => format!("can't open {file}: {error}"),
             (Dialect::Ash, error) => format!("can't create {file}: {error}"),
         }

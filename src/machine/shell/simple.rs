@@ -37,7 +37,14 @@ impl Shell {
         self.state.line = command.line;
         let expanded = match self.expand(&command, &mut memo, host, kernel) {
             Ok(expanded) => expanded,
-            Err(pause) => return self.handle_pause(pause, Frame::Simple { command, memo, substituted }, host, kernel),
+            Err(pause) => {
+                return self.handle_pause(
+                    pause,
+                    Frame::Simple { command, memo, substituted },
+                    host,
+                    kernel,
+                );
+            }
         };
         self.cpu_micros += BUILTIN_COST;
         self.trace(&expanded.argv, &expanded.assignments, host, kernel);
@@ -57,7 +64,8 @@ impl Shell {
             return self.dispatch_builtin(expanded, saved, host, kernel);
         }
         let mut saved = saved;
-        let Some(shadowed) = self.shadow_or_exit(&expanded.assignments, &mut saved, host, kernel) else {
+        let Some(shadowed) = self.shadow_or_exit(&expanded.assignments, &mut saved, host, kernel)
+        else {
             return Flow::Continue;
         };
         if let Some(function) = function {
@@ -93,7 +101,13 @@ impl Shell {
     }
 
     /// A failed redirection of a special builtin exits the shell, except in bash.
-    fn redirect_failed(&mut self, text: &str, name: Option<&str>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn redirect_failed(
+        &mut self,
+        text: &str,
+        name: Option<&str>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         self.report_error(text, host, kernel);
         self.close_process_substitutions(host, kernel);
         self.state.status = self.redirect_failure_status();
@@ -106,7 +120,10 @@ impl Shell {
 
     /// Reports an assignment to a read-only variable and exits.
     pub fn exit_read_only(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        let text = format!("{name}: {}", self.state.by_dialect("is read only", "readonly variable", "is read only"));
+        let text = format!(
+            "{name}: {}",
+            self.state.by_dialect("is read only", "readonly variable", "is read only")
+        );
         self.report_error(&text, host, kernel);
         let status = self.state.status_by_dialect(2, 1);
         self.exit(status, host, kernel);
@@ -128,7 +145,8 @@ impl Shell {
         Ok(shadowed)
     }
 
-    /// Like [`Self::shadow`], but reports failure: dash and busybox exit, bash still runs the command.
+    /// Like [`Self::shadow`], but reports failure: dash and busybox exit, bash still runs the
+    /// command.
     fn shadow_or_exit(
         &mut self,
         assignments: &[ExpandedAssignment],
@@ -151,7 +169,13 @@ impl Shell {
         }
     }
 
-    fn call_function(&mut self, function: &Function, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn call_function(
+        &mut self,
+        function: &Function,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         self.state.bytes_written += argv.iter().map(String::len).sum::<usize>();
         let arguments = argv[1..].into();
         let positional = std::mem::replace(&mut self.state.positional, arguments);
@@ -176,9 +200,12 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        let is_special = builtin::is_special(&expanded.argv[0]) && self.state.dialect != Dialect::Bash;
+        let is_special =
+            builtin::is_special(&expanded.argv[0]) && self.state.dialect != Dialect::Bash;
         let shadowed = if is_special {
-            if let Some(assignment) = expanded.assignments.iter().find(|assignment| !self.state.apply(assignment)) {
+            if let Some(assignment) =
+                expanded.assignments.iter().find(|assignment| !self.state.apply(assignment))
+            {
                 Self::restore_descriptors(saved, host, kernel);
                 self.exit_read_only(&assignment.name.clone(), host, kernel);
                 return Flow::Continue;
@@ -241,14 +268,27 @@ impl Shell {
         flow
     }
 
-    /// Undoes a command's redirections and assignments. Children and pending writes hold their own references.
-    fn after_command(&mut self, saved: SavedDescriptors, shadowed: Shadowed, host: HostPid, kernel: &mut Kernel<'_>) {
+    /// Undoes a command's redirections and assignments. Children and pending writes hold their own
+    /// references.
+    fn after_command(
+        &mut self,
+        saved: SavedDescriptors,
+        shadowed: Shadowed,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         Self::restore_descriptors(saved, host, kernel);
         self.unshadow(shadowed);
         self.close_process_substitutions(host, kernel);
     }
 
-    fn run_external(&mut self, text: &str, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn run_external(
+        &mut self,
+        text: &str,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         let env = self.state.environment();
         let is_last = self.can_exec_in_place();
         let result = if is_last {
@@ -291,14 +331,18 @@ impl Shell {
             return Flow::Replaced;
         };
         if self.state.dialect == Dialect::Bash && error == Errno::Denied {
-            let cwd =
-                kernel.sandbox.processes.get(&host).map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd));
+            let cwd = kernel
+                .sandbox
+                .processes
+                .get(&host)
+                .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd));
             let file = path::absolute(&cwd, &argv[0]);
             self.report_error(&format!("{file}: {error}"), host, kernel);
             self.report_error(&format!("exec: {file}: cannot execute: {error}"), host, kernel);
             self.state.status = 126;
         } else {
-            let prefix = if self.state.dialect == Dialect::Ash { "exec: line 0: " } else { "exec: " };
+            let prefix =
+                if self.state.dialect == Dialect::Ash { "exec: line 0: " } else { "exec: " };
             self.cannot_run(prefix, &argv[0], error, host, kernel);
         }
         Self::restore_descriptors(saved, host, kernel);
@@ -308,13 +352,24 @@ impl Shell {
     }
 
     /// A command that cannot be run: 127 when it is not there, 126 when it may not be run.
-    fn cannot_run(&mut self, prefix: &str, name: &str, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn cannot_run(
+        &mut self,
+        prefix: &str,
+        name: &str,
+        error: Errno,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         let (text, status) = match (error, self.state.dialect) {
-            (_, Dialect::Dash | Dialect::Ash) if name.is_empty() => (Errno::Denied.to_string(), 127),
+            (_, Dialect::Dash | Dialect::Ash) if name.is_empty() => {
+                (Errno::Denied.to_string(), 127)
+            }
             (Errno::NotFound, Dialect::Bash) if prefix.is_empty() && !name.contains('/') => {
                 ("command not found".to_owned(), 127)
             }
-            (Errno::NotFound, Dialect::Bash) if name.contains('/') => (Errno::NotFound.to_string(), 127),
+            (Errno::NotFound, Dialect::Bash) if name.contains('/') => {
+                (Errno::NotFound.to_string(), 127)
+            }
             (Errno::NotFound, _) => ("not found".to_owned(), 127),
             (Errno::IsDirectory, Dialect::Dash | Dialect::Ash) => (Errno::Denied.to_string(), 126),
             (error, _) => (error.to_string(), 126),
@@ -335,7 +390,9 @@ impl Shell {
         self.reported_unknown.push(name.to_owned());
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
         let (cause, Some(container)) = (process.cause, process.container) else { return };
-        let note = format!("The image has no command `{name}` in podlab; a real image of this name may have it.");
+        let note = format!(
+            "The image has no command `{name}` in podlab; a real image of this name may have it."
+        );
         kernel.emit(cause, MachineEventKind::NotModelled { container, note: note.into() });
     }
 }

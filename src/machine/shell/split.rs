@@ -25,7 +25,8 @@ pub(super) struct Fields<'s> {
     separators: &'s str,
     done: Vec<Field>,
     current: Option<Field>,
-    /// Whitespace has just ended a field; a following non-whitespace separator is part of the same delimiter.
+    /// Whitespace has just ended a field; a following non-whitespace separator is part of the same
+    /// delimiter.
     is_after_blanks: bool,
     /// Total bytes added.
     pub(super) bytes: usize,
@@ -54,7 +55,8 @@ impl<'s> Fields<'s> {
         self.current.take_if(|field| field.text.is_empty());
     }
 
-    /// A run of whitespace is one delimiter; so is any other separator with the whitespace around it.
+    /// A run of whitespace is one delimiter; so is any other separator with the whitespace around
+    /// it.
     fn split(&mut self, text: &str) {
         let mut rest = text;
         while let Some(c) = rest.chars().next() {
@@ -83,10 +85,13 @@ impl<'s> Fields<'s> {
     }
 }
 
-/// Splits a line into at most `count` fields; the last takes the rest. Bytes flagged as escaped never separate.
+/// Splits a line into at most `count` fields; the last takes the rest. Bytes flagged as escaped
+/// never separate.
 pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize) -> Vec<String> {
-    let is_separator =
-        |at: usize| line.get(at).is_some_and(|(byte, is_escaped)| !is_escaped && separators.as_bytes().contains(byte));
+    let is_separator = |at: usize| {
+        line.get(at)
+            .is_some_and(|(byte, is_escaped)| !is_escaped && separators.as_bytes().contains(byte))
+    };
     let is_blank = |at: usize| is_separator(at) && line[at].0.is_ascii_whitespace();
     let text = |from: usize, to: usize| {
         let bytes: Vec<u8> = line[from..to.max(from)].iter().map(|(byte, _)| *byte).collect();

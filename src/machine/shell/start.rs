@@ -33,7 +33,8 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
             rest.next();
             break;
         }
-        let is_option = argument.len() > 1 && (argument.starts_with('-') || argument.starts_with('+'));
+        let is_option =
+            argument.len() > 1 && (argument.starts_with('-') || argument.starts_with('+'));
         if !is_option {
             break;
         }
@@ -51,7 +52,11 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
                     invocation.options.set_option(name, on, dialect);
                 }
                 // `-l` and `-i` change nothing without profiles and a terminal.
-                letter => drop(invocation.options.set_option(letter.encode_utf8(&mut [0; 4]), on, dialect)),
+                letter => drop(invocation.options.set_option(
+                    letter.encode_utf8(&mut [0; 4]),
+                    on,
+                    dialect,
+                )),
             }
         }
     }
@@ -68,11 +73,15 @@ impl Shell {
     pub fn new(dialect: Dialect, argv: &[String], env: &Variables, pid: u32, now: SimTime) -> Self {
         let invocation = parse_args(&argv[1..], dialect);
         let called = argv.first().map_or("sh", String::as_str).to_owned();
-        let exported =
-            |value: &String| Variable { value: Some(value.as_str().into()), is_exported: true, ..Variable::default() };
+        let exported = |value: &String| Variable {
+            value: Some(value.as_str().into()),
+            is_exported: true,
+            ..Variable::default()
+        };
         let mut variables: BTreeMap<String, Variable> =
             env.iter().map(|(name, value)| (name.to_owned(), exported(value))).collect();
-        let unexported = |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
+        let unexported =
+            |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
         let mut operands = invocation.operands;
@@ -118,8 +127,10 @@ impl Shell {
             (None, Some(file)) => Frame::Start { text: None, file: Some(file) },
             (None, None) => Frame::Stdin(InputBuffer::default()),
         };
-        // Measured: bash and busybox replace themselves by the last command of `-c`, dash on Debian does not.
-        let may_replace = matches!(&first, Frame::Start { text: Some(_), .. }) && dialect != Dialect::Dash;
+        // Measured: bash and busybox replace themselves by the last command of `-c`, dash on Debian
+        // does not.
+        let may_replace =
+            matches!(&first, Frame::Start { text: Some(_), .. }) && dialect != Dialect::Dash;
         Self {
             state,
             frames: vec![first],
@@ -134,7 +145,13 @@ impl Shell {
         }
     }
 
-    pub fn load_script(&mut self, text: Option<String>, file: Option<String>, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub fn load_script(
+        &mut self,
+        text: Option<String>,
+        file: Option<String>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         if let Some(text) = text {
             return self.run_text(&text, host, kernel);
         }
@@ -144,7 +161,9 @@ impl Shell {
             Err(error) => {
                 let text = match self.state.dialect {
                     Dialect::Bash => format!("{}: {file}: {error}\n", self.state.name),
-                    Dialect::Dash => format!("{}: 0: cannot open {file}: No such file\n", self.state.name),
+                    Dialect::Dash => {
+                        format!("{}: 0: cannot open {file}: No such file\n", self.state.name)
+                    }
                     Dialect::Ash => format!("{}: can't open '{file}': {error}\n", self.state.name),
                 };
                 Self::write_stderr(&text, host, kernel);
@@ -156,7 +175,12 @@ impl Shell {
 
     /// Puts a text on the stack, to be read line by line.
     pub fn run_text(&mut self, text: &str, _host: HostPid, _kernel: &mut Kernel<'_>) {
-        self.frames.push(Frame::Parse(ScriptCursor { text: text.into(), at: 0, line: 1, origin: ScriptOrigin::Main }));
+        self.frames.push(Frame::Parse(ScriptCursor {
+            text: text.into(),
+            at: 0,
+            line: 1,
+            origin: ScriptOrigin::Main,
+        }));
     }
 
     /// Reads the next line of a text and puts its commands on the stack.
@@ -167,7 +191,11 @@ impl Shell {
         let found = parser.next_line();
         for (line, warning) in std::mem::take(&mut parser.warnings) {
             if self.state.dialect == Dialect::Bash {
-                Self::write_stderr(&format!("{}: line {line}: {warning}\n", self.state.name), host, kernel);
+                Self::write_stderr(
+                    &format!("{}: line {line}: {warning}\n", self.state.name),
+                    host,
+                    kernel,
+                );
             }
         }
         match found {
@@ -176,7 +204,8 @@ impl Shell {
                 let (at, line) = parser.position();
                 self.state.effort += 4 * (at - before);
                 // After a trailing newline, busybox has not yet seen EOF.
-                let is_done = at == text.len() && (self.state.dialect != Dialect::Ash || !text.ends_with('\n'));
+                let is_done = at == text.len()
+                    && (self.state.dialect != Dialect::Ash || !text.ends_with('\n'));
                 if self.state.options.verbose {
                     Self::write_stderr(&format!("{}\n", text[before..at].trim_end()), host, kernel);
                 }
@@ -214,7 +243,9 @@ impl Shell {
         let prefix = match (dialect, origin, source) {
             (Dialect::Bash, ScriptOrigin::Eval, _) => format!("{name}: eval: line {line}: "),
             (Dialect::Bash, ScriptOrigin::Trap, _) => format!("{name}: trap: line {line}: "),
-            (Dialect::Bash, ScriptOrigin::ExitTrap, _) => format!("{name}: exit trap: line {line}: "),
+            (Dialect::Bash, ScriptOrigin::ExitTrap, _) => {
+                format!("{name}: exit trap: line {line}: ")
+            }
             (Dialect::Bash, ScriptOrigin::Source, Some(file)) => format!("{file}: line {line}: "),
             (Dialect::Bash, ..) if self.state.is_command => format!("{name}: -c: line {line}: "),
             (Dialect::Bash, ..) => format!("{name}: line {line}: "),
@@ -226,16 +257,22 @@ impl Shell {
             (Dialect::Ash, ..) if self.state.is_command => format!("{name}: "),
             (Dialect::Ash, ..) => format!("{name}: line {line}: "),
         };
-        let text: String = error.message_lines(*dialect).iter().map(|text| format!("{prefix}{text}\n")).collect();
+        let text: String =
+            error.message_lines(*dialect).iter().map(|text| format!("{prefix}{text}\n")).collect();
         Self::write_stderr(&text, host, kernel);
     }
 }
 
 /// The text of a script file, as the process sees it.
-pub fn read_script(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<String, crate::fs::Errno> {
+pub fn read_script(
+    file: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<String, crate::fs::Errno> {
     use crate::fs::Errno;
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let (container, user, cwd) = (process.container.ok_or(Errno::NotFound)?, process.user, Arc::clone(&process.cwd));
+    let (container, user, cwd) =
+        (process.container.ok_or(Errno::NotFound)?, process.user, Arc::clone(&process.cwd));
     let view = kernel.view(container, user).ok_or(Errno::NotFound)?;
     let bytes = view.read(&path::absolute(&cwd, file))?;
     Ok(String::from_utf8_lossy(&bytes).into_owned())
@@ -249,7 +286,10 @@ mod tests {
     fn short_options_can_be_combined() {
         let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
         let invocation = parse_args(&words("-ec hello name one"), Dialect::Dash);
-        assert_eq!((invocation.command.as_deref(), invocation.options.errexit), (Some("hello"), true));
+        assert_eq!(
+            (invocation.command.as_deref(), invocation.options.errexit),
+            (Some("hello"), true)
+        );
         assert_eq!(invocation.operands, ["name", "one"]);
         let invocation = parse_args(&words("-o pipefail script.sh"), Dialect::Bash);
         assert!(invocation.options.pipefail && invocation.operands == ["script.sh"]);

@@ -79,7 +79,9 @@ impl Options {
     #[must_use]
     pub fn flags(self, dialect: Dialect, is_command: bool) -> String {
         let order = if dialect == Dialect::Bash { "abefmnuvxC" } else { "ubaCvxnmfe" };
-        let on = order.chars().filter(|letter| self.clone().option(&letter.to_string()).is_some_and(|option| *option));
+        let on = order.chars().filter(|letter| {
+            self.clone().option(&letter.to_string()).is_some_and(|option| *option)
+        });
         let mut flags: String = on.collect();
         match dialect {
             Dialect::Dash => {}
@@ -144,7 +146,10 @@ impl Options {
                     | "ignoreeof"
             ),
             Dialect::Dash | Dialect::Ash => {
-                matches!(name, "I" | "i" | "l" | "V" | "E" | "ignoreeof" | "emacs" | "vi" | "nolog" | "debug")
+                matches!(
+                    name,
+                    "I" | "i" | "l" | "V" | "E" | "ignoreeof" | "emacs" | "vi" | "nolog" | "debug"
+                )
             }
         };
         match self.option(name) {
@@ -292,11 +297,16 @@ impl State {
         if name == "OPTIND" {
             self.getopts_offset = 0;
         }
-        let is_inherited = self.options.allexport || self.variables.get(name).is_some_and(|it| it.is_exported);
+        let is_inherited =
+            self.options.allexport || self.variables.get(name).is_some_and(|it| it.is_exported);
         let variable = if is_inherited { self.writable(name) } else { Some(self.entry(name)) };
-        let Some(variable) = variable.filter(|variable| !variable.is_readonly) else { return false };
+        let Some(variable) = variable.filter(|variable| !variable.is_readonly) else {
+            return false;
+        };
         match &mut variable.elements {
-            Some(elements) => drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into())),
+            Some(elements) => {
+                drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into()))
+            }
             None => variable.value = Some(value.into()),
         }
         true
@@ -305,9 +315,13 @@ impl State {
     /// Bytes in all variables and parameters.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        let elements =
-            |variable: &Variable| variable.elements.iter().flat_map(|it| it.values()).map(|it| it.len()).sum::<usize>();
-        let values = self.variables.values().map(|it| it.value.as_ref().map_or(0, |value| value.len()) + elements(it));
+        let elements = |variable: &Variable| {
+            variable.elements.iter().flat_map(|it| it.values()).map(|it| it.len()).sum::<usize>()
+        };
+        let values = self
+            .variables
+            .values()
+            .map(|it| it.value.as_ref().map_or(0, |value| value.len()) + elements(it));
         values.sum::<usize>() + self.positional.iter().map(|word| word.len() + 24).sum::<usize>()
     }
 
@@ -316,10 +330,15 @@ impl State {
     pub fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
         let Some(variable) = self.variables.get(name) else { return Vec::new() };
         match &variable.elements {
-            Some(elements) => {
-                elements.iter().map(|(subscript, value)| (subscript.clone(), Arc::clone(value))).collect()
-            }
-            None => variable.value.iter().map(|value| (Subscript::Index(0), Arc::clone(value))).collect(),
+            Some(elements) => elements
+                .iter()
+                .map(|(subscript, value)| (subscript.clone(), Arc::clone(value)))
+                .collect(),
+            None => variable
+                .value
+                .iter()
+                .map(|value| (Subscript::Index(0), Arc::clone(value)))
+                .collect(),
         }
     }
 
@@ -337,11 +356,12 @@ impl State {
     #[must_use]
     pub fn environment(&mut self) -> Environment {
         let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
-        let text = |(name, variable): (&String, &Variable)| Some((name.clone(), variable.value.as_ref()?.to_string()));
-        Arc::clone(
-            self.cached_env
-                .get_or_insert_with(|| Arc::new(environment::Variables::Own(exported.filter_map(text).collect()))),
-        )
+        let text = |(name, variable): (&String, &Variable)| {
+            Some((name.clone(), variable.value.as_ref()?.to_string()))
+        };
+        Arc::clone(self.cached_env.get_or_insert_with(|| {
+            Arc::new(environment::Variables::Own(exported.filter_map(text).collect()))
+        }))
     }
 
     /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.

@@ -87,7 +87,8 @@ impl Shell {
     fn exceeds_memory(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
         self.state.bytes_written = 0;
         let bytes = self.state.bytes();
-        kernel.set_memory_usage(host, bytes as u64) || (bytes > HEAP_MAX && kernel.kill_for_variables(host))
+        kernel.set_memory_usage(host, bytes as u64)
+            || (bytes > HEAP_MAX && kernel.kill_for_variables(host))
     }
 
     /// What it takes of the host's memory.
@@ -96,23 +97,36 @@ impl Shell {
         let frames = self.frames.iter().map(|frame| match frame {
             Frame::For { values: Some(values), .. } => words(values),
             Frame::Substitution { output: bytes, .. } | Frame::Write { bytes, .. } => bytes.len(),
-            Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => {
-                hidden.iter().filter_map(|(_, variable)| Some(variable.as_ref()?.value.as_ref()?.len())).sum()
-            }
+            Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => hidden
+                .iter()
+                .filter_map(|(_, variable)| Some(variable.as_ref()?.value.as_ref()?.len()))
+                .sum(),
             _ => 0,
         });
 
-        let values = self.state.variables.values().map(|it| 1 + it.elements.as_ref().map_or(0, |all| all.len()));
+        let values = self
+            .state
+            .variables
+            .values()
+            .map(|it| 1 + it.elements.as_ref().map_or(0, |all| all.len()));
         self.state.bytes() + values.sum::<usize>() * WORD_BYTES + frames.sum::<usize>()
     }
 
-    fn handle_self_signals(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {
+    fn handle_self_signals(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<ExitStatus> {
         for (signal, sender, cause) in kernel.take_self_signals(host) {
             let handled = self.handles(signal);
             match kernel.resolve_signal(host, signal, sender, handled, cause) {
-                SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => self.queue_signal(signal),
+                SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => {
+                    self.queue_signal(signal)
+                }
                 SignalOutcome::Terminated => return Some(ExitStatus::Signal(signal)),
-                SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored | SignalOutcome::NoEffect => {}
+                SignalOutcome::IgnoredByPidOne
+                | SignalOutcome::Ignored
+                | SignalOutcome::NoEffect => {}
             }
         }
         None
@@ -120,16 +134,20 @@ impl Shell {
 
     /// Whether a pending trap interrupts the current wait.
     fn is_interrupted(&self) -> bool {
-        !self.pending_traps.is_empty() && self.frames.last().is_some_and(|frame| frame.foreground().is_none())
+        !self.pending_traps.is_empty()
+            && self.frames.last().is_some_and(|frame| frame.foreground().is_none())
     }
 
-    /// Called on an empty stack. Returns the exit code, or `None` if the `EXIT` trap must run first.
+    /// Called on an empty stack. Returns the exit code, or `None` if the `EXIT` trap must run
+    /// first.
     fn finish(&mut self) -> Option<i32> {
         if let Some(code) = self.exit_status {
             return Some(code);
         }
         self.exit_status = Some(self.state.status);
-        if let Some(action) = self.state.traps.remove(&TrapCondition::Exit).filter(|action| !action.is_empty()) {
+        if let Some(action) =
+            self.state.traps.remove(&TrapCondition::Exit).filter(|action| !action.is_empty())
+        {
             self.push_trap(&action, ScriptOrigin::ExitTrap);
             return None;
         }
@@ -178,7 +196,11 @@ impl Shell {
     /// What the shell does with a signal; `None` when it has no trap for it.
     #[must_use]
     pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
-        let trap = self.state.traps.get(&TrapCondition::Signal(signal)).filter(|action| !action.is_empty());
+        let trap = self
+            .state
+            .traps
+            .get(&TrapCondition::Signal(signal))
+            .filter(|action| !action.is_empty());
         if trap.is_none() && !self.survives(signal) {
             return None;
         }
@@ -215,7 +237,12 @@ impl Shell {
 
     fn push_trap(&mut self, action: &str, origin: ScriptOrigin) {
         self.frames.push(Frame::Trap { status: self.state.status });
-        self.frames.push(Frame::Parse(ScriptCursor { text: action.into(), at: 0, line: 1, origin }));
+        self.frames.push(Frame::Parse(ScriptCursor {
+            text: action.into(),
+            at: 0,
+            line: 1,
+            origin,
+        }));
     }
 
     /// One step of one frame, which has been taken off the stack.
@@ -228,18 +255,24 @@ impl Shell {
                 return self.step_pipeline(members, is_negated, command, host, kernel);
             }
             Frame::If { node, arm } => self.step_if(&node, arm),
-            Frame::Loop { node, in_condition, status } => self.step_loop(node, in_condition, status),
+            Frame::Loop { node, in_condition, status } => {
+                self.step_loop(node, in_condition, status)
+            }
             Frame::For { node, values, next, memo } => {
                 return self.step_for(node, values, next, memo, host, kernel);
             }
-            Frame::Expanding { node, memo } => return self.step_expanding(node, memo, host, kernel),
+            Frame::Expanding { node, memo } => {
+                return self.step_expanding(node, memo, host, kernel);
+            }
             Frame::Simple { command, memo, substituted } => {
                 return self.step_simple(command, memo, substituted, host, kernel);
             }
             Frame::Redirecting { node, redirects, memo } => {
                 return self.step_redirecting(node, redirects, memo, host, kernel);
             }
-            Frame::Child { process, command } => return self.step_child(process, command, host, kernel),
+            Frame::Child { process, command } => {
+                return self.step_child(process, command, host, kernel);
+            }
             Frame::Substitution { process, pipe, output, is_eof } => {
                 return self.step_substitution(process, pipe, output, is_eof, host, kernel);
             }
@@ -247,11 +280,16 @@ impl Shell {
             Frame::Wait { pids } => return self.step_wait(pids, host, kernel),
             Frame::WaitAny => return self.step_wait_any(host, kernel),
             Frame::Read(request) => return self.step_read(request, host, kernel),
-            Frame::Write { open, bytes, status } => return self.step_write(open, bytes, status, host, kernel),
+            Frame::Write { open, bytes, status } => {
+                return self.step_write(open, bytes, status, host, kernel);
+            }
             Frame::Start { text, file } => self.load_script(text, file, host, kernel),
             Frame::Parse(text) => self.step_parse(text, host, kernel),
             Frame::Stdin(reading) => return self.step_stdin(reading, host, kernel),
-            other @ (Frame::Restore(_) | Frame::Unshadow(_) | Frame::Function { .. } | Frame::Sourced { .. }) => {
+            other @ (Frame::Restore(_)
+            | Frame::Unshadow(_)
+            | Frame::Function { .. }
+            | Frame::Sourced { .. }) => {
                 self.unwind_frame(other, host, kernel);
             }
         }
@@ -259,7 +297,9 @@ impl Shell {
     }
 
     fn step_list(&mut self, items: ast::List, next: usize, host: HostPid, kernel: &mut Kernel<'_>) {
-        let Some(item) = items.get(next).cloned().filter(|_| !self.state.options.noexec) else { return };
+        let Some(item) = items.get(next).cloned().filter(|_| !self.state.options.noexec) else {
+            return;
+        };
         if next + 1 < items.len() {
             self.frames.push(Frame::List { items, next: next + 1 });
         }
@@ -270,7 +310,13 @@ impl Shell {
         }
     }
 
-    fn step_chain(&mut self, chain: Arc<ast::AndOrList>, next: usize, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn step_chain(
+        &mut self,
+        chain: Arc<ast::AndOrList>,
+        next: usize,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         if next > chain.rest.len() {
             self.check_errexit(&chain, host, kernel);
             return Flow::Continue;
@@ -305,7 +351,12 @@ impl Shell {
         let last = chain.rest.last().map_or(&chain.first, |(_, pipeline)| pipeline);
         let triggers_errexit = match last.commands.as_slice() {
             [ast::Command::Compound(node, _)] => {
-                matches!(**node, ast::Compound::Subshell(_) | ast::Compound::Arithmetic(_) | ast::Compound::Test(_))
+                matches!(
+                    **node,
+                    ast::Compound::Subshell(_)
+                        | ast::Compound::Arithmetic(_)
+                        | ast::Compound::Test(_)
+                )
             }
             _ => true,
         };
@@ -314,7 +365,10 @@ impl Shell {
             return;
         }
         let status = self.state.status;
-        let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
+        let in_function = self
+            .frames
+            .iter()
+            .any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
         let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !in_function).cloned();
         if self.state.options.errexit {
             self.exit(status, host, kernel);
@@ -354,7 +408,8 @@ impl Shell {
     /// Handles a builtin's write error: `SIGPIPE` for a broken pipe, else a message.
     fn write_failed(&mut self, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         let process = kernel.sandbox.processes.get(&host);
-        let is_protected = process.is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
+        let is_protected = process
+            .is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
         if error == Errno::BrokenPipe && !is_protected {
             return Flow::Die(ExitStatus::Signal(Signal::Pipe));
         }

@@ -8,14 +8,24 @@ const EFFORT_MAX: usize = 4_000_000;
 
 /// `${x#pattern}`; `effort` counts the characters examined.
 #[must_use]
-pub fn trim_prefix<'v>(value: &'v str, pattern: &str, extent: Extent, effort: &mut usize) -> &'v str {
+pub fn trim_prefix<'v>(
+    value: &'v str,
+    pattern: &str,
+    extent: Extent,
+    effort: &mut usize,
+) -> &'v str {
     let end = Pattern::new(pattern).match_prefix(value.chars(), extent, effort);
     end.map_or(value, |count| skip_chars(value, count))
 }
 
 /// `${x%pattern}`; `effort` counts the characters examined.
 #[must_use]
-pub fn trim_suffix<'v>(value: &'v str, pattern: &str, extent: Extent, effort: &mut usize) -> &'v str {
+pub fn trim_suffix<'v>(
+    value: &'v str,
+    pattern: &str,
+    extent: Extent,
+    effort: &mut usize,
+) -> &'v str {
     let end = Pattern::new(pattern).reversed().match_prefix(value.chars().rev(), extent, effort);
     end.map_or(value, |count| match count {
         0 => value,
@@ -52,7 +62,8 @@ pub struct Replacement<'t> {
 }
 
 impl Replacement<'_> {
-    /// The anchor `#` or `%` restricts the match to the start or end. `effort` counts the characters examined.
+    /// The anchor `#` or `%` restricts the match to the start or end. `effort` counts the
+    /// characters examined.
     #[must_use]
     pub fn apply(self, value: &str, anchor: Option<char>, effort: &mut usize) -> String {
         let Self { pattern, text, is_everywhere } = self;
@@ -80,7 +91,10 @@ impl Replacement<'_> {
         let pattern = Pattern::new(self.pattern);
         let (mut out, mut rest, limit) = (String::new(), value, *effort + EFFORT_MAX);
         while !rest.is_empty() && *effort < limit {
-            match pattern.match_prefix(rest.chars(), Extent::Longest, effort).filter(|count| *count > 0) {
+            match pattern
+                .match_prefix(rest.chars(), Extent::Longest, effort)
+                .filter(|count| *count > 0)
+            {
                 Some(count) => {
                     out.push_str(self.text);
                     rest = skip_chars(rest, count);

@@ -1,4 +1,5 @@
-//! Shell tests: timelines of output and exit status, and comparisons with the real shells on the test host.
+//! Shell tests: timelines of output and exit status, and comparisons with the real shells on the
+//! test host.
 
 use std::process::Command;
 
@@ -30,7 +31,8 @@ fn timeline(script: &str, term_after: Option<u64>) -> String {
 
 #[test]
 fn a_trap_waits_for_the_foreground_command() {
-    let script = "trap 'echo got TERM, cleaning up; exit 7' TERM; echo up; while :; do sleep 1; done";
+    let script =
+        "trap 'echo got TERM, cleaning up; exit 7' TERM; echo up; while :; do sleep 1; done";
     insta::assert_snapshot!(timeline(script, Some(3)), @r"
     +0.000s up
     +4.000s got TERM, cleaning up
@@ -44,7 +46,8 @@ fn a_trap_waits_for_the_foreground_command() {
 
 #[test]
 fn wait_is_interrupted_at_once_and_the_child_can_be_told() {
-    let script = "trap 'kill -TERM $c; wait $c; echo child $?; exit' TERM; sleep 100 & c=$!; wait $c";
+    let script =
+        "trap 'kill -TERM $c; wait $c; echo child $?; exit' TERM; sleep 100 & c=$!; wait $c";
     insta::assert_snapshot!(timeline(script, Some(2)), @r"
     +2.000s Terminated
     +2.000s child 143
@@ -117,7 +120,9 @@ fn an_unknown_command_exits_127_and_emits_not_modelled() {
     +0.000s sh: nginxx: not found
     +0.000s exit 127 Error
     ");
-    assert!(bench.events.iter().any(|event| matches!(event.what, MachineEventKind::NotModelled { .. })));
+    assert!(
+        bench.events.iter().any(|event| matches!(event.what, MachineEventKind::NotModelled { .. }))
+    );
 }
 
 #[test]
@@ -140,7 +145,8 @@ fn hooks_write_into_the_log_of_their_container() {
     let mut bench = Bench::new();
     let id = start(&mut bench, "trap 'echo TERM; exit 0' TERM; echo up; while :; do sleep 1; done");
     let script = "echo preStop begins > /proc/1/fd/1; sleep 2; echo preStop ends > /proc/1/fd/1; echo out; exit 5";
-    let config = ExecConfig { argv: vec!["sh".into(), "-c".into(), script.into()], ..Default::default() };
+    let config =
+        ExecConfig { argv: vec!["sh".into(), "-c".into(), script.into()], ..Default::default() };
     bench.advance(SimDuration::from_millis(500));
     bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
     bench.seconds(3);
@@ -154,7 +160,9 @@ fn hooks_write_into_the_log_of_their_container() {
     +4.000s exit 0 Completed
     ");
     let finished = bench.events.iter().find_map(|event| match &event.what {
-        MachineEventKind::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
+        MachineEventKind::ExecFinished { stdout, exit_code, .. } => {
+            Some((stdout.clone(), *exit_code))
+        }
         _ => None,
     });
     assert_eq!(finished, Some((b"out\n".to_vec(), 5)));
@@ -246,12 +254,19 @@ E"#,
 
 #[test]
 fn scripts_match_the_real_shells() {
-    let shells = [("dash", "debian", "sh"), ("bash", "debian", "bash"), ("busybox", "busybox", "sh")];
+    let shells =
+        [("dash", "debian", "sh"), ("bash", "debian", "bash"), ("busybox", "busybox", "sh")];
     for (program, image, name) in shells {
         let real = |script: &str| {
             let applet: &[&str] = if program == "busybox" { &["sh"] } else { &[] };
-            // The test runner may ignore signals, and a shell cannot trap signals that were ignored at startup.
-            Command::new("env").arg("--default-signal").arg(program).args(applet).args(["-c", script]).output()
+            // The test runner may ignore signals, and a shell cannot trap signals that were ignored
+            // at startup.
+            Command::new("env")
+                .arg("--default-signal")
+                .arg(program)
+                .args(applet)
+                .args(["-c", script])
+                .output()
         };
         if !real("exit").is_ok_and(|run| run.status.success()) {
             continue;
@@ -261,11 +276,16 @@ fn scripts_match_the_real_shells() {
             let mut bench = Bench::new();
             let id = bench.start(container(image, &["sleep", "1000"]));
             // Not as PID 1, so that signals work as they do for the real one.
-            let config = ExecConfig { argv: vec![name.into(), "-c".into(), (*script).into()], ..Default::default() };
+            let config = ExecConfig {
+                argv: vec![name.into(), "-c".into(), (*script).into()],
+                ..Default::default()
+            };
             bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
             bench.seconds(20);
             let ours = bench.events.iter().find_map(|event| match &event.what {
-                MachineEventKind::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
+                MachineEventKind::ExecFinished { stdout, exit_code, .. } => {
+                    Some((stdout.clone(), *exit_code))
+                }
                 _ => None,
             });
             let (stdout, code) = ours.unwrap_or_else(|| panic!("{program}: never ended: {script}"));
@@ -284,7 +304,8 @@ fn a_copy_made_in_the_middle_goes_on_as_the_original_does() {
     for _ in 0..9 {
         bench.advance(SimDuration::from_millis(700));
         let mut copy = Bench { machine: bench.machine.clone(), now: bench.now, events: Vec::new() };
-        let mut original = Bench { machine: bench.machine.clone(), now: bench.now, events: Vec::new() };
+        let mut original =
+            Bench { machine: bench.machine.clone(), now: bench.now, events: Vec::new() };
         copy.seconds(20);
         original.advance(SimDuration::from_millis(300));
         original.seconds(20);
@@ -296,7 +317,8 @@ fn a_copy_made_in_the_middle_goes_on_as_the_original_does() {
 
 #[test]
 fn kill_zero_reaches_the_whole_group() {
-    let script = "trap 'trap - TERM; kill 0; wait; echo bye; exit 0' TERM; sleep 50 & sleep 60 & wait";
+    let script =
+        "trap 'trap - TERM; kill 0; wait; echo bye; exit 0' TERM; sleep 50 & sleep 60 & wait";
     insta::assert_snapshot!(timeline(script, Some(2)), @r"
     +2.000s bye
     +2.000s exit 0 Completed
@@ -326,11 +348,12 @@ proptest::proptest! {
 }
 
 const WORDS: &[&str] = &[
-    "echo", "$x", "\"a b\"", "'q'", "if", "then", "fi", "else", "while", "do", "done", "for", "in", "case", "esac",
-    ";", "&", "|", "&&", "||", "(", ")", "{", "}", ">", "<", ">>", "2>&1", "/tmp/f", "$(", "`", "$((1+", "))", "${x:-",
-    "}", "*", "[", "]", "=", "trap", "TERM", "exit", "3", "kill", "$$", "0", "-9", "wait", "sleep", "1", "read", "x=1",
-    "set", "-e", "f()", "return", "break", "continue", "exec", "cat", "head", "-n", "grep", "sed", "s/a/b/", "cut",
-    "-d", "printf", "%d%", "shift", "export", "local", "unset", "eval", ".", "cd", "rm", "-rf", "/", "dd", "ls",
-    "tail", "-f", "yes", "<<E", "\n", "!", "test", "-f", "seq", "5", "tr", "a-", "expr", "date", "+%", "chmod", "+",
-    "mv", "cp", "basename", "dirname", "env", "tee", "-",
+    "echo", "$x", "\"a b\"", "'q'", "if", "then", "fi", "else", "while", "do", "done", "for", "in",
+    "case", "esac", ";", "&", "|", "&&", "||", "(", ")", "{", "}", ">", "<", ">>", "2>&1",
+    "/tmp/f", "$(", "`", "$((1+", "))", "${x:-", "}", "*", "[", "]", "=", "trap", "TERM", "exit",
+    "3", "kill", "$$", "0", "-9", "wait", "sleep", "1", "read", "x=1", "set", "-e", "f()",
+    "return", "break", "continue", "exec", "cat", "head", "-n", "grep", "sed", "s/a/b/", "cut",
+    "-d", "printf", "%d%", "shift", "export", "local", "unset", "eval", ".", "cd", "rm", "-rf",
+    "/", "dd", "ls", "tail", "-f", "yes", "<<E", "\n", "!", "test", "-f", "seq", "5", "tr", "a-",
+    "expr", "date", "+%", "chmod", "+", "mv", "cp", "basename", "dirname", "env", "tee", "-",
 ];

@@ -58,12 +58,17 @@ impl Shell {
     }
 
     fn format_trace_assignment(&self, assignment: &ExpandedAssignment) -> String {
-        let sign = if assignment.is_append && matches!(assignment.value, Value::List(_)) { "+=" } else { "=" };
+        let sign = if assignment.is_append && matches!(assignment.value, Value::List(_)) {
+            "+="
+        } else {
+            "="
+        };
         let value = match &assignment.value {
             Value::Text(text) if text.is_empty() => String::new(),
             Value::Text(text) => self.format_trace_word(text),
             Value::List(list) => {
-                let words: Vec<String> = list.iter().map(|(_, text)| self.format_trace_word(text)).collect();
+                let words: Vec<String> =
+                    list.iter().map(|(_, text)| self.format_trace_word(text)).collect();
                 format!("({})", words.join(" "))
             }
         };
@@ -71,7 +76,8 @@ impl Shell {
     }
 
     fn trace_text(&self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        let prompt = self.state.value("PS4").map_or_else(|| "+ ".to_owned(), |value| value.to_string());
+        let prompt =
+            self.state.value("PS4").map_or_else(|| "+ ".to_owned(), |value| value.to_string());
         let line = self.state.line.to_string();
         let mut prompt = prompt
             .replace("${LINENO}", &line)

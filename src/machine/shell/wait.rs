@@ -32,11 +32,15 @@ impl Shell {
                 Self::write_stderr(&format!("{description}\n"), host, kernel);
             }
             Dialect::Bash => {
-                let pid = kernel.sandbox.processes.get(&process).map_or(process.0, |process| process.pid);
-                let text = self.state.format_error(&format!("{pid:>5} {description:<23} {command}"));
+                let pid =
+                    kernel.sandbox.processes.get(&process).map_or(process.0, |process| process.pid);
+                let text =
+                    self.state.format_error(&format!("{pid:>5} {description:<23} {command}"));
                 Self::write_stderr(&text, host, kernel);
             }
-            Dialect::Dash | Dialect::Ash => Self::write_stderr(&format!("{description}\n"), host, kernel),
+            Dialect::Dash | Dialect::Ash => {
+                Self::write_stderr(&format!("{description}\n"), host, kernel)
+            }
         }
     }
 
@@ -61,7 +65,12 @@ impl Shell {
     }
 
     /// `wait`
-    pub fn step_wait(&mut self, pids: Option<Vec<u32>>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn step_wait(
+        &mut self,
+        pids: Option<Vec<u32>>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         self.reap_children(host, kernel);
         let Some(pids) = pids else {
             if self.state.jobs.iter().any(|job| job.status.is_none()) {
@@ -77,7 +86,11 @@ impl Shell {
             let Some(position) = self.state.jobs.iter().position(|job| job.pid == *pid) else {
                 status = 127;
                 if self.state.dialect == Dialect::Bash {
-                    self.report_error(&format!("wait: pid {pid} is not a child of this shell"), host, kernel);
+                    self.report_error(
+                        &format!("wait: pid {pid} is not a child of this shell"),
+                        host,
+                        kernel,
+                    );
                 }
                 continue;
             };
@@ -91,7 +104,13 @@ impl Shell {
             // bash does not report a job killed by `SIGTERM`.
             let is_silent = self.state.dialect == Dialect::Bash && job.signal == Some(Signal::Term);
             if let Some(signal) = job.signal.filter(|_| is_first_wait && !is_silent) {
-                self.report_killed(job.host, &job.command, ExitStatus::Signal(signal), host, kernel);
+                self.report_killed(
+                    job.host,
+                    &job.command,
+                    ExitStatus::Signal(signal),
+                    host,
+                    kernel,
+                );
             }
         }
         self.state.status = status;

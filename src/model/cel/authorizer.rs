@@ -1,9 +1,11 @@
 //! The CEL `authorizer` variable: authorization checks from within an expression.
 //!
-//! This crate cannot call the authorizers. Evaluation therefore fails at the first undecided check; the caller decides it
-//! ([`CelAuthorizer::record_decision`]) and evaluates again, until no check is pending.
+//! This crate cannot call the authorizers. Evaluation therefore fails at the first undecided check;
+//! the caller decides it ([`CelAuthorizer::record_decision`]) and evaluates again, until no check
+//! is pending.
 //!
-//! Source: `apiserver/pkg/cel/library/authz.go`. Field and label selectors are ignored, as RBAC ignores them upstream.
+//! Source: `apiserver/pkg/cel/library/authz.go`. Field and label selectors are ignored, as RBAC
+//! ignores them upstream.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -34,8 +36,11 @@ const METHOD_NAMES: [&str; 14] = [
 ];
 
 /// The implementation of a CEL function.
-type Handler =
-    Box<dyn for<'c, 'v> Fn(&mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError> + Send + Sync>;
+type Handler = Box<
+    dyn for<'c, 'v> Fn(&mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError>
+        + Send
+        + Sync,
+>;
 
 /// The authorization decisions recorded so far, and the pending check.
 #[derive(Clone, Debug, Default)]
@@ -93,7 +98,11 @@ impl CelAuthorizer {
 
     pub fn record_decision(&self, check: &AccessCheck, is_allowed: bool, reason: &str) {
         let decision = json!({"allowed": is_allowed, "reason": reason});
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).decided.insert(check.key.clone(), decision);
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .decided
+            .insert(check.key.clone(), decision);
     }
 
     fn decide(&self, attributes: &Value) -> Result<Value, String> {
@@ -107,14 +116,20 @@ impl CelAuthorizer {
     }
 
     /// Declares `authorizer`; `resource` is the target of the request.
-    pub(super) fn declare(&self, context: &mut Context<'_, '_>, resource: &Value) -> Result<(), String> {
+    pub(super) fn declare(
+        &self,
+        context: &mut Context<'_, '_>,
+        resource: &Value,
+    ) -> Result<(), String> {
         for name in METHOD_NAMES {
             let checker = self.clone();
             let handler: Handler = Box::new(move |call| {
                 let failed = |reason: String| ExecutionError::function_error(name, reason);
-                let this = call.this.as_ref().and_then(|this| value::to_json(&**this)).unwrap_or_default();
-                let text =
-                    |arg: &CowVal<'_, '_>| arg.downcast_ref::<CelString<'_>>().map(|text| text.inner().to_owned());
+                let this =
+                    call.this.as_ref().and_then(|this| value::to_json(&**this)).unwrap_or_default();
+                let text = |arg: &CowVal<'_, '_>| {
+                    arg.downcast_ref::<CelString<'_>>().map(|text| text.inner().to_owned())
+                };
                 let args: Option<Vec<String>> = call.args.iter().map(text).collect();
                 let args = args.ok_or_else(|| failed("no such overload".to_owned()))?;
                 call_method(name, this, &args, &checker)
@@ -129,7 +144,12 @@ impl CelAuthorizer {
     }
 }
 
-fn call_method(name: &str, mut this: Value, args: &[String], checker: &CelAuthorizer) -> Result<Value, String> {
+fn call_method(
+    name: &str,
+    mut this: Value,
+    args: &[String],
+    checker: &CelAuthorizer,
+) -> Result<Value, String> {
     let Some(fields) = this.as_object_mut() else { return Err("no such overload".to_owned()) };
     match (name, args) {
         ("serviceAccount", [namespace, account]) => {

@@ -1,8 +1,8 @@
-//! Struct literals in CEL mutations: `Object.spec{replicas: 2}` and `JSONPatch{op: "add", path: "/metadata/labels", value:
-//! {}}`.
+//! Struct literals in CEL mutations: `Object.spec{replicas: 2}` and `JSONPatch{op: "add", path:
+//! "/metadata/labels", value: {}}`.
 //!
-//! These types are not predeclared; each expression gets an environment with those that it names. Each value is tagged with its
-//! type name, which must match its path in the object.
+//! These types are not predeclared; each expression gets an environment with those that it names.
+//! Each value is tagged with its type name, which must match its path in the object.
 //!
 //! Source: `apiserver/pkg/cel/mutation`.
 
@@ -32,12 +32,16 @@ impl StructType for LiteralType {
         &self.0
     }
 
-    fn new_value<'b, 'v>(&self, fields: BTreeMap<String, CowVal<'b, 'v>>) -> Result<Box<dyn Val + 'v>, ExecutionError> {
+    fn new_value<'b, 'v>(
+        &self,
+        fields: BTreeMap<String, CowVal<'b, 'v>>,
+    ) -> Result<Box<dyn Val + 'v>, ExecutionError> {
         let name = self.0.name();
         let mut entries = vec![(TYPE_KEY.to_owned(), value::text(name))];
         for (field, field_value) in fields {
-            let json = value::to_json(&*field_value)
-                .ok_or_else(|| ExecutionError::function_error(name, format!("unsupported value of field {field}")))?;
+            let json = value::to_json(&*field_value).ok_or_else(|| {
+                ExecutionError::function_error(name, format!("unsupported value of field {field}"))
+            })?;
             entries.push((field, value::from_json(&json)));
         }
         Ok(Box::new(value::Map::new(entries)))
@@ -64,7 +68,8 @@ pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env
 pub struct Constructed(pub(super) Value);
 
 impl Constructed {
-    /// Returns the object after checking that it has type `type_` and that nested type names match their paths.
+    /// Returns the object after checking that it has type `type_` and that nested type names match
+    /// their paths.
     pub fn object(&self, type_: &str) -> Result<Value, String> {
         if self.0.get(TYPE_KEY).is_none() {
             return Err(format!("must evaluate to {type_}"));
@@ -85,7 +90,9 @@ impl Constructed {
         let mut errors = Vec::new();
         for operation in operations {
             if operation[TYPE_KEY] != JSON_PATCH {
-                return Err("JSONPatchType.expression should evaluate to array of JSONPatch".to_owned());
+                return Err(
+                    "JSONPatchType.expression should evaluate to array of JSONPatch".to_owned()
+                );
             }
             if let Some(type_) = operation["value"].get(TYPE_KEY).and_then(Value::as_str) {
                 check_type_names(&operation["value"], type_, &mut errors);
@@ -112,7 +119,9 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
                 check_type_names(value, &format!("{expected}.{name}"), errors);
             }
         }
-        Value::Array(items) => items.iter().for_each(|item| check_type_names(item, expected, errors)),
+        Value::Array(items) => {
+            items.iter().for_each(|item| check_type_names(item, expected, errors))
+        }
         _ => {}
     }
 }
@@ -121,7 +130,11 @@ fn strip_type_names(value: &Value) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields.iter().filter(|(name, _)| *name != TYPE_KEY);
-            Value::Object(fields.map(|(name, value)| (name.clone(), strip_type_names(value))).collect::<Map<_, _>>())
+            Value::Object(
+                fields
+                    .map(|(name, value)| (name.clone(), strip_type_names(value)))
+                    .collect::<Map<_, _>>(),
+            )
         }
         Value::Array(items) => Value::Array(items.iter().map(strip_type_names).collect()),
         other => other.clone(),

@@ -13,7 +13,8 @@ use super::ENVIRONMENT;
 use super::type_check::format_error;
 
 /// Types with a custom JSON encoding, which an expression may treat as strings or numbers.
-const SCALAR_MESSAGES: [&str; 7] = ["Quantity", "IntOrString", "Time", "MicroTime", "FieldsV1", "RawExtension", "JSON"];
+const SCALAR_MESSAGES: [&str; 7] =
+    ["Quantity", "IntOrString", "Time", "MicroTime", "FieldsV1", "RawExtension", "JSON"];
 
 #[derive(Clone, Copy, Debug)]
 enum StaticType {
@@ -51,11 +52,13 @@ impl StaticType {
 /// Returns the errors in `cel-go`'s format. Custom kinds are not checked.
 #[must_use]
 pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
-    let root =
-        Fields::get().message_for_kind(&kind.api_version(), kind.name()).filter(|_| !matches!(kind, Kind::Custom(_)));
+    let root = Fields::get()
+        .message_for_kind(&kind.api_version(), kind.name())
+        .filter(|_| !matches!(kind, Kind::Custom(_)));
     let (Some(root), Ok(program)) = (root, ENVIRONMENT.compile(source)) else { return Vec::new() };
     let names = ["object", "oldObject"].map(|name| (name.to_owned(), StaticType::Message(root)));
-    let mut checker = Checker { source, program: &program, root, names: names.into(), errors: Vec::new() };
+    let mut checker =
+        Checker { source, program: &program, root, names: names.into(), errors: Vec::new() };
     checker.infer(program.expression());
     checker.errors
 }
@@ -85,7 +88,8 @@ impl Checker<'_> {
                 call.target.iter().for_each(|target| {
                     self.infer(target);
                 });
-                let arg_types: Vec<StaticType> = call.args.iter().map(|one| self.infer(one)).collect();
+                let arg_types: Vec<StaticType> =
+                    call.args.iter().map(|one| self.infer(one)).collect();
                 match (call.func_name.as_str(), &arg_types[..]) {
                     ("_[_]", [container, _]) => container.element(),
                     ("_?_:_", [_, one, _]) => *one,
@@ -94,12 +98,17 @@ impl Checker<'_> {
             }
             Expr::Comprehension(loop_) => {
                 let range = self.infer(&loop_.iter_range);
-                let element = if let StaticType::List(_) = range { range.element() } else { StaticType::Unknown };
+                let element = if let StaticType::List(_) = range {
+                    range.element()
+                } else {
+                    StaticType::Unknown
+                };
                 let before = self.names.len();
                 self.infer(&loop_.accu_init);
                 self.names.push((loop_.accu_var.clone(), StaticType::Unknown));
                 self.names.push((loop_.iter_var.clone(), element));
-                self.names.extend(loop_.iter_var2.iter().map(|name| (name.clone(), range.element())));
+                self.names
+                    .extend(loop_.iter_var2.iter().map(|name| (name.clone(), range.element())));
                 for part in [&loop_.loop_cond, &loop_.loop_step, &loop_.result] {
                     self.infer(part);
                 }
@@ -134,7 +143,12 @@ impl Checker<'_> {
         if let Some(field) = find_field(message, name) {
             return StaticType::from_field(field);
         }
-        self.errors.push(format_error(self.source, self.program, id, &format!("undefined field '{name}'")));
+        self.errors.push(format_error(
+            self.source,
+            self.program,
+            id,
+            &format!("undefined field '{name}'"),
+        ));
         StaticType::Unknown
     }
 }
@@ -176,7 +190,10 @@ mod tests {
     fn defined_fields_are_accepted() {
         for (source, kind) in [
             ("object.spec.replicas <= 5 && object.kind == 'Deployment'", Kind::Deployment),
-            ("object.metadata.labels.team == 'a' && has(object.spec.template.spec.nodeName)", Kind::Deployment),
+            (
+                "object.metadata.labels.team == 'a' && has(object.spec.template.spec.nodeName)",
+                Kind::Deployment,
+            ),
             ("object.spec.containers[0].resources.limits.cpu == '1'", Kind::Pod),
             ("variables.any.thing || request.userInfo.username == params.data.who", Kind::Pod),
         ] {

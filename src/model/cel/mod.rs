@@ -1,7 +1,8 @@
-//! CEL (Common Expression Language) evaluation for admission, with the Kubernetes function libraries.
+//! CEL (Common Expression Language) evaluation for admission, with the Kubernetes function
+//! libraries.
 //!
-//! Source: `apiserver/pkg/cel/environment/base.go`. Not modelled: cost limits, and type checking beyond `type_check` and
-//! `field_check`.
+//! Source: `apiserver/pkg/cel/environment/base.go`. Not modelled: cost limits, and type checking
+//! beyond `type_check` and `field_check`.
 
 pub mod authorizer;
 mod construct;
@@ -85,7 +86,8 @@ pub fn check(source: &str) -> Result<(), String> {
     compile(source).map(|_| ())
 }
 
-/// Evaluates a boolean expression. Error messages match those of Kubernetes as far as the `cel` crate allows.
+/// Evaluates a boolean expression. Error messages match those of Kubernetes as far as the `cel`
+/// crate allows.
 pub fn evaluate_condition(source: &str, scope: &Scope) -> Result<bool, String> {
     evaluate_bool(source, scope).map_err(|reason| match reason {
         EvalError::Runtime(reason) => format!("expression '{source}' resulted in error: {reason}"),
@@ -114,13 +116,16 @@ pub fn evaluate_bool(source: &str, scope: &Scope) -> Result<bool, EvalError> {
     })
 }
 
-/// Evaluates an expression to JSON. Error messages match those of Kubernetes as far as the `cel` crate allows.
+/// Evaluates an expression to JSON. Error messages match those of Kubernetes as far as the `cel`
+/// crate allows.
 pub fn evaluate(source: &str, scope: &Scope) -> Result<Value, String> {
     let env = construct::declare(source, environment).unwrap_or_else(|| Arc::clone(&ENVIRONMENT));
-    let program =
-        env.compile(source).map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))?;
+    let program = env
+        .compile(source)
+        .map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))?;
     let context = build_context(scope, env)?;
-    let failed = |error| format!("expression '{source}' resulted in error: {}", error_message(&error));
+    let failed =
+        |error| format!("expression '{source}' resulted in error: {}", error_message(&error));
     let value = Computed::resolve_val(program.expression(), &context).map_err(failed)?;
     value::to_json(&*value).ok_or_else(|| format!("expression '{source}' gives no plain value"))
 }
@@ -145,14 +150,18 @@ fn build_context(scope: &Scope, env: Arc<Env>) -> Result<Context<'static, 'stati
 }
 
 fn compile(source: &str) -> Result<Program, String> {
-    ENVIRONMENT.compile(source).map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))
+    ENVIRONMENT
+        .compile(source)
+        .map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))
 }
 
 /// The message that `cel-go` gives for a runtime error.
 fn error_message(error: &ExecutionError) -> String {
     match error {
         ExecutionError::NoSuchKey(name) => format!("no such key: {name}"),
-        ExecutionError::UndeclaredReference(name) => format!("undeclared reference to '{name}' (in container '')"),
+        ExecutionError::UndeclaredReference(name) => {
+            format!("undeclared reference to '{name}' (in container '')")
+        }
         ExecutionError::DivisionByZero(_) => "division by zero".to_owned(),
         ExecutionError::IndexOutOfBounds(_) => "index out of bounds".to_owned(),
         ExecutionError::NoSuchOverload(_) => "no such overload".to_owned(),

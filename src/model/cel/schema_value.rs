@@ -1,8 +1,9 @@
-//! Schema-aware conversion of custom resources to CEL values: formatted strings become timestamps, durations or bytes, a
-//! `number` becomes a `double`, and field names are escaped to valid identifiers.
+//! Schema-aware conversion of custom resources to CEL values: formatted strings become timestamps,
+//! durations or bytes, a `number` becomes a `double`, and field names are escaped to valid
+//! identifiers.
 //!
-//! Source: `apiserver/pkg/cel/common/values.go`, `apiserver/pkg/cel/escaping.go`. Not modelled: the special equality and
-//! concatenation of `set` and `map` lists.
+//! Source: `apiserver/pkg/cel/common/values.go`, `apiserver/pkg/cel/escaping.go`. Not modelled: the
+//! special equality and concatenation of `set` and `map` lists.
 
 use std::sync::Arc;
 
@@ -47,8 +48,8 @@ pub(super) fn convert(value: &Value, schema: &JSONSchemaProps) -> Any {
         Value::Object(fields) => {
             let names = schema.properties.as_ref();
             let entry = |(name, value): (&String, &Value)| {
-                let typed =
-                    field(schema, name).map_or_else(|| value::from_json(value), |schema| convert(value, schema));
+                let typed = field(schema, name)
+                    .map_or_else(|| value::from_json(value), |schema| convert(value, schema));
                 // Only declared properties are escaped, not map keys.
                 let is_field = names.is_some_and(|names| names.contains_key(name));
                 (if is_field { escape_field_name(name) } else { name.clone() }, typed)
@@ -56,12 +57,13 @@ pub(super) fn convert(value: &Value, schema: &JSONSchemaProps) -> Any {
             Box::new(Map::new(fields.iter().map(entry)))
         }
         Value::Array(elements) => match items(schema) {
-            Some(schema) => Box::new(List::new(elements.iter().map(|element| convert(element, schema)))),
+            Some(schema) => {
+                Box::new(List::new(elements.iter().map(|element| convert(element, schema))))
+            }
             None => value::from_json(value),
         },
-        Value::String(text) => {
-            convert_formatted_string(text, schema.format.as_deref()).unwrap_or_else(|| value::text(text.as_str()))
-        }
+        Value::String(text) => convert_formatted_string(text, schema.format.as_deref())
+            .unwrap_or_else(|| value::text(text.as_str())),
         Value::Number(amount) if schema.type_.as_deref() == Some("number") => {
             Box::new(CelDouble::from(amount.as_f64().unwrap_or_default()))
         }
@@ -83,10 +85,17 @@ fn convert_formatted_string(text: &str, format: Option<&str>) -> Option<Any> {
         "date-time" => ("timestamp(text)", text.to_owned()),
         "date" => ("timestamp(text)", format!("{text}T00:00:00Z")),
         "duration" => ("duration(text)", text.to_owned()),
-        "byte" => return BASE64_STANDARD.decode(text).ok().map(|bytes| Box::new(CelBytes::from(bytes)) as Any),
+        "byte" => {
+            return BASE64_STANDARD
+                .decode(text)
+                .ok()
+                .map(|bytes| Box::new(CelBytes::from(bytes)) as Any);
+        }
         _ => return None,
     };
     let program = ENVIRONMENT.compile(function).ok()?;
-    let context = build_context(&Scope::default().with("text", &Value::from(text)), Arc::clone(&ENVIRONMENT)).ok()?;
+    let context =
+        build_context(&Scope::default().with("text", &Value::from(text)), Arc::clone(&ENVIRONMENT))
+            .ok()?;
     Some(Computed::resolve_val(program.expression(), &context).ok()?.clone_as_boxed())
 }

@@ -20,9 +20,15 @@ fn conditions_as_policies_have_them() {
         ("'a' in object.metadata.labels && object.metadata.labels.a == '1'", true),
         ("object.metadata.?labels.?team.orValue('none') == 'none'", true),
         ("object.spec.containers.all(c, c.image.startsWith('reg.example/'))", true),
-        ("(object.spec.containers + object.spec.initContainers).all(c, c.image.startsWith('reg.example/'))", false),
+        (
+            "(object.spec.containers + object.spec.initContainers).all(c, c.image.startsWith('reg.example/'))",
+            false,
+        ),
         ("object.metadata.name.matches('^w[a-z]+$')", true),
-        ("quantity(object.spec.containers[0].limits.memory).isGreaterThan(quantity('512Mi'))", true),
+        (
+            "quantity(object.spec.containers[0].limits.memory).isGreaterThan(quantity('512Mi'))",
+            true,
+        ),
         ("quantity('1Gi') == quantity('1024Mi')", true),
         ("object.spec.containers.exists_one(c, c.name == 'app')", true),
         ("object.metadata.name.upperAscii() == 'WEB'", true),
@@ -46,16 +52,25 @@ fn errors_are_those_of_kubernetes() {
         error_for("object.spec.paused"),
         "expression 'object.spec.paused' resulted in error: no such key: paused"
     );
-    assert_eq!(error_for("object.spec.replicas"), "cel expression evaluates to int, but a bool was expected");
+    assert_eq!(
+        error_for("object.spec.replicas"),
+        "cel expression evaluates to int, but a bool was expected"
+    );
     assert!(error_for("object.spec.").starts_with("compilation failed: ERROR: <input>:1:"));
 }
 
 #[test]
 fn values_keep_their_order() {
     assert_eq!(evaluate("object.metadata.labels.map(k, k)", &scope()), Ok(json!(["a", "b"])));
-    assert_eq!(evaluate("'replicas: ' + string(object.spec.replicas)", &scope()), Ok(json!("replicas: 3")));
     assert_eq!(
-        evaluate("[{'op': 'add', 'path': '/metadata/labels/x', 'value': object.metadata.labels}]", &scope()),
+        evaluate("'replicas: ' + string(object.spec.replicas)", &scope()),
+        Ok(json!("replicas: 3"))
+    );
+    assert_eq!(
+        evaluate(
+            "[{'op': 'add', 'path': '/metadata/labels/x', 'value': object.metadata.labels}]",
+            &scope()
+        ),
         Ok(json!([{"op": "add", "path": "/metadata/labels/x", "value": {"a": "1", "b": "2"}}]))
     );
 }

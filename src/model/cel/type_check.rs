@@ -1,7 +1,9 @@
-//! Static type inference for CEL expressions in admission policies, and detection of undeclared names.
+//! Static type inference for CEL expressions in admission policies, and detection of undeclared
+//! names.
 //!
-//! Source: the checker of `cel-go`, as `apiserver/pkg/cel/common/typechecking.go` and `admission/plugin/cel/compile.go` use it.
-//! Object fields have type `dyn`, so this finds only the result type, undeclared names and undefined policy variables.
+//! Source: the checker of `cel-go`, as `apiserver/pkg/cel/common/typechecking.go` and
+//! `admission/plugin/cel/compile.go` use it. Object fields have type `dyn`, so this finds only the
+//! result type, undeclared names and undefined policy variables.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +14,8 @@ use super::ENVIRONMENT;
 
 const DYN: &str = "dyn";
 
-/// Function names by return type. Those with any other or an argument-dependent type are under `dyn`.
+/// Function names by return type. Those with any other or an argument-dependent type are under
+/// `dyn`.
 const FUNCTIONS: [(&str, &str); 8] = [
     (
         "bool",
@@ -53,7 +56,8 @@ const GLOBALS: [(&str, &str); 7] = [
     ("request", "kubernetes.AdmissionRequest"),
     ("namespaceObject", "kubernetes.Namespace"),
 ];
-/// The fields of the built-in variable types. Source: `BuildRequestType`, `BuildNamespaceType` in `plugin/cel/compile.go`.
+/// The fields of the built-in variable types. Source: `BuildRequestType`, `BuildNamespaceType` in
+/// `plugin/cel/compile.go`.
 const FIELDS: [(&str, &str); 9] = [
     (
         "kubernetes.AdmissionRequest",
@@ -63,7 +67,10 @@ const FIELDS: [(&str, &str); 9] = [
     ),
     ("kubernetes.GroupVersionKind", "group:string version:string kind:string"),
     ("kubernetes.GroupVersionResource", "group:string version:string resource:string"),
-    ("kubernetes.UserInfo", "username:string uid:string groups:list(string) extra:map(string,list(string))"),
+    (
+        "kubernetes.UserInfo",
+        "username:string uid:string groups:list(string) extra:map(string,list(string))",
+    ),
     (
         "kubernetes.Namespace",
         "metadata:kubernetes.NamespaceMetadata spec:kubernetes.NamespaceSpec status:kubernetes.NamespaceStatus",
@@ -91,11 +98,13 @@ pub struct Declarations<'a> {
     pub has_params: bool,
 }
 
-/// Returns the `cel-go` name of the expression's type (`dyn` if it is known only at run time), or the first error in `cel-go`'s
-/// format.
+/// Returns the `cel-go` name of the expression's type (`dyn` if it is known only at run time), or
+/// the first error in `cel-go`'s format.
 pub fn infer_type(source: &str, declarations: &Declarations<'_>) -> Result<String, String> {
-    let program = ENVIRONMENT.compile(source).map_err(|errors| super::format_parse_errors(&errors))?;
-    let mut checker = Checker { source, program: &program, declarations, locals: Vec::new(), error: None };
+    let program =
+        ENVIRONMENT.compile(source).map_err(|errors| super::format_parse_errors(&errors))?;
+    let mut checker =
+        Checker { source, program: &program, declarations, locals: Vec::new(), error: None };
     let result_type = checker.infer(program.expression());
     checker.error.map_or(Ok(result_type), Err)
 }
@@ -116,7 +125,8 @@ impl Checker<'_> {
             Expr::Ident(name) => self.identifier_type(name, expression.id),
             Expr::Select(select) => {
                 let container = self.infer(&select.operand);
-                let is_variable = matches!(&select.operand.expr, Expr::Ident(name) if name == "variables");
+                let is_variable =
+                    matches!(&select.operand.expr, Expr::Ident(name) if name == "variables");
                 let found = if is_variable {
                     self.declarations.variables.get(select.field.as_str()).cloned()
                 } else {
@@ -125,7 +135,11 @@ impl Checker<'_> {
                 if found.is_none() {
                     self.report(expression.id, &format!("undefined field '{}'", select.field));
                 }
-                if select.test { "bool".to_owned() } else { found.unwrap_or_else(|| DYN.to_owned()) }
+                if select.test {
+                    "bool".to_owned()
+                } else {
+                    found.unwrap_or_else(|| DYN.to_owned())
+                }
             }
             Expr::Call(call) => {
                 call.target.iter().for_each(|target| {
@@ -142,9 +156,12 @@ impl Checker<'_> {
                 let accumulator_type = self.infer(&loop_.accu_init);
                 let before = self.locals.len();
                 self.locals.push((loop_.accu_var.clone(), accumulator_type));
-                let item = if range.starts_with("map(") { key_type(&range) } else { element_type(&range) };
+                let item =
+                    if range.starts_with("map(") { key_type(&range) } else { element_type(&range) };
                 self.locals.push((loop_.iter_var.clone(), item.to_owned()));
-                self.locals.extend(loop_.iter_var2.clone().map(|name| (name, element_type(&range).to_owned())));
+                self.locals.extend(
+                    loop_.iter_var2.clone().map(|name| (name, element_type(&range).to_owned())),
+                );
                 self.infer(&loop_.loop_cond);
                 self.locals[before].1 = self.infer(&loop_.loop_step);
                 let result_type = self.infer(&loop_.result);
@@ -186,7 +203,8 @@ impl Checker<'_> {
     }
 
     fn call_type(&mut self, name: &str, arg_types: &[String], id: u64) -> String {
-        let known = FUNCTIONS.iter().find(|(_, names)| names.split_whitespace().any(|known| known == name));
+        let known =
+            FUNCTIONS.iter().find(|(_, names)| names.split_whitespace().any(|known| known == name));
         match known {
             None if name.contains(['@', '_', '.']) => DYN.to_owned(),
             None => {
@@ -196,7 +214,9 @@ impl Checker<'_> {
             Some((DYN, _)) => match (name, arg_types) {
                 ("_[_]", [container, _]) => element_type(container).to_owned(),
                 ("_?_:_", [_, one, other]) => unify(one, other).to_owned(),
-                ("_+_" | "_-_" | "_*_" | "_/_" | "_%_", [one, other]) => arithmetic_type(one, other).to_owned(),
+                ("_+_" | "_-_" | "_*_" | "_/_" | "_%_", [one, other]) => {
+                    arithmetic_type(one, other).to_owned()
+                }
                 ("-_", [one]) => one.clone(),
                 _ => DYN.to_owned(),
             },
@@ -229,14 +249,20 @@ fn field_type(container: &str, name: &str) -> Option<String> {
     let Some((_, fields)) = FIELDS.iter().find(|(known, _)| *known == container) else {
         return Some(element_type(container).to_owned());
     };
-    let found = fields.split_whitespace().filter_map(|field| field.split_once(':')).find(|(known, _)| *known == name);
+    let found = fields
+        .split_whitespace()
+        .filter_map(|field| field.split_once(':'))
+        .find(|(known, _)| *known == name);
     found.map(|(_, type_)| type_.replace(',', ", "))
 }
 
 /// The element type of a list, or the value type of a map.
 fn element_type(container: &str) -> &str {
     let list = container.strip_prefix("list(");
-    let map = container.strip_prefix("map(").and_then(|inner| inner.split_once(", ")).map(|(_, value)| value);
+    let map = container
+        .strip_prefix("map(")
+        .and_then(|inner| inner.split_once(", "))
+        .map(|(_, value)| value);
     list.or(map).and_then(|inner| inner.strip_suffix(')')).unwrap_or(DYN)
 }
 
@@ -249,7 +275,8 @@ fn common_type(types: &[String]) -> &str {
     types.first().filter(|first| types.iter().all(|one| one == *first)).map_or(DYN, String::as_str)
 }
 
-/// The common type of two alternatives; `list(dyn)`, the type of an empty list, unifies with any list.
+/// The common type of two alternatives; `list(dyn)`, the type of an empty list, unifies with any
+/// list.
 fn unify<'a>(one: &'a str, other: &'a str) -> &'a str {
     match (one, other) {
         ("list(dyn)", other) if other.starts_with("list(") => other,
@@ -261,8 +288,10 @@ fn unify<'a>(one: &'a str, other: &'a str) -> &'a str {
 
 /// A `dyn` operand takes the other operand's type if only one overload is possible.
 fn arithmetic_type<'a>(one: &'a str, other: &'a str) -> &'a str {
-    let has_single_overload =
-        |type_: &str| matches!(type_, "int" | "uint" | "double" | "string" | "bytes") || type_.starts_with("list(");
+    let has_single_overload = |type_: &str| {
+        matches!(type_, "int" | "uint" | "double" | "string" | "bytes")
+            || type_.starts_with("list(")
+    };
     match (one, other) {
         (one, DYN) if has_single_overload(one) => one,
         (DYN, other) if has_single_overload(other) => other,
@@ -277,7 +306,9 @@ fn undeclared(name: &str) -> String {
 /// Whether `name` is a function namespace such as `sets`.
 fn is_namespace(name: &str) -> bool {
     FUNCTIONS.iter().any(|(_, names)| {
-        names.split_whitespace().any(|known| known.split_once('.').is_some_and(|(first, _)| first == name))
+        names
+            .split_whitespace()
+            .any(|known| known.split_once('.').is_some_and(|(first, _)| first == name))
     })
 }
 
@@ -285,9 +316,17 @@ fn is_namespace(name: &str) -> bool {
 pub(super) fn format_error(source: &str, program: &Program, id: u64, message: &str) -> String {
     let at = program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
     let before = &source[..at.min(source.len())];
-    let (line, column) = (before.matches('\n').count(), before.rsplit('\n').next().unwrap_or_default().chars().count());
+    let (line, column) = (
+        before.matches('\n').count(),
+        before.rsplit('\n').next().unwrap_or_default().chars().count(),
+    );
     let text = source.lines().nth(line).unwrap_or_default();
-    format!("ERROR: <input>:{}:{}: {message}\n | {text}\n | {}^", line + 1, column + 1, ".".repeat(column))
+    format!(
+        "ERROR: <input>:{}:{}: {message}\n | {text}\n | {}^",
+        line + 1,
+        column + 1,
+        ".".repeat(column)
+    )
 }
 
 #[cfg(test)]

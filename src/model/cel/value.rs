@@ -1,5 +1,5 @@
-//! CEL values for JSON data. Maps and lists are reference-counted, and maps iterate in key order, unlike those of the `cel`
-//! crate.
+//! CEL values for JSON data. Maps and lists are reference-counted, and maps iterate in key order,
+//! unlike those of the `cel` crate.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -7,7 +7,8 @@ use std::sync::{Arc, OnceLock};
 use cel::ExecutionError;
 use cel::common::traits::{Adder, Container, Indexer, Iterable, Iterator as Elements, Sizer};
 use cel::common::types::{
-    CelBool, CelDouble, CelInt, CelList, CelMap, CelNull, CelString, CelUInt, LIST_TYPE, MAP_TYPE, Type,
+    CelBool, CelDouble, CelInt, CelList, CelMap, CelNull, CelString, CelUInt, LIST_TYPE, MAP_TYPE,
+    Type,
 };
 use cel::common::value::{CowVal, StaticVal, Val};
 use serde_json::Value;
@@ -46,7 +47,10 @@ struct Entry {
 
 impl Map {
     pub fn new(entries: impl IntoIterator<Item = (String, Any)>) -> Self {
-        Self(Arc::new(MapContent { entries: by_key(entries.into_iter().collect()).into(), source: None }))
+        Self(Arc::new(MapContent {
+            entries: by_key(entries.into_iter().collect()).into(),
+            source: None,
+        }))
     }
 
     /// A map whose entries are made when they are first needed.
@@ -55,12 +59,17 @@ impl Map {
     }
 
     fn entries(&self) -> &BTreeMap<String, Entry> {
-        self.0.entries.get_or_init(|| by_key(self.0.source.as_ref().map(|source| source.entries()).unwrap_or_default()))
+        self.0.entries.get_or_init(|| {
+            by_key(self.0.source.as_ref().map(|source| source.entries()).unwrap_or_default())
+        })
     }
 }
 
 fn by_key(entries: Vec<(String, Any)>) -> BTreeMap<String, Entry> {
-    entries.into_iter().map(|(name, value)| (name.clone(), Entry { key: CelString::from(name), value })).collect()
+    entries
+        .into_iter()
+        .map(|(name, value)| (name.clone(), Entry { key: CelString::from(name), value }))
+        .collect()
 }
 
 impl List {
@@ -88,7 +97,12 @@ pub fn flag(flag: bool) -> Any {
 
 /// The entries of a JSON object; none for anything else.
 pub fn entries_of(value: &Value) -> Vec<(String, Any)> {
-    value.as_object().into_iter().flatten().map(|(key, value)| (key.clone(), from_json(value))).collect()
+    value
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(key, value)| (key.clone(), from_json(value)))
+        .collect()
 }
 
 /// Every JSON integer becomes a CEL `int`.
@@ -134,9 +148,13 @@ impl Val for Map {
     fn equals(&self, other: &dyn Val) -> bool {
         other.downcast_ref::<Self>().is_some_and(|other| {
             let same = |key: &String, entry: &Entry| {
-                other.entries().get(key).is_some_and(|other_entry| entry.value.equals(&*other_entry.value))
+                other
+                    .entries()
+                    .get(key)
+                    .is_some_and(|other_entry| entry.value.equals(&*other_entry.value))
             };
-            self.entries().len() == other.entries().len() && self.entries().iter().all(|(key, entry)| same(key, entry))
+            self.entries().len() == other.entries().len()
+                && self.entries().iter().all(|(key, entry)| same(key, entry))
         })
     }
 
@@ -153,7 +171,9 @@ impl StaticVal for Map {}
 
 impl Container for Map {
     fn contains(&self, key: &dyn Val) -> Result<bool, ExecutionError> {
-        Ok(key.downcast_ref::<CelString>().is_some_and(|key| self.entries().contains_key(key.inner())))
+        Ok(key
+            .downcast_ref::<CelString>()
+            .is_some_and(|key| self.entries().contains_key(key.inner())))
     }
 }
 
@@ -163,12 +183,19 @@ impl Indexer for Map {
         Self: 'v,
     {
         let Some(key) = key.downcast_ref::<CelString>() else {
-            return Err(ExecutionError::UnexpectedType { got: format!("{key:?}"), want: "string".into() });
+            return Err(ExecutionError::UnexpectedType {
+                got: format!("{key:?}"),
+                want: "string".into(),
+            });
         };
-        if let Some(value) = self.0.source.as_ref().and_then(|source| source.shortcut(key.inner())) {
+        if let Some(value) = self.0.source.as_ref().and_then(|source| source.shortcut(key.inner()))
+        {
             return Ok(CowVal::Owned(value));
         }
-        let entry = self.entries().get(key.inner()).ok_or_else(|| ExecutionError::no_such_key(key.inner()))?;
+        let entry = self
+            .entries()
+            .get(key.inner())
+            .ok_or_else(|| ExecutionError::no_such_key(key.inner()))?;
         Ok(CowVal::Borrowed(&*entry.value))
     }
 
@@ -185,7 +212,9 @@ impl Iterable for Map {
     where
         Self: 'v,
     {
-        Box::new(IterAdapter(self.entries().values().map(|entry| &entry.key as &(dyn Val + 'static))))
+        Box::new(IterAdapter(
+            self.entries().values().map(|entry| &entry.key as &(dyn Val + 'static)),
+        ))
     }
 }
 
@@ -233,7 +262,8 @@ impl Val for List {
             (None, Some(other)) => other.inner().iter().map(|element| &**element).collect(),
             (None, None) => return false,
         };
-        self.0.len() == others.len() && self.0.iter().zip(others).all(|(one, other)| one.equals(other))
+        self.0.len() == others.len()
+            && self.0.iter().zip(others).all(|(one, other)| one.equals(other))
     }
 
     fn clone_as_boxed<'v>(&self) -> Box<dyn Val + 'v> {
@@ -254,11 +284,14 @@ impl Adder for List {
         Self: 'v,
     {
         let own = self.0.iter().map(|element| element.clone_as_boxed());
-        let theirs: Vec<Any> = match (other.downcast_ref::<Self>(), other.downcast_ref::<CelList>()) {
+        let theirs: Vec<Any> = match (other.downcast_ref::<Self>(), other.downcast_ref::<CelList>())
+        {
             (Some(other), _) => other.0.iter().map(|element| element.clone_as_boxed()).collect(),
-            (None, Some(other)) => {
-                other.inner().iter().filter_map(|element| Some(from_json(&to_json(&**element)?))).collect()
-            }
+            (None, Some(other)) => other
+                .inner()
+                .iter()
+                .filter_map(|element| Some(from_json(&to_json(&**element)?)))
+                .collect(),
             (None, None) => {
                 return Err(ExecutionError::UnexpectedType {
                     got: other.get_type().name().into(),
@@ -285,12 +318,17 @@ impl Indexer for List {
             (Some(index), _) => usize::try_from(*index.inner()).ok(),
             (None, Some(index)) => usize::try_from(*index.inner()).ok(),
             (None, None) => {
-                return Err(ExecutionError::UnexpectedType { got: format!("{index:?}"), want: "int".into() });
+                return Err(ExecutionError::UnexpectedType {
+                    got: format!("{index:?}"),
+                    want: "int".into(),
+                });
             }
         };
         // Reported like a missing key, so that a scenario goal counts as not yet reached.
         let element = position.and_then(|position| self.0.get(position));
-        element.map(|element| CowVal::Borrowed(&**element)).ok_or_else(|| ExecutionError::no_such_key("index"))
+        element
+            .map(|element| CowVal::Borrowed(&**element))
+            .ok_or_else(|| ExecutionError::no_such_key("index"))
     }
 
     fn steal<'v>(self: Box<Self>, index: &dyn Val) -> Result<Box<dyn Val + 'v>, ExecutionError>
@@ -332,14 +370,25 @@ impl<'b, 'v, I: Iterator<Item = &'b (dyn Val + 'static)>> Elements<'b, 'v> for I
 /// `None` for values without a JSON representation.
 pub fn to_json(value: &dyn Val) -> Option<Value> {
     if let Some(map) = value.downcast_ref::<Map>() {
-        let entries = map.entries().iter().map(|(key, entry)| Some((key.clone(), to_json(&*entry.value)?)));
+        let entries =
+            map.entries().iter().map(|(key, entry)| Some((key.clone(), to_json(&*entry.value)?)));
         return entries.collect::<Option<serde_json::Map<_, _>>>().map(Value::Object);
     }
     if let Some(list) = value.downcast_ref::<List>() {
-        return list.0.iter().map(|element| to_json(&**element)).collect::<Option<Vec<_>>>().map(Value::Array);
+        return list
+            .0
+            .iter()
+            .map(|element| to_json(&**element))
+            .collect::<Option<Vec<_>>>()
+            .map(Value::Array);
     }
     if let Some(list) = value.downcast_ref::<CelList>() {
-        return list.inner().iter().map(|element| to_json(&**element)).collect::<Option<Vec<_>>>().map(Value::Array);
+        return list
+            .inner()
+            .iter()
+            .map(|element| to_json(&**element))
+            .collect::<Option<Vec<_>>>()
+            .map(Value::Array);
     }
     if let Some(map) = value.downcast_ref::<CelMap>() {
         // Sort the keys: the iteration order of `CelMap` is not deterministic.

@@ -28,8 +28,18 @@ pub(super) const ROWS: &[Row] = &[
         Simplified,
         "Decided as in Kubernetes; only kubernetes.io/kube-apiserver-client issues certificates, when a client of podlab serve approves.",
     ),
-    row("Role", "all fields", Modelled, "Authorisation uses roles and bindings as they are when it is asked."),
-    row("RoleBinding", "all fields", Modelled, "Nobody grants what he does not hold, unless he may bind or escalate."),
+    row(
+        "Role",
+        "all fields",
+        Modelled,
+        "Authorisation uses roles and bindings as they are when it is asked.",
+    ),
+    row(
+        "RoleBinding",
+        "all fields",
+        Modelled,
+        "Nobody grants what he does not hold, unless he may bind or escalate.",
+    ),
     row("ClusterRole", "rules, aggregation", Modelled, "With the default roles of v1.36."),
     row("ClusterRoleBinding", "all fields", Modelled, ""),
     row(
@@ -62,12 +72,22 @@ pub(super) const ROWS: &[Row] = &[
         Simplified,
         "Computed, with bindings, parameters and authorizer; without costs, durations and timestamps. Type checking finds undefined fields only. Audit leaves no trace.",
     ),
-    row("ValidatingAdmissionPolicyBinding", "all fields", Simplified, "With the policy that it binds."),
+    row(
+        "ValidatingAdmissionPolicyBinding",
+        "all fields",
+        Simplified,
+        "With the policy that it binds.",
+    ),
     row(
         "MutatingAdmissionPolicy",
         "all fields",
         Simplified,
         "Apply configurations and JSON patches, with reinvocation; of CEL as ValidatingAdmissionPolicy has it.",
     ),
-    row("MutatingAdmissionPolicyBinding", "all fields", Simplified, "With the policy that it binds."),
+    row(
+        "MutatingAdmissionPolicyBinding",
+        "all fields",
+        Simplified,
+        "With the policy that it binds.",
+    ),
 ];

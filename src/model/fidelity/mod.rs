@@ -1,7 +1,8 @@
-//! How faithful podlab is, kind by kind: the table behind `podlab fidelity` and the page `docs/fidelity.md`.
+//! How faithful podlab is, kind by kind: the table behind `podlab fidelity` and the page
+//! `docs/fidelity.md`.
 //!
-//! A kind without a controller is still stored, defaulted, validated and printed. The table lists these kinds so that users do
-//! not mistake the lack of a reaction for real behaviour.
+//! A kind without a controller is still stored, defaulted, validated and printed. The table lists
+//! these kinds so that users do not mistake the lack of a reaction for real behaviour.
 
 mod access;
 mod api;
@@ -17,7 +18,8 @@ use serde::Serialize;
 use super::kind::Kind;
 
 /// `docs/fidelity.md` must contain the same rows; a test prints the expected text.
-const AREAS: [&[Row]; 6] = [api::ROWS, nodes::ROWS, workloads::ROWS, network::ROWS, storage::ROWS, access::ROWS];
+const AREAS: [&[Row]; 6] =
+    [api::ROWS, nodes::ROWS, workloads::ROWS, network::ROWS, storage::ROWS, access::ROWS];
 
 /// How closely a feature follows Kubernetes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -83,9 +85,11 @@ pub fn markdown() -> String {
     let mut text = "| kind | part | | |\n|---|---|---|---|\n".to_owned();
     for row in rows().iter().filter(|row| row.note != UNSIMULATED) {
         // Writing to a `String` cannot fail.
-        let _ = writeln!(text, "| {} | {} | {} | {} |", row.kind, row.part, row.level.text(), row.note);
+        let _ =
+            writeln!(text, "| {} | {} | {} | {} |", row.kind, row.part, row.level.text(), row.note);
     }
-    let others: Vec<&str> = Kind::all().filter(|kind| is_unsimulated(*kind)).map(Kind::name).collect();
+    let others: Vec<&str> =
+        Kind::all().filter(|kind| is_unsimulated(*kind)).map(Kind::name).collect();
     let _ = writeln!(text, "\nStored, not simulated: {}.", others.join(", "));
     text
 }

@@ -5,7 +5,12 @@ use super::{Row, row};
 
 pub(super) const ROWS: &[Row] = &[
     row("ReplicaSet", "all fields", Modelled, ""),
-    row("Deployment", "all fields", Modelled, "Names carry the hash that Go makes of the template."),
+    row(
+        "Deployment",
+        "all fields",
+        Modelled,
+        "Names carry the hash that Go makes of the template.",
+    ),
     row("ReplicationController", "all fields", Modelled, ""),
     row(
         "StatefulSet",
@@ -38,5 +43,10 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row("PodDisruptionBudget", "evictions, preemption", Modelled, ""),
     row("ConfigMap", "all fields", Modelled, ""),
-    row("Secret", "all fields", Simplified, "Types are checked by their keys; nothing is encrypted at rest."),
+    row(
+        "Secret",
+        "all fields",
+        Simplified,
+        "Types are checked by their keys; nothing is encrypted at rest.",
+    ),
 ];

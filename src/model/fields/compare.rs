@@ -56,14 +56,21 @@ pub(super) enum Granularity {
 
 impl Granularity {
     /// Empty maps and lists are leaves, so that `{}` differs from an absent field.
-    pub(super) fn for_values(one: Option<&Value>, other: Option<&Value>, schema: MergeSchema<'_>) -> Self {
+    pub(super) fn for_values(
+        one: Option<&Value>,
+        other: Option<&Value>,
+        schema: MergeSchema<'_>,
+    ) -> Self {
         let is_absent = |value: Option<&Value>| value.is_none_or(Value::is_null);
         let fits = |test: fn(&Value) -> bool| {
             [one, other].into_iter().all(|value| is_absent(value) || value.is_some_and(test))
         };
         let maps = [as_map(one), as_map(other)];
         let lists = [as_list(one), as_list(other)];
-        if maps.iter().flatten().any(|map| !map.is_empty()) && fits(Value::is_object) && !schema.is_atomic_map() {
+        if maps.iter().flatten().any(|map| !map.is_empty())
+            && fits(Value::is_object)
+            && !schema.is_atomic_map()
+        {
             Self::Map
         } else if lists.iter().flatten().any(|list| !list.is_empty())
             && fits(Value::is_array)
@@ -108,7 +115,13 @@ impl Walker {
         }
     }
 
-    fn descend(&mut self, element: PathElement, old: Option<&Value>, new: Option<&Value>, schema: MergeSchema<'_>) {
+    fn descend(
+        &mut self,
+        element: PathElement,
+        old: Option<&Value>,
+        new: Option<&Value>,
+        schema: MergeSchema<'_>,
+    ) {
         self.path.push(element);
         self.compare(old, new, schema);
         self.path.pop();
@@ -121,16 +134,28 @@ impl Walker {
         schema: MergeSchema<'_>,
     ) {
         for (name, value) in old.into_iter().flatten() {
-            self.descend(PathElement::field(name), Some(value), new.and_then(|new| new.get(name)), schema.field(name));
+            self.descend(
+                PathElement::field(name),
+                Some(value),
+                new.and_then(|new| new.get(name)),
+                schema.field(name),
+            );
         }
-        for (name, value) in
-            new.into_iter().flatten().filter(|(name, _)| old.is_none_or(|old| !old.contains_key(*name)))
+        for (name, value) in new
+            .into_iter()
+            .flatten()
+            .filter(|(name, _)| old.is_none_or(|old| !old.contains_key(*name)))
         {
             self.descend(PathElement::field(name), None, Some(value), schema.field(name));
         }
     }
 
-    fn compare_lists(&mut self, old: Option<&Vec<Value>>, new: Option<&Vec<Value>>, schema: MergeSchema<'_>) {
+    fn compare_lists(
+        &mut self,
+        old: Option<&Vec<Value>>,
+        new: Option<&Vec<Value>>,
+        schema: MergeSchema<'_>,
+    ) {
         let mut elements: BTreeMap<PathElement, Values<'_>> = BTreeMap::new();
         for item in old.into_iter().flatten() {
             if let Ok(element) = schema.path_element(item) {
@@ -148,12 +173,20 @@ impl Walker {
     }
 
     /// Elements with a duplicate key are compared atomically.
-    fn compare_elements(&mut self, element: PathElement, old: &[&Value], new: &[&Value], schema: MergeSchema<'_>) {
+    fn compare_elements(
+        &mut self,
+        element: PathElement,
+        old: &[&Value],
+        new: &[&Value],
+        schema: MergeSchema<'_>,
+    ) {
         let (before, after) = (old.first().copied(), new.first().copied());
         match (old.len() > 1, new.len() > 1) {
             (false, false) => return self.descend(element, before, after, schema),
             (true, false) if after.is_some() => self.descend(element.clone(), None, after, schema),
-            (false, true) if before.is_some() => self.descend(element.clone(), before, None, schema),
+            (false, true) if before.is_some() => {
+                self.descend(element.clone(), before, None, schema)
+            }
             _ => {}
         }
         self.path.push(element);

@@ -33,7 +33,9 @@ impl Scalar {
         Some(match value {
             Value::Null => Self::Null,
             Value::Bool(value) => Self::Bool(*value),
-            Value::Number(number) => number.as_i64().map_or_else(|| Self::Float(number.to_string()), Self::Int),
+            Value::Number(number) => {
+                number.as_i64().map_or_else(|| Self::Float(number.to_string()), Self::Int)
+            }
             Value::String(text) => Self::Text(text.clone()),
             Value::Array(_) | Value::Object(_) => return None,
         })
@@ -73,7 +75,8 @@ impl PathElement {
         match self {
             Self::Field(name) => format!("f:{name}"),
             Self::Key(keys) => {
-                let keys: Map<_, _> = keys.iter().map(|(name, value)| (name.clone(), value.to_value())).collect();
+                let keys: Map<_, _> =
+                    keys.iter().map(|(name, value)| (name.clone(), value.to_value())).collect();
                 format!("k:{}", Value::Object(keys))
             }
             Self::Item(value) => format!("v:{}", value.to_value()),
@@ -81,7 +84,8 @@ impl PathElement {
         }
     }
 
-    /// Parses a `FieldsV1` key, with upstream's error messages. Returns `Ok(None)` for an unknown prefix, which callers skip.
+    /// Parses a `FieldsV1` key, with upstream's error messages. Returns `Ok(None)` for an unknown
+    /// prefix, which callers skip.
     pub fn parse(name: &str) -> Result<Option<Self>, String> {
         let Some((kind, content)) = name.split_at_checked(2) else {
             return Err("key must be 2 characters long:".to_owned());
@@ -89,17 +93,22 @@ impl PathElement {
         if !kind.ends_with(':') {
             return Err(format!("missing colon: {name}"));
         }
-        let json = |text: &str| serde_json::from_str::<Value>(text).map_err(|error| error.to_string());
+        let json =
+            |text: &str| serde_json::from_str::<Value>(text).map_err(|error| error.to_string());
         Ok(Some(match kind {
             "f:" => Self::field(content),
             "v:" => Self::Item(Scalar::from_value(&json(content)?).ok_or("not a scalar")?),
-            "i:" => {
-                Self::Index(content.parse().map_err(|_| format!("strconv.Atoi: parsing {content:?}: invalid syntax"))?)
-            }
+            "i:" => Self::Index(
+                content
+                    .parse()
+                    .map_err(|_| format!("strconv.Atoi: parsing {content:?}: invalid syntax"))?,
+            ),
             "k:" => {
                 let value = json(content)?;
                 let keys = value.as_object().ok_or("not an object")?;
-                let key = |(name, value): (&String, &Value)| Some((name.clone(), Scalar::from_value(value)?));
+                let key = |(name, value): (&String, &Value)| {
+                    Some((name.clone(), Scalar::from_value(value)?))
+                };
                 Self::Key(keys.iter().map(key).collect::<Option<_>>().ok_or("not a scalar")?)
             }
             _ => return Ok(None),
@@ -112,7 +121,8 @@ impl fmt::Display for PathElement {
         match self {
             Self::Field(name) => write!(f, ".{name}"),
             Self::Key(keys) => {
-                let keys: Vec<_> = keys.iter().map(|(name, value)| format!("{name}={value}")).collect();
+                let keys: Vec<_> =
+                    keys.iter().map(|(name, value)| format!("{name}={value}")).collect();
                 write!(f, "[{}]", keys.join(","))
             }
             Self::Item(value) => write!(f, "[={value}]"),

@@ -1,4 +1,5 @@
-//! Conversion of an object to its field set, and validation of list keys. Source: `typed/tofieldset.go`, `typed/validate.go`.
+//! Conversion of an object to its field set, and validation of list keys. Source:
+//! `typed/tofieldset.go`, `typed/validate.go`.
 
 use std::collections::BTreeSet;
 
@@ -16,13 +17,19 @@ pub fn gather(value: &Value, schema: MergeSchema<'_>) -> FieldSet {
     set
 }
 
-fn collect(value: &Value, schema: MergeSchema<'_>, path: &mut Vec<PathElement>, set: &mut FieldSet) {
+fn collect(
+    value: &Value,
+    schema: MergeSchema<'_>,
+    path: &mut Vec<PathElement>,
+    set: &mut FieldSet,
+) {
     match value {
         Value::Object(map) if !schema.is_atomic_map() => {
             for (name, value) in map {
                 path.push(PathElement::field(name));
                 collect(value, schema.field(name), path, set);
-                let is_empty = value.is_null() || value.as_object().is_some_and(serde_json::Map::is_empty);
+                let is_empty =
+                    value.is_null() || value.as_object().is_some_and(serde_json::Map::is_empty);
                 if is_empty || !schema.declares(name) {
                     set.insert(path);
                 }
@@ -34,8 +41,14 @@ fn collect(value: &Value, schema: MergeSchema<'_>, path: &mut Vec<PathElement>, 
     }
 }
 
-fn collect_items(items: &[Value], schema: MergeSchema<'_>, path: &mut Vec<PathElement>, set: &mut FieldSet) {
-    let keyed: Vec<_> = items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
+fn collect_items(
+    items: &[Value],
+    schema: MergeSchema<'_>,
+    path: &mut Vec<PathElement>,
+    set: &mut FieldSet,
+) {
+    let keyed: Vec<_> =
+        items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
     for (element, item) in &keyed {
         let occurrences = keyed.iter().filter(|(other, _)| other == element).count();
         path.push(element.clone());
@@ -50,7 +63,8 @@ fn collect_items(items: &[Value], schema: MergeSchema<'_>, path: &mut Vec<PathEl
 /// Checks that the items of associative lists have valid, unique keys.
 ///
 /// # Errors
-/// All errors with their paths, as upstream formats them: `.spec.containers: duplicate entries for key [name="app"]`.
+/// All errors with their paths, as upstream formats them: `.spec.containers: duplicate entries for
+/// key [name="app"]`.
 pub fn validate(value: &Value, schema: MergeSchema<'_>) -> Result<(), String> {
     let mut errors = Vec::new();
     check(value, schema, "", &mut errors);

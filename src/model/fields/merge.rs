@@ -1,4 +1,5 @@
-//! The server-side apply merge: applied fields win, all others keep their live value. Source: `typed/merge.go`.
+//! The server-side apply merge: applied fields win, all others keep their live value. Source:
+//! `typed/merge.go`.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -8,13 +9,18 @@ use super::compare::{Granularity, as_list, as_map};
 use super::element::PathElement;
 use super::merge_schema::MergeSchema;
 
-/// Merges `applied` into `live`. List items keep their live order, except those that `applied` orders.
+/// Merges `applied` into `live`. List items keep their live order, except those that `applied`
+/// orders.
 #[must_use]
 pub fn merge(live: &Value, applied: &Value, schema: MergeSchema<'_>) -> Value {
     merge_values(Some(live), Some(applied), schema).unwrap_or(Value::Null)
 }
 
-fn merge_values(live: Option<&Value>, applied: Option<&Value>, schema: MergeSchema<'_>) -> Option<Value> {
+fn merge_values(
+    live: Option<&Value>,
+    applied: Option<&Value>,
+    schema: MergeSchema<'_>,
+) -> Option<Value> {
     match Granularity::for_values(live, applied, schema) {
         Granularity::Leaf => applied.or(live).cloned(),
         Granularity::Map => {
@@ -23,7 +29,11 @@ fn merge_values(live: Option<&Value>, applied: Option<&Value>, schema: MergeSche
         }
         Granularity::List => {
             let none = Vec::new();
-            let merged = merge_lists(as_list(live).unwrap_or(&none), as_list(applied).unwrap_or(&none), schema);
+            let merged = merge_lists(
+                as_list(live).unwrap_or(&none),
+                as_list(applied).unwrap_or(&none),
+                schema,
+            );
             (!merged.is_empty()).then_some(Value::Array(merged))
         }
     }
@@ -36,7 +46,8 @@ fn merge_maps(
 ) -> Map<String, Value> {
     let names: BTreeSet<&String> = live.into_iter().chain(applied).flat_map(Map::keys).collect();
     let merged = names.into_iter().filter_map(|name| {
-        let (live, applied) = (live.and_then(|map| map.get(name)), applied.and_then(|map| map.get(name)));
+        let (live, applied) =
+            (live.and_then(|map| map.get(name)), applied.and_then(|map| map.get(name)));
         Some((name.clone(), merge_values(live, applied, schema.field(name))?))
     });
     merged.collect()
@@ -46,8 +57,12 @@ fn merge_maps(
 type Observed<'v> = BTreeMap<PathElement, Option<&'v Value>>;
 
 /// Duplicate keys map to `None`.
-fn index_by_key<'v>(items: &'v [Value], schema: MergeSchema<'_>) -> (Vec<(PathElement, &'v Value)>, Observed<'v>) {
-    let keyed: Vec<_> = items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
+fn index_by_key<'v>(
+    items: &'v [Value],
+    schema: MergeSchema<'_>,
+) -> (Vec<(PathElement, &'v Value)>, Observed<'v>) {
+    let keyed: Vec<_> =
+        items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
     let mut observed = BTreeMap::new();
     for (element, item) in &keyed {
         observed.entry(element.clone()).and_modify(|value| *value = None).or_insert(Some(*item));
@@ -59,7 +74,10 @@ fn index_by_key<'v>(items: &'v [Value], schema: MergeSchema<'_>) -> (Vec<(PathEl
 fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Vec<Value> {
     let (lefts, live_by_key) = index_by_key(live, schema);
     let (rights, applied_by_key) = index_by_key(applied, schema);
-    let common = rights.iter().map(|(element, _)| element).filter(|element| live_by_key.contains_key(*element));
+    let common = rights
+        .iter()
+        .map(|(element, _)| element)
+        .filter(|element| live_by_key.contains_key(*element));
     let mut common: VecDeque<&PathElement> = common.collect();
     let mut next = common.pop_front();
     let mut done: BTreeSet<&PathElement> = BTreeSet::new();
@@ -78,7 +96,8 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
                 (left, right, next) = (left + 1, right + 1, common.pop_front());
                 continue;
             }
-            if applied_by_key.contains_key(live_item) && next.is_some_and(|next| next != live_item) {
+            if applied_by_key.contains_key(live_item) && next.is_some_and(|next| next != live_item)
+            {
                 // The item is in both lists, but comes later in `applied`.
                 left += 1;
                 continue;

@@ -1,6 +1,8 @@
-//! The merge schema for server-side apply: which lists are associative, and which maps and lists are atomic.
+//! The merge schema for server-side apply: which lists are associative, and which maps and lists
+//! are atomic.
 //!
-//! The rules for built-in types are in `assets/api/fields.txt`; custom resources declare theirs in their OpenAPI schema.
+//! The rules for built-in types are in `assets/api/fields.txt`; custom resources declare theirs in
+//! their OpenAPI schema.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -12,7 +14,8 @@ use crate::{Kind, custom_schema};
 
 use super::element::{PathElement, Scalar};
 
-static TABLE: LazyLock<Table> = LazyLock::new(|| Table::parse(include_str!("../../../assets/api/fields.txt")));
+static TABLE: LazyLock<Table> =
+    LazyLock::new(|| Table::parse(include_str!("../../../assets/api/fields.txt")));
 
 /// The merge rules of a value.
 #[derive(Clone, Copy, Debug)]
@@ -20,7 +23,8 @@ pub struct MergeSchema<'s>(Node<'s>);
 
 #[derive(Clone, Copy, Debug)]
 enum Node<'s> {
-    /// A struct of the named type. Its maps merge and its lists are atomic, unless the table says otherwise.
+    /// A struct of the named type. Its maps merge and its lists are atomic, unless the table says
+    /// otherwise.
     Struct(&'static str),
     /// A map with arbitrary keys and values of the named type.
     Map(&'static str),
@@ -70,7 +74,10 @@ impl<'s> MergeSchema<'s> {
     /// Kinds that are not built in get a schema without any rules.
     #[must_use]
     pub fn for_gvk(api_version: &str, kind: &str) -> Self {
-        let named = TABLE.roots.iter().find(|((version, name), _)| *version == api_version && *name == kind);
+        let named = TABLE
+            .roots
+            .iter()
+            .find(|((version, name), _)| *version == api_version && *name == kind);
         Self(named.map_or(Node::Unknown, |(_, name)| Node::Struct(name)))
     }
 
@@ -83,13 +90,17 @@ impl<'s> MergeSchema<'s> {
     #[must_use]
     pub fn field(self, name: &str) -> Self {
         Self(match self.0 {
-            Node::Struct(type_) => TABLE.rule(type_, name).map_or(Node::Struct(""), |rule| rule.node),
+            Node::Struct(type_) => {
+                TABLE.rule(type_, name).map_or(Node::Struct(""), |rule| rule.node)
+            }
             Node::Map(type_) => Node::Struct(type_),
             Node::Custom(_) if name == "metadata" => Node::Struct("ObjectMeta"),
-            Node::Custom(schema) => {
-                schema.and_then(|schema| custom_schema::field(schema, name)).map_or(Node::Unknown, Node::Schema)
+            Node::Custom(schema) => schema
+                .and_then(|schema| custom_schema::field(schema, name))
+                .map_or(Node::Unknown, Node::Schema),
+            Node::Schema(schema) => {
+                custom_schema::field(schema, name).map_or(Node::Unknown, Node::Schema)
             }
-            Node::Schema(schema) => custom_schema::field(schema, name).map_or(Node::Unknown, Node::Schema),
             Node::List(..) | Node::Atomic | Node::Unknown => Node::Unknown,
         })
     }
@@ -120,7 +131,9 @@ impl<'s> MergeSchema<'s> {
     pub fn is_associative(self) -> bool {
         match self.0 {
             Node::List(..) => true,
-            Node::Schema(schema) => matches!(schema.x_kubernetes_list_type.as_deref(), Some("map" | "set")),
+            Node::Schema(schema) => {
+                matches!(schema.x_kubernetes_list_type.as_deref(), Some("map" | "set"))
+            }
             _ => false,
         }
     }
@@ -130,12 +143,15 @@ impl<'s> MergeSchema<'s> {
     pub fn elements(self) -> Self {
         Self(match self.0 {
             Node::List(_, type_) => Node::Struct(type_),
-            Node::Schema(schema) => custom_schema::items(schema).map_or(Node::Unknown, Node::Schema),
+            Node::Schema(schema) => {
+                custom_schema::items(schema).map_or(Node::Unknown, Node::Schema)
+            }
             _ => Node::Unknown,
         })
     }
 
-    /// The path element that identifies a list item. Fails with upstream's message if the item has the wrong type.
+    /// The path element that identifies a list item. Fails with upstream's message if the item has
+    /// the wrong type.
     pub fn path_element(self, item: &Value) -> Result<PathElement, String> {
         let keys = self.keys();
         if keys.is_empty() {
@@ -148,7 +164,8 @@ impl<'s> MergeSchema<'s> {
         let mut found = Vec::new();
         for (name, default) in &keys {
             let value = map.get(*name).and_then(Scalar::from_value);
-            found.extend(value.or_else(|| default.clone()).map(|value| ((*name).to_owned(), value)));
+            found
+                .extend(value.or_else(|| default.clone()).map(|value| ((*name).to_owned(), value)));
         }
         found.sort();
         Ok(PathElement::Key(found))
@@ -163,7 +180,8 @@ impl<'s> MergeSchema<'s> {
             Node::Schema(schema) => {
                 let default = |name: &str| {
                     let key = custom_schema::field(custom_schema::items(schema)?, name)?;
-                    Scalar::from_value(&key.default.as_ref()?.0).filter(|value| *value != Scalar::Null)
+                    Scalar::from_value(&key.default.as_ref()?.0)
+                        .filter(|value| *value != Scalar::Null)
                 };
                 let names = schema.x_kubernetes_list_map_keys.iter().flatten();
                 names.map(|name| (name.as_str(), default(name))).collect()
@@ -172,7 +190,8 @@ impl<'s> MergeSchema<'s> {
         }
     }
 
-    /// Adds the zero values that Go serializes for unset fields: `resources: {}`, `lastProbeTime: null`, `replicas: 0`.
+    /// Adds the zero values that Go serializes for unset fields: `resources: {}`,
+    /// `lastProbeTime: null`, `replicas: 0`.
     pub fn fill_zero_values(self, value: &mut Value) {
         match value {
             Value::Object(map) => {
@@ -205,9 +224,13 @@ fn has_property(schema: &JSONSchemaProps, name: &str) -> bool {
 
 fn set_item(item: &Value) -> Result<PathElement, String> {
     match item {
-        Value::Object(_) => Err("associative list without keys has an element that's a map type".to_owned()),
+        Value::Object(_) => {
+            Err("associative list without keys has an element that's a map type".to_owned())
+        }
         Value::Array(_) => Err("not supported: associative list with lists as elements".to_owned()),
-        Value::Null => Err("associative list without keys has an element that's an explicit null".to_owned()),
+        Value::Null => {
+            Err("associative list without keys has an element that's an explicit null".to_owned())
+        }
         other => Scalar::from_value(other).map(PathElement::Item).ok_or_else(String::new),
     }
 }
@@ -234,7 +257,8 @@ impl Table {
 
 /// Reads `containers[name]:Container!null`.
 fn parse_rule(text: &'static str) -> (&'static str, Rule) {
-    let (field, zero) = text.split_once('!').map_or((text, None), |(field, zero)| (field, Some(zero)));
+    let (field, zero) =
+        text.split_once('!').map_or((text, None), |(field, zero)| (field, Some(zero)));
     let zero = zero.map(|zero| {
         let empty = Value::Object(Map::new());
         if zero.is_empty() { empty } else { serde_json::from_str(zero).unwrap_or(empty) }
@@ -244,9 +268,12 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
         (name, Node::Map(type_))
     } else if let Some(name) = field.strip_suffix('~') {
         (name, Node::Atomic)
-    } else if let Some((name, keys)) = field.strip_suffix(']').and_then(|field| field.split_once('[')) {
+    } else if let Some((name, keys)) =
+        field.strip_suffix(']').and_then(|field| field.split_once('['))
+    {
         let key = |text: &'static str| {
-            let (name, default) = text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
+            let (name, default) =
+                text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
             Key { name, default }
         };
         let keys: Vec<_> = keys.split(',').filter(|key| !key.is_empty()).map(key).collect();

@@ -11,22 +11,33 @@ use super::set::FieldSet;
 pub fn remove(value: &Value, to_remove: &FieldSet, schema: MergeSchema<'_>) -> Value {
     match value {
         Value::Object(map) if !schema.is_atomic_map() => {
-            let remaining = map.iter().filter(|(name, _)| !to_remove.has_member(&PathElement::field(*name)));
+            let remaining =
+                map.iter().filter(|(name, _)| !to_remove.has_member(&PathElement::field(*name)));
             let remaining = remaining.map(|(name, value)| {
                 let below = to_remove.child_set(&PathElement::field(name));
-                (name.clone(), below.map_or_else(|| value.clone(), |below| remove(value, below, schema.field(name))))
+                (
+                    name.clone(),
+                    below.map_or_else(
+                        || value.clone(),
+                        |below| remove(value, below, schema.field(name)),
+                    ),
+                )
             });
             Value::Object(remaining.collect::<Map<_, _>>())
         }
         Value::Array(items) if schema.is_associative() => {
-            let remaining = items.iter().filter_map(|item| {
-                let Ok(element) = schema.path_element(item) else { return Some(item.clone()) };
-                if to_remove.has_member(&element) {
-                    return None;
-                }
-                let below = to_remove.child_set(&element);
-                Some(below.map_or_else(|| item.clone(), |below| remove(item, below, schema.elements())))
-            });
+            let remaining =
+                items.iter().filter_map(|item| {
+                    let Ok(element) = schema.path_element(item) else { return Some(item.clone()) };
+                    if to_remove.has_member(&element) {
+                        return None;
+                    }
+                    let below = to_remove.child_set(&element);
+                    Some(below.map_or_else(
+                        || item.clone(),
+                        |below| remove(item, below, schema.elements()),
+                    ))
+                });
             Value::Array(remaining.collect())
         }
         other => other.clone(),

@@ -47,7 +47,9 @@ impl FieldSet {
         match path {
             [] => false,
             [last] => self.members.contains(last),
-            [first, rest @ ..] => self.children.get(first).is_some_and(|child| child.contains(rest)),
+            [first, rest @ ..] => {
+                self.children.get(first).is_some_and(|child| child.contains(rest))
+            }
         }
     }
 
@@ -65,7 +67,10 @@ impl FieldSet {
         self.children.iter()
     }
 
-    pub(super) fn from_parts(members: BTreeSet<PathElement>, children: BTreeMap<PathElement, Self>) -> Self {
+    pub(super) fn from_parts(
+        members: BTreeSet<PathElement>,
+        children: BTreeMap<PathElement, Self>,
+    ) -> Self {
         Self { members, children }
     }
 
@@ -99,7 +104,10 @@ impl FieldSet {
     pub fn difference(&self, other: &Self) -> Self {
         let members = self.members.difference(&other.members).cloned().collect();
         let remaining = |(element, child): (&PathElement, &Self)| {
-            let child = other.children.get(element).map_or_else(|| child.clone(), |removed| child.difference(removed));
+            let child = other
+                .children
+                .get(element)
+                .map_or_else(|| child.clone(), |removed| child.difference(removed));
             (!child.is_empty()).then(|| (element.clone(), child))
         };
         Self { members, children: self.children.iter().filter_map(remaining).collect() }
@@ -146,8 +154,11 @@ impl FieldSet {
     /// As `fieldsV1`.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let mut map: Map<_, _> =
-            self.members.iter().map(|member| (member.to_fields_v1_key(), Value::Object(Map::new()))).collect();
+        let mut map: Map<_, _> = self
+            .members
+            .iter()
+            .map(|member| (member.to_fields_v1_key(), Value::Object(Map::new())))
+            .collect();
         for (element, child) in self.children.iter().filter(|(_, child)| !child.is_empty()) {
             let mut below = child.to_value();
             if let (Value::Object(below), true) = (&mut below, self.members.contains(element)) {
@@ -162,7 +173,9 @@ impl FieldSet {
     pub fn from_value(value: &Value) -> Result<Self, String> {
         let mut set = Self::default();
         for (name, below) in value.as_object().into_iter().flatten() {
-            let Some(element) = (if name == "." { None } else { PathElement::parse(name)? }) else { continue };
+            let Some(element) = (if name == "." { None } else { PathElement::parse(name)? }) else {
+                continue;
+            };
             let child = Self::from_value(below)?;
             let is_leaf = below.as_object().is_none_or(Map::is_empty);
             if is_leaf || below.get(".").is_some() {

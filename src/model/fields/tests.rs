@@ -47,11 +47,19 @@ fn a_comparison_tells_fields_of_elements_apart() {
     assert_eq!(path_strings(&compared.modified), [full_path("[name=\"b\"].image")]);
     assert_eq!(
         path_strings(&compared.removed),
-        [full_path("[name=\"a\"]"), full_path("[name=\"a\"].image"), full_path("[name=\"a\"].name")]
+        [
+            full_path("[name=\"a\"]"),
+            full_path("[name=\"a\"].image"),
+            full_path("[name=\"a\"].name")
+        ]
     );
     assert_eq!(
         path_strings(&compared.added),
-        [full_path("[name=\"c\"]"), full_path("[name=\"c\"].image"), full_path("[name=\"c\"].name")]
+        [
+            full_path("[name=\"c\"]"),
+            full_path("[name=\"c\"].image"),
+            full_path("[name=\"c\"].name")
+        ]
     );
 }
 
@@ -92,5 +100,8 @@ fn custom_types_bring_their_own_rules() {
     let schema = crate::from_value(schema).unwrap();
     let set = gather(&object, MergeSchema::for_custom_resource(Some(&schema))).to_value();
     assert_eq!(set["f:spec"]["f:items"], json!({"k:{\"id\":7}": {".": {}, "f:id": {}, "f:x": {}}}));
-    assert_eq!((&set["f:spec"]["f:whole"], &set["f:spec"]["f:free"]), (&json!({}), &json!({"f:k": {}})));
+    assert_eq!(
+        (&set["f:spec"]["f:whole"], &set["f:spec"]["f:free"]),
+        (&json!({}), &json!({"f:k": {}}))
+    );
 }

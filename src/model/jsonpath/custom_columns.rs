@@ -1,4 +1,5 @@
-//! `-o custom-columns=NAME:.metadata.name,NODE:.spec.nodeName` (`kubectl/pkg/cmd/get/customcolumn.go`).
+//! `-o
+//! custom-columns=NAME:.metadata.name,NODE:.spec.nodeName` (`kubectl/pkg/cmd/get/customcolumn.go`).
 
 use serde_json::Value;
 
@@ -63,7 +64,8 @@ impl CustomColumns {
     }
 }
 
-/// The template of a path with or without braces and leading dot: `^\{\.?([^{}]+)\}$|^\.?([^{}]+)$`.
+/// The template of a path with or without braces and leading dot:
+/// `^\{\.?([^{}]+)\}$|^\.?([^{}]+)$`.
 fn relaxed_jsonpath(path: &str) -> Result<String, ColumnsError> {
     if path.is_empty() {
         return Ok(String::new());

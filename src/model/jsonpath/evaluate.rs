@@ -11,8 +11,9 @@ use crate::patch::go_print;
 
 /// A podlab limit, above the depth to which API objects nest lists.
 const DEPTH_MAX: usize = 64;
-/// What follows a range without `{end}` is evaluated inside it and again after it, so each can double the output. kubectl has no
-/// limit; this one allows an unclosed range of ten parts over 20,000 Pods.
+/// What follows a range without `{end}` is evaluated inside it and again after it, so each can
+/// double the output. kubectl has no limit; this one allows an unclosed range of ten parts over
+/// 20,000 Pods.
 const UNCLOSED_PARTS_MAX: usize = 200_000;
 
 type ErrorMessage = String;
@@ -29,7 +30,8 @@ enum Control {
 
 /// Returns the values of each part.
 pub(super) fn template(parts: &[Part], object: &Value) -> Result<Vec<Vec<Value>>, ErrorMessage> {
-    let mut evaluator = Evaluator { parts, ends: range_ends(parts), found: Vec::new(), unclosed_parts: 0 };
+    let mut evaluator =
+        Evaluator { parts, ends: range_ends(parts), found: Vec::new(), unclosed_parts: 0 };
     evaluator.block(0..parts.len(), object, 0)?;
     Ok(evaluator.found)
 }
@@ -41,7 +43,9 @@ fn range_ends(parts: &[Part]) -> Vec<Option<usize>> {
         let Part::Action(steps) = part else { continue };
         match steps.iter().rfind(|step| matches!(step, Step::Identifier(_))) {
             Some(Step::Identifier(word)) if word == "range" => open.push(at),
-            Some(Step::Identifier(word)) if word == "end" => open.pop().into_iter().for_each(|it| ends[it] = Some(at)),
+            Some(Step::Identifier(word)) if word == "end" => {
+                open.pop().into_iter().for_each(|it| ends[it] = Some(at))
+            }
             _ => {}
         }
     }
@@ -56,7 +60,12 @@ struct Evaluator<'p> {
 }
 
 impl Evaluator<'_> {
-    fn block(&mut self, mut block: Range<usize>, current: &Value, depth: usize) -> Result<(), ErrorMessage> {
+    fn block(
+        &mut self,
+        mut block: Range<usize>,
+        current: &Value,
+        depth: usize,
+    ) -> Result<(), ErrorMessage> {
         if depth > DEPTH_MAX || self.unclosed_parts > UNCLOSED_PARTS_MAX {
             return Err("podlab: too many ranges are open; close each with {end}".to_owned());
         }
@@ -74,7 +83,8 @@ impl Evaluator<'_> {
             match self.ends[at] {
                 Some(end) => block.start = end + 1,
                 None => {
-                    self.unclosed_parts = body.len().saturating_mul(values.len()).saturating_add(self.unclosed_parts)
+                    self.unclosed_parts =
+                        body.len().saturating_mul(values.len()).saturating_add(self.unclosed_parts)
                 }
             }
             for value in &values {
@@ -85,13 +95,19 @@ impl Evaluator<'_> {
     }
 }
 
-fn eval_action<'v>(steps: &'v [Step], from: Values<'v>, depth: usize) -> Result<(Values<'v>, Control), ErrorMessage> {
+fn eval_action<'v>(
+    steps: &'v [Step],
+    from: Values<'v>,
+    depth: usize,
+) -> Result<(Values<'v>, Control), ErrorMessage> {
     let (mut values, mut control) = (from, Control::None);
     for step in steps {
         match step {
             Step::Identifier(word) if word == "range" => control = Control::Range,
             Step::Identifier(word) if word == "end" && depth > 0 => control = Control::End,
-            Step::Identifier(word) if word == "end" => return Err("not in range, nothing to end".into()),
+            Step::Identifier(word) if word == "end" => {
+                return Err("not in range, nothing to end".into());
+            }
             Step::Identifier(word) => return Err(format!("unrecognized identifier {word}")),
             _ => values = self::eval_step(step, values)?,
         }
@@ -112,14 +128,17 @@ fn eval_step<'v>(step: &'v Step, from: Values<'v>) -> Result<Values<'v>, ErrorMe
         Step::Recursive => Ok(from.into_iter().flat_map(descendants).collect()),
         Step::Slice(slice) => try_flat_map(from, |value| slice_array(value, *slice)),
         Step::Union(parts) => {
-            let found: Result<Vec<_>, _> = parts.iter().map(|steps| walk(steps, from.clone())).collect();
+            let found: Result<Vec<_>, _> =
+                parts.iter().map(|steps| walk(steps, from.clone())).collect();
             Ok(found?.into_iter().flatten().collect())
         }
-        Step::Filter(left, operator, right) => {
-            try_flat_map(from, |list| filter_array(list, |value| eval_comparison(value, left, operator, right)))
-        }
+        Step::Filter(left, operator, right) => try_flat_map(from, |list| {
+            filter_array(list, |value| eval_comparison(value, left, operator, right))
+        }),
         Step::Exists(steps) => try_flat_map(from, |list| {
-            filter_array(list, |value| Ok(walk(steps, vec![Cow::Borrowed(value)]).is_ok_and(|found| !found.is_empty())))
+            filter_array(list, |value| {
+                Ok(walk(steps, vec![Cow::Borrowed(value)]).is_ok_and(|found| !found.is_empty()))
+            })
         }),
         Step::Identifier(word) => Err(format!("unrecognized identifier {word}")),
     }
@@ -149,7 +168,9 @@ fn children(value: Cow<'_, Value>) -> Values<'_> {
         Cow::Borrowed(Value::Array(items)) => items.iter().map(Cow::Borrowed).collect(),
         Cow::Borrowed(Value::Object(pairs)) => pairs.values().map(Cow::Borrowed).collect(),
         Cow::Owned(Value::Array(items)) => items.into_iter().map(Cow::Owned).collect(),
-        Cow::Owned(Value::Object(pairs)) => pairs.into_iter().map(|(_, value)| Cow::Owned(value)).collect(),
+        Cow::Owned(Value::Object(pairs)) => {
+            pairs.into_iter().map(|(_, value)| Cow::Owned(value)).collect()
+        }
         Cow::Borrowed(Value::String(text)) => bytes(text),
         Cow::Owned(Value::String(text)) => bytes(&text),
         _ => Vec::new(),
@@ -181,7 +202,8 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
     let to = slice.to.unwrap_or(length);
     let to = if to < 0 || to == 0 && slice.is_index { to + length } else { to };
     let step = slice.step.unwrap_or(1);
-    let out_of_bounds = |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
+    let out_of_bounds =
+        |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
     match () {
         () if from == to => Ok(Vec::new()),
         () if !(0..length).contains(&from) => out_of_bounds(from),
@@ -190,7 +212,8 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
         () if step <= 0 => Err("step must be > 0".into()),
         () => {
             let count = usize::try_from(to - from).unwrap_or_default();
-            let (skipped, step) = (usize::try_from(from).unwrap_or_default(), usize::try_from(step).unwrap_or(1));
+            let (skipped, step) =
+                (usize::try_from(from).unwrap_or_default(), usize::try_from(step).unwrap_or(1));
             Ok(children(value).into_iter().skip(skipped).take(count).step_by(step).collect())
         }
     }
@@ -212,7 +235,12 @@ fn filter_array(
     Ok(kept)
 }
 
-fn eval_comparison(value: &Value, left: &[Step], operator: &str, right: &[Step]) -> Result<bool, ErrorMessage> {
+fn eval_comparison(
+    value: &Value,
+    left: &[Step],
+    operator: &str,
+    right: &[Step],
+) -> Result<bool, ErrorMessage> {
     let side = |steps| -> Result<Option<Value>, ErrorMessage> {
         let mut found = walk(steps, vec![Cow::Borrowed(value)])?;
         if found.len() > 1 {
@@ -251,7 +279,9 @@ fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, Er
         (Value::Bool(left), Value::Bool(right)) if !is_ordered => Ok(left.cmp(right)),
         (Value::Bool(_), Value::Bool(_)) => Err("invalid type for comparison".into()),
         (Value::Null | Value::Array(_) | Value::Object(_), _)
-        | (_, Value::Null | Value::Array(_) | Value::Object(_)) => Err("invalid type for comparison".into()),
+        | (_, Value::Null | Value::Array(_) | Value::Object(_)) => {
+            Err("invalid type for comparison".into())
+        }
         _ => mixed(),
     }
 }

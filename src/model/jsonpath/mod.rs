@@ -1,7 +1,8 @@
 //! kubectl's JSONPath templates: `{range .items[*]}{.metadata.name}{"\n"}{end}`.
 //!
-//! Models `k8s.io/client-go/util/jsonpath`, errors included. Missing fields are no error, as kubectl has it by default.
-//! Where Go walks maps in random order (`*`, `..`), keys are sorted here.
+//! Models `k8s.io/client-go/util/jsonpath`, errors included. Missing fields are no error, as
+//! kubectl has it by default. Where Go walks maps in random order (`*`, `..`), keys are sorted
+//! here.
 //!
 //! Reading order: [`Template`], `parse`, `evaluate`, [`custom_columns`].
 
@@ -93,13 +94,19 @@ impl Template {
     /// Renders the template for `object`.
     pub fn print(&self, object: &Value) -> Result<String, JsonPathError> {
         let results = self.find(object)?;
-        let printed = results.iter().map(|values| values.iter().map(format_value).collect::<Vec<_>>().join(" "));
+        let printed = results
+            .iter()
+            .map(|values| values.iter().map(format_value).collect::<Vec<_>>().join(" "));
         Ok(printed.collect())
     }
 
     /// Renders like `-o jsonpath-as-json`: a JSON array for each part.
     pub fn print_json(&self, object: &Value) -> Result<String, JsonPathError> {
-        Ok(self.find(object)?.into_iter().map(|values| json_text::pretty(&Value::Array(values))).collect())
+        Ok(self
+            .find(object)?
+            .into_iter()
+            .map(|values| json_text::pretty(&Value::Array(values)))
+            .collect())
     }
 
     /// The values that each part of the template finds in `object`.
@@ -132,10 +139,14 @@ fn go_syntax(value: &Value) -> String {
         Value::Number(number) => general_number_text(number),
         Value::Bool(_) | Value::String(_) => value.to_string(),
         Value::Array(items) => {
-            format!("[]interface {{}}{{{}}}", items.iter().map(go_syntax).collect::<Vec<_>>().join(", "))
+            format!(
+                "[]interface {{}}{{{}}}",
+                items.iter().map(go_syntax).collect::<Vec<_>>().join(", ")
+            )
         }
         Value::Object(pairs) => {
-            let pairs: Vec<_> = pairs.iter().map(|(key, value)| format!("{key:?}:{}", go_syntax(value))).collect();
+            let pairs: Vec<_> =
+                pairs.iter().map(|(key, value)| format!("{key:?}:{}", go_syntax(value))).collect();
             format!("map[string]interface {{}}{{{}}}", pairs.join(", "))
         }
     }

@@ -79,7 +79,12 @@ impl<'t> ActionParser<'t> {
             '+' | '-' => self.number()?,
             _ if ch.is_numeric() => self.number()?,
             _ if ch.is_alphabetic() || ch == '_' => self.identifier(),
-            _ => return Err(format!("unrecognized character in action: U+{:04X} '{ch}'", u32::from(ch))),
+            _ => {
+                return Err(format!(
+                    "unrecognized character in action: U+{:04X} '{ch}'",
+                    u32::from(ch)
+                ));
+            }
         }
         Ok(())
     }
@@ -119,7 +124,11 @@ impl<'t> ActionParser<'t> {
             stops
         });
         let name = self.take(end.unwrap_or(self.rest.len()));
-        self.steps.push(if name == "*" { Step::Wildcard } else { Step::Field(name.replace('\\', "")) });
+        self.steps.push(if name == "*" {
+            Step::Wildcard
+        } else {
+            Step::Field(name.replace('\\', ""))
+        });
     }
 
     fn number(&mut self) -> Result<(), ErrorMessage> {
@@ -129,20 +138,23 @@ impl<'t> ActionParser<'t> {
         let plain = text.strip_prefix('+').unwrap_or(text);
         let float = || plain.parse().ok().and_then(Number::from_f64).map(Value::Number);
         let number = plain.parse::<i64>().ok().map(Value::from).or_else(float);
-        self.steps.push(Step::Literal(number.ok_or_else(|| format!("cannot parse number {text}"))?));
+        self.steps
+            .push(Step::Literal(number.ok_or_else(|| format!("cannot parse number {text}"))?));
         Ok(())
     }
 
     fn quoted(&mut self, quote: char) -> Result<(), ErrorMessage> {
         let mut previous = quote;
-        let end = self.rest.char_indices().skip(1).take_while(|(_, ch)| *ch != '\n').find(|&(_, ch)| {
-            let ends = ch == quote && previous != '\\';
-            previous = ch;
-            ends
-        });
+        let end =
+            self.rest.char_indices().skip(1).take_while(|(_, ch)| *ch != '\n').find(|&(_, ch)| {
+                let ends = ch == quote && previous != '\\';
+                previous = ch;
+                ends
+            });
         let Some((end, _)) = end else { return Err("unterminated quoted string".into()) };
         let source = self.take(end + 1);
-        let text = unquote(&source[1..end]).ok_or_else(|| format!("unquote string {source} error invalid syntax"))?;
+        let text = unquote(&source[1..end])
+            .ok_or_else(|| format!("unquote string {source} error invalid syntax"))?;
         self.steps.push(Step::Text(text));
         Ok(())
     }
@@ -153,9 +165,11 @@ impl<'t> ActionParser<'t> {
         self.rest = &self.rest[1..];
         let parts: Vec<&str> = text.split(',').collect();
         if parts.len() > 1 {
-            let union = parts.iter().map(|part| parse_action(&format!("[{}]", part.trim_matches(' '))));
+            let union =
+                parts.iter().map(|part| parse_action(&format!("[{}]", part.trim_matches(' '))));
             self.steps.push(Step::Union(union.collect::<Result<_, _>>()?));
-        } else if let Some(name) = text.strip_prefix('\'').and_then(|name| name.strip_suffix('\'')) {
+        } else if let Some(name) = text.strip_prefix('\'').and_then(|name| name.strip_suffix('\''))
+        {
             self.steps.extend(parse_action(&format!(".{name}"))?);
         } else {
             self.steps.push(Step::Slice(slice(if text == "*" { ":" } else { text })?));
@@ -202,13 +216,17 @@ fn filter_end(text: &str) -> Option<usize> {
 /// Parses `from:to:step`; each part is optional.
 fn slice(text: &str) -> Result<Slice, ErrorMessage> {
     let parts: Vec<&str> = text.split(':').collect();
-    let is_number = |part: &&str| part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit());
+    let is_number = |part: &&str| {
+        part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit())
+    };
     if parts.len() > 3 || !parts.iter().all(is_number) {
         return Err(format!("invalid array index {text}"));
     }
     let number = |index: usize| match parts.get(index).copied().unwrap_or_default() {
         "" => Ok(None),
-        part => part.parse::<i64>().map(Some).map_err(|_| format!("array index {part} is not a number")),
+        part => {
+            part.parse::<i64>().map(Some).map_err(|_| format!("array index {part} is not a number"))
+        }
     };
     let from = number(0)?;
     let is_index = parts.len() == 1;

@@ -38,7 +38,10 @@ fn render(template: &str) -> String {
 #[test]
 fn templates_print_what_kubectl_prints() {
     for (template, text) in [
-        ("{.data.n} {.data.f} {.data.bf} {.data.t} [{.data.z}]", "5 1.5 1.23456785e+07 true [null]"),
+        (
+            "{.data.n} {.data.f} {.data.bf} {.data.t} [{.data.z}]",
+            "5 1.5 1.23456785e+07 true [null]",
+        ),
         ("{.data.m}", r#"{"k":"v\u003c\u003e\u0026","l":[1,"a",{"b":null}]}"#),
         ("[{.data.nope}]{.data.s.x}", "[]"),
         ("{.data.list[*].name}", "a b c"),
@@ -91,7 +94,8 @@ fn errors_match_kubectl() {
     ] {
         assert_eq!(render(template), expected, "{template}");
     }
-    let error = Template::parse("{foo}").unwrap().print(&json!({"a": [1, null]})).unwrap_err().to_string();
+    let error =
+        Template::parse("{foo}").unwrap().print(&json!({"a": [1, null]})).unwrap_err().to_string();
     assert_eq!(
         error,
         "error executing jsonpath \"{foo}\": Error executing template: unrecognized identifier foo. Printing more information for debugging the template:\n\ttemplate was:\n\t\t{foo}\n\tobject given to jsonpath engine was:\n\t\tmap[string]interface {}{\"a\":[]interface {}{1, interface {}(nil)}}\n\n"
@@ -100,13 +104,21 @@ fn errors_match_kubectl() {
 
 #[test]
 fn columns_show_values_or_none() {
-    let columns =
-        CustomColumns::parse("NAME:.metadata.name,ALL:{.data.list[*].name},NOPE:data.nope,M:.data.m").unwrap();
+    let columns = CustomColumns::parse(
+        "NAME:.metadata.name,ALL:{.data.list[*].name},NOPE:data.nope,M:.data.m",
+    )
+    .unwrap();
     assert_eq!(columns.headers().collect::<Vec<_>>(), ["NAME", "ALL", "NOPE", "M"]);
-    assert_eq!(columns.cells(&object()).unwrap(), ["x", "a,b,c", "<none>", "map[k:v<>& l:[1 a map[b:<nil>]]]"]);
+    assert_eq!(
+        columns.cells(&object()).unwrap(),
+        ["x", "a,b,c", "<none>", "map[k:v<>& l:[1 a map[b:<nil>]]]"]
+    );
     let parse_error = |spec| CustomColumns::parse(spec).unwrap_err().to_string();
     assert_eq!(parse_error(""), "custom-columns format specified but no custom columns given");
-    assert_eq!(parse_error("A:.x,B"), "unexpected custom-columns spec: B, expected <header>:<json-path-expr>");
+    assert_eq!(
+        parse_error("A:.x,B"),
+        "unexpected custom-columns spec: B, expected <header>:<json-path-expr>"
+    );
     assert!(parse_error("A:{.x").starts_with("unexpected path string, expected a 'name1.name2'"));
 }
 

@@ -1,5 +1,5 @@
-//! The fields in which similar objects differ. A field that is missing here costs memory, but is never lost: objects that
-//! differ in it get different templates.
+//! The fields in which similar objects differ. A field that is missing here costs memory, but is
+//! never lost: objects that differ in it get different templates.
 
 use std::sync::Arc;
 
@@ -21,9 +21,15 @@ pub(super) trait Visitor {
 pub(super) fn visit(object: &mut Object, visitor: &mut impl Visitor) {
     metadata(object.meta_mut(), visitor);
     match object {
-        Object::Deployment(one) => Arc::make_mut(one).status.iter_mut().for_each(|it| deployment_status(it, visitor)),
-        Object::ReplicaSet(one) => Arc::make_mut(one).status.iter_mut().for_each(|it| replica_set_status(it, visitor)),
-        Object::Lease(one) => Arc::make_mut(one).spec.iter_mut().for_each(|it| lease_spec(it, visitor)),
+        Object::Deployment(one) => {
+            Arc::make_mut(one).status.iter_mut().for_each(|it| deployment_status(it, visitor))
+        }
+        Object::ReplicaSet(one) => {
+            Arc::make_mut(one).status.iter_mut().for_each(|it| replica_set_status(it, visitor))
+        }
+        Object::Lease(one) => {
+            Arc::make_mut(one).spec.iter_mut().for_each(|it| lease_spec(it, visitor))
+        }
         Object::Event(one) => event(Arc::make_mut(one), visitor),
         Object::Node(one) => node(Arc::make_mut(one), visitor),
         _ => {}
@@ -32,7 +38,13 @@ pub(super) fn visit(object: &mut Object, visitor: &mut impl Visitor) {
 
 fn metadata(meta: &mut ObjectMeta, visitor: &mut impl Visitor) {
     texts(
-        [&mut meta.name, &mut meta.generate_name, &mut meta.namespace, &mut meta.uid, &mut meta.resource_version],
+        [
+            &mut meta.name,
+            &mut meta.generate_name,
+            &mut meta.namespace,
+            &mut meta.uid,
+            &mut meta.resource_version,
+        ],
         visitor,
     );
     times([&mut meta.creation_timestamp, &mut meta.deletion_timestamp], visitor);
@@ -46,9 +58,16 @@ fn metadata(meta: &mut ObjectMeta, visitor: &mut impl Visitor) {
 }
 
 fn deployment_status(status: &mut DeploymentStatus, visitor: &mut impl Visitor) {
-    counts([&mut status.replicas, &mut status.updated_replicas, &mut status.ready_replicas], visitor);
     counts(
-        [&mut status.available_replicas, &mut status.unavailable_replicas, &mut status.terminating_replicas],
+        [&mut status.replicas, &mut status.updated_replicas, &mut status.ready_replicas],
+        visitor,
+    );
+    counts(
+        [
+            &mut status.available_replicas,
+            &mut status.unavailable_replicas,
+            &mut status.terminating_replicas,
+        ],
         visitor,
     );
     for condition in status.conditions.iter_mut().flatten() {
@@ -69,7 +88,10 @@ fn lease_spec(spec: &mut LeaseSpec, visitor: &mut impl Visitor) {
 
 fn event(event: &mut Event, visitor: &mut impl Visitor) {
     let about = &mut event.involved_object;
-    texts([&mut about.name, &mut about.namespace, &mut about.uid, &mut about.resource_version], visitor);
+    texts(
+        [&mut about.name, &mut about.namespace, &mut about.uid, &mut about.resource_version],
+        visitor,
+    );
     texts([&mut event.message, &mut event.reporting_instance], visitor);
     times([&mut event.first_timestamp, &mut event.last_timestamp], visitor);
     micro_times([&mut event.event_time], visitor);
@@ -85,7 +107,10 @@ fn event(event: &mut Event, visitor: &mut impl Visitor) {
 
 fn node(node: &mut Node, visitor: &mut impl Visitor) {
     if let Some(spec) = &mut node.spec {
-        spec.pod_cidr.iter_mut().chain(spec.pod_cidrs.iter_mut().flatten()).for_each(|range| visitor.text(range));
+        spec.pod_cidr
+            .iter_mut()
+            .chain(spec.pod_cidrs.iter_mut().flatten())
+            .for_each(|range| visitor.text(range));
         spec.taints.iter_mut().flatten().for_each(|taint| times([&mut taint.time_added], visitor));
     }
     let Some(status) = &mut node.status else { return };
@@ -97,7 +122,9 @@ fn node(node: &mut Node, visitor: &mut impl Visitor) {
         image.names.iter_mut().flatten().for_each(|name| visitor.text(name));
     }
     if let Some(info) = &mut status.node_info {
-        [&mut info.boot_id, &mut info.machine_id, &mut info.system_uuid].into_iter().for_each(|id| visitor.text(id));
+        [&mut info.boot_id, &mut info.machine_id, &mut info.system_uuid]
+            .into_iter()
+            .for_each(|id| visitor.text(id));
     }
 }
 

@@ -1,6 +1,7 @@
 //! Objects in a compact form, for those that are kept but rarely read: past revisions and Events.
 //!
-//! Names, times and counts are taken out of an object. What remains is the same for many, which share it as a [`Template`].
+//! Names, times and counts are taken out of an object. What remains is the same for many, which
+//! share it as a [`Template`].
 //!
 //! Reading order: this file, `fields` (which values are taken), `values`, `template`.
 
@@ -36,7 +37,8 @@ pub struct PackedObject {
 }
 
 impl PackedObject {
-    /// Whether objects of a kind can be packed: those of which a large cluster writes many. Pods are compact as they are.
+    /// Whether objects of a kind can be packed: those of which a large cluster writes many. Pods
+    /// are compact as they are.
     #[must_use]
     pub fn supports(kind: Kind) -> bool {
         matches!(kind, Kind::Deployment | Kind::ReplicaSet | Kind::Event | Kind::Node | Kind::Lease)
@@ -73,12 +75,13 @@ pub struct Packer {
 }
 
 impl Packer {
-    /// Takes the values out of `object`, which is copied first if it is shared. `None`, and no change, unless the kind is
-    /// [supported](PackedObject::supports).
+    /// Takes the values out of `object`, which is copied first if it is shared. `None`, and no
+    /// change, unless the kind is [supported](PackedObject::supports).
     pub fn pack(&mut self, object: &mut Object) -> Option<PackedObject> {
         let group = group_of(object)?;
-        let involved_name_hash =
-            object.get::<Event>().map(|event| hash(event.involved_object.name.as_deref().unwrap_or_default()));
+        let involved_name_hash = object
+            .get::<Event>()
+            .map(|event| hash(event.involved_object.name.as_deref().unwrap_or_default()));
         self.values.clear();
         fields::visit(object, &mut self.values);
         if self.groups.len() >= GROUPS_MAX {
@@ -108,15 +111,22 @@ impl Packer {
 /// Objects that are likely to fit the same template get the same number.
 fn group_of(object: &Object) -> Option<u64> {
     let meta = object.common();
-    let sizes = [&meta.labels, &meta.annotations].map(|map| map.as_ref().map_or(0, |map| map.len()));
+    let sizes =
+        [&meta.labels, &meta.annotations].map(|map| map.as_ref().map_or(0, |map| map.len()));
     let likeness = match object {
         Object::Deployment(_) | Object::ReplicaSet(_) => hash(object.name()),
         Object::Event(event) => hash((&event.reason, &event.involved_object.field_path)),
         Object::Lease(_) => hash(&meta.namespace),
         Object::Node(node) => {
-            let spec = node.spec.as_ref().map(|spec| (spec.taints.as_ref().map(Vec::len), spec.pod_cidr.is_some()));
+            let spec = node
+                .spec
+                .as_ref()
+                .map(|spec| (spec.taints.as_ref().map(Vec::len), spec.pod_cidr.is_some()));
             let status = node.status.as_ref().map(|status| {
-                (status.conditions.iter().flatten().last().map(|it| &it.status), status.images.as_ref().map(Vec::len))
+                (
+                    status.conditions.iter().flatten().last().map(|it| &it.status),
+                    status.images.as_ref().map(Vec::len),
+                )
             });
             hash((spec, status))
         }

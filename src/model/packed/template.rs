@@ -1,7 +1,8 @@
 //! An object without its values, against which similar objects are stored.
 //!
-//! The differences are one record for each value that differs from that of the first object: the number of equal values before
-//! it, the length of the prefix that both share, the length of the rest, and the rest. Numbers are LEB128.
+//! The differences are one record for each value that differs from that of the first object: the
+//! number of equal values before it, the length of the prefix that both share, the length of the
+//! rest, and the rest. Numbers are LEB128.
 
 use std::sync::Arc;
 
@@ -27,10 +28,14 @@ impl Template {
     pub(super) fn fits(&self, emptied: &Object) -> bool {
         match (&self.emptied, emptied) {
             (Object::Deployment(own), Object::Deployment(other)) => {
-                is_same(&own.spec, &other.spec) && own.status == other.status && own.metadata == other.metadata
+                is_same(&own.spec, &other.spec)
+                    && own.status == other.status
+                    && own.metadata == other.metadata
             }
             (Object::ReplicaSet(own), Object::ReplicaSet(other)) => {
-                is_same(&own.spec, &other.spec) && own.status == other.status && own.metadata == other.metadata
+                is_same(&own.spec, &other.spec)
+                    && own.status == other.status
+                    && own.metadata == other.metadata
             }
             (own, other) => own == other,
         }
@@ -57,7 +62,8 @@ impl Template {
         while !differences.is_empty() {
             let [equal, prefix, length] = std::array::from_fn(|_| read_number(&mut differences));
             own.by_ref().take(equal).for_each(|value| values.push(value));
-            values.push(&own.next().expect("the differences were made with this template")[..prefix]);
+            values
+                .push(&own.next().expect("the differences were made with this template")[..prefix]);
             values.extend_last(differences.split_off(..length).expect("a record is whole"));
         }
         own.for_each(|value| values.push(value));

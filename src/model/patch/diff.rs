@@ -17,22 +17,37 @@ type Object = Map<String, Value>;
 /// If a list element lacks its merge key.
 pub fn two_way(original: &Value, modified: &Value, schema: Schema) -> Result<Value, PatchError> {
     let options = DiffOptions { changes: true, deletions: true };
-    options.diff_maps(as_object(original)?, as_object(modified)?, schema, PatchStrategy::Plain).map(Value::Object)
+    options
+        .diff_maps(as_object(original)?, as_object(modified)?, schema, PatchStrategy::Plain)
+        .map(Value::Object)
 }
 
-/// The patch of `kubectl apply`: the changes from `current` to `modified`, plus deletions for what the last-applied `original`
-/// has and `modified` lacks. `original` is null on the first apply.
+/// The patch of `kubectl apply`: the changes from `current` to `modified`, plus deletions for what
+/// the last-applied `original` has and `modified` lacks. `original` is null on the first apply.
 ///
 /// # Errors
 /// If a list element lacks its merge key.
-pub fn three_way(original: &Value, modified: &Value, current: &Value, schema: Schema) -> Result<Value, PatchError> {
+pub fn three_way(
+    original: &Value,
+    modified: &Value,
+    current: &Value,
+    schema: Schema,
+) -> Result<Value, PatchError> {
     let empty = Object::new();
     let original = if original.is_null() { &empty } else { as_object(original)? };
     let (modified, current) = (as_object(modified)?, as_object(current)?);
-    let delta =
-        DiffOptions { changes: true, deletions: false }.diff_maps(current, modified, schema, PatchStrategy::Plain)?;
-    let deletions =
-        DiffOptions { changes: false, deletions: true }.diff_maps(original, modified, schema, PatchStrategy::Plain)?;
+    let delta = DiffOptions { changes: true, deletions: false }.diff_maps(
+        current,
+        modified,
+        schema,
+        PatchStrategy::Plain,
+    )?;
+    let deletions = DiffOptions { changes: false, deletions: true }.diff_maps(
+        original,
+        modified,
+        schema,
+        PatchStrategy::Plain,
+    )?;
     Merge::IntoPatch.merge_maps(deletions, delta, schema).map(Value::Object)
 }
 
@@ -78,8 +93,11 @@ impl DiffOptions {
             patch.extend(deleted.clone().map(|key| (key.clone(), Value::Null)));
         }
         let has_lost_field = deleted.into_iter().any(|key| !before[key].is_null());
-        let retained: Vec<Value> =
-            after.iter().filter(|(_, value)| !value.is_null()).map(|(key, _)| key.as_str().into()).collect();
+        let retained: Vec<Value> = after
+            .iter()
+            .filter(|(_, value)| !value.is_null())
+            .map(|(key, _)| key.as_str().into())
+            .collect();
         if rule.retains_keys() && !retained.is_empty() && (!patch.is_empty() || has_lost_field) {
             patch.insert(RETAIN_KEYS.into(), Value::Array(retained));
         }
@@ -96,7 +114,8 @@ impl DiffOptions {
     ) -> Result<(), PatchError> {
         let (child, rule) = schema.field(key);
         match (before, after) {
-            // Replaced even when equal, which is why kubectl reports such an object as `configured` on every apply.
+            // Replaced even when equal, which is why kubectl reports such an object as `configured`
+            // on every apply.
             (Value::Object(_), Value::Object(_)) if rule == PatchStrategy::Replace => {
                 patch.extend(self.changes.then(|| (key.to_owned(), after.clone())));
             }
@@ -155,7 +174,8 @@ impl DiffOptions {
         for pair in pair_by_key(before, after, merge_key)? {
             match pair {
                 (Some(before), Some(after)) => {
-                    let mut inner = self.diff_maps(as_object(before)?, as_object(after)?, child, rule)?;
+                    let mut inner =
+                        self.diff_maps(as_object(before)?, as_object(after)?, child, rule)?;
                     if !inner.is_empty() {
                         inner.extend(key_only(after, merge_key)?);
                         patch.push(Value::Object(inner));
@@ -173,11 +193,16 @@ impl DiffOptions {
         let mut patch = merge_key.sorted(patch, after)?;
         patch.extend(deleted);
         let keys = |list: &[Value]| {
-            list.iter().map(|element| merge_key.value_of(element).cloned()).collect::<Result<Vec<_>, _>>()
+            list.iter()
+                .map(|element| merge_key.value_of(element).cloned())
+                .collect::<Result<Vec<_>, _>>()
         };
         let is_moved = self.changes && keys(before)? != keys(after)?;
         let order = if is_moved || !patch.is_empty() {
-            after.iter().map(|element| key_only(element, merge_key).map(Value::Object)).collect::<Result<_, _>>()?
+            after
+                .iter()
+                .map(|element| key_only(element, merge_key).map(Value::Object))
+                .collect::<Result<_, _>>()?
         } else {
             Vec::new()
         };
@@ -190,7 +215,9 @@ impl DiffOptions {
         for pair in pair_by_key(before, after, merge_key)? {
             match pair {
                 (None, Some(new)) if self.changes => added.push(new.clone()),
-                (Some(old), None) if self.deletions && !deleted.contains(old) => deleted.push(old.clone()),
+                (Some(old), None) if self.deletions && !deleted.contains(old) => {
+                    deleted.push(old.clone())
+                }
                 _ => {}
             }
         }
@@ -204,14 +231,20 @@ impl DiffOptions {
 type Pair<'l> = (Option<&'l Value>, Option<&'l Value>);
 
 /// Pairs up the elements of two lists, sorted by merge key.
-fn pair_by_key<'l>(before: &'l [Value], after: &'l [Value], merge_key: MergeKey) -> Result<Vec<Pair<'l>>, PatchError> {
+fn pair_by_key<'l>(
+    before: &'l [Value],
+    after: &'l [Value],
+    merge_key: MergeKey,
+) -> Result<Vec<Pair<'l>>, PatchError> {
     let sorted = |list: &'l [Value]| -> Result<Vec<(String, &'l Value)>, PatchError> {
-        let named = list.iter().map(|element| Ok((go_print(merge_key.value_of(element)?), element)));
+        let named =
+            list.iter().map(|element| Ok((go_print(merge_key.value_of(element)?), element)));
         let mut named = named.collect::<Result<Vec<_>, PatchError>>()?;
         named.sort_by(|one, other| one.0.cmp(&other.0));
         Ok(named)
     };
-    let (mut before, mut after) = (sorted(before)?.into_iter().peekable(), sorted(after)?.into_iter().peekable());
+    let (mut before, mut after) =
+        (sorted(before)?.into_iter().peekable(), sorted(after)?.into_iter().peekable());
     let mut pairs = Vec::new();
     loop {
         let order = match (before.peek(), after.peek()) {

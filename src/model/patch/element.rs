@@ -15,15 +15,23 @@ impl MergeKey {
     pub(super) fn value_of(self, element: &Value) -> Result<&Value, PatchError> {
         let Some(key) = self.0 else { return Ok(element) };
         match element {
-            Value::Object(map) => {
-                map.get(key).ok_or_else(|| PatchError::NoMergeKey { map: go_print(element), key: key.to_owned() })
-            }
-            other => Err(PatchError::Type { expected: "map[string]interface {}", received: go_type(other) }),
+            Value::Object(map) => map.get(key).ok_or_else(|| PatchError::NoMergeKey {
+                map: go_print(element),
+                key: key.to_owned(),
+            }),
+            other => Err(PatchError::Type {
+                expected: "map[string]interface {}",
+                received: go_type(other),
+            }),
         }
     }
 
     /// The index of the item in `list` that has the same key as `element`.
-    pub(super) fn position(self, list: &[Value], element: &Value) -> Result<Option<usize>, PatchError> {
+    pub(super) fn position(
+        self,
+        list: &[Value],
+        element: &Value,
+    ) -> Result<Option<usize>, PatchError> {
         let wanted = self.value_of(element)?;
         for (index, other) in list.iter().enumerate() {
             if self.value_of(other)? == wanted {
@@ -34,7 +42,11 @@ impl MergeKey {
     }
 
     /// `elements` in the order of `order`; deletions go last.
-    pub(super) fn sorted(self, elements: Vec<Value>, order: &[Value]) -> Result<Vec<Value>, PatchError> {
+    pub(super) fn sorted(
+        self,
+        elements: Vec<Value>,
+        order: &[Value],
+    ) -> Result<Vec<Value>, PatchError> {
         let mut ranked = Vec::with_capacity(elements.len());
         for element in elements {
             let rank = self.position(order, &element)?.unwrap_or(usize::MAX);
@@ -44,8 +56,9 @@ impl MergeKey {
         Ok(ranked.into_iter().map(|(_, element)| element).collect())
     }
 
-    /// Sorts `merged`: elements named in `wanted` follow it, the others follow `live`, and the two are interleaved so that
-    /// an element of the live object stays in front of one that it preceded there.
+    /// Sorts `merged`: elements named in `wanted` follow it, the others follow `live`, and the two
+    /// are interleaved so that an element of the live object stays in front of one that it preceded
+    /// there.
     pub(super) fn normalize_order(
         self,
         merged: Vec<Value>,
@@ -79,7 +92,8 @@ pub(super) fn are_maps(lists: [&[Value]; 2]) -> Result<bool, PatchError> {
         return Err(PatchError::ListOfLists);
     }
     if types.any(|other| other != first) {
-        let printed: Vec<_> = lists.iter().map(|list| go_print(&Value::Array(list.to_vec()))).collect();
+        let printed: Vec<_> =
+            lists.iter().map(|list| go_print(&Value::Array(list.to_vec()))).collect();
         return Err(PatchError::MixedList(format!("[{}]", printed.join(" "))));
     }
     Ok(first == "map[string]interface {}")

@@ -8,11 +8,12 @@ use super::PatchError;
 /// Applies the operations in order, stopping at the first failure.
 ///
 /// # Errors
-/// If `patch` is not a list of operations or one fails. The message is that of evanphx/json-patch, which the API server lists
-/// as a cause of `the server rejected our request due to an error in our request`.
+/// If `patch` is not a list of operations or one fails. The message is that of evanphx/json-patch,
+/// which the API server lists as a cause of `the server rejected our request due to an error in our
+/// request`.
 pub fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
-    let patch: Patch =
-        serde_json::from_value(patch.clone()).map_err(|error| PatchError::Operation(error.to_string()))?;
+    let patch: Patch = serde_json::from_value(patch.clone())
+        .map_err(|error| PatchError::Operation(error.to_string()))?;
     let mut patched = object.clone();
     for operation in patch.0 {
         let operation = replace_as_add(operation, &patched);
@@ -23,11 +24,13 @@ pub fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
     Ok(patched)
 }
 
-/// Replacing a missing field of an object adds it. Source: evanphx/json-patch, where `partialDoc.get` never fails.
+/// Replacing a missing field of an object adds it. Source: evanphx/json-patch, where
+/// `partialDoc.get` never fails.
 fn replace_as_add(operation: PatchOperation, object: &Value) -> PatchOperation {
     match operation {
         PatchOperation::Replace(ReplaceOperation { path, value }) => {
-            let parent = path.as_str().rsplit_once('/').and_then(|(parent, _)| object.pointer(parent));
+            let parent =
+                path.as_str().rsplit_once('/').and_then(|(parent, _)| object.pointer(parent));
             if parent.is_some_and(Value::is_object) {
                 PatchOperation::Add(AddOperation { path, value })
             } else {
@@ -44,7 +47,9 @@ fn error_message(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
     match operation {
         PatchOperation::Test(_) => format!("testing value {path} failed: test failed"),
         PatchOperation::Remove(_) => {
-            format!("error in remove for path: '{path}': Unable to remove nonexistent key: {key}: missing value")
+            format!(
+                "error in remove for path: '{path}': Unable to remove nonexistent key: {key}: missing value"
+            )
         }
         PatchOperation::Replace(_) => {
             format!("replace operation does not apply: doc is missing key: {path}: missing value")
@@ -53,16 +58,26 @@ fn error_message(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
             format!("add operation does not apply: doc is missing path: \"{path}\": missing value")
         }
         PatchOperation::Move(moved) if matches!(kind, PatchErrorKind::InvalidFromPointer) => {
-            format!("move operation does not apply: doc is missing from path: {}: missing value", moved.from)
+            format!(
+                "move operation does not apply: doc is missing from path: {}: missing value",
+                moved.from
+            )
         }
         PatchOperation::Copy(copied) if matches!(kind, PatchErrorKind::InvalidFromPointer) => {
-            format!("copy operation does not apply: doc is missing from path: {}: missing value", copied.from)
+            format!(
+                "copy operation does not apply: doc is missing from path: {}: missing value",
+                copied.from
+            )
         }
         PatchOperation::Move(_) => {
-            format!("move operation does not apply: doc is missing destination path: {path}: missing value")
+            format!(
+                "move operation does not apply: doc is missing destination path: {path}: missing value"
+            )
         }
         PatchOperation::Copy(_) => {
-            format!("copy operation does not apply: doc is missing destination path: {path}: missing value")
+            format!(
+                "copy operation does not apply: doc is missing destination path: {path}: missing value"
+            )
         }
     }
 }

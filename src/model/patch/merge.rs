@@ -14,13 +14,16 @@ pub fn apply(object: &Value, patch: &Value) -> Value {
 #[must_use]
 pub fn two_way(original: &Value, modified: &Value) -> Value {
     match (original, modified) {
-        (Value::Object(original), Value::Object(modified)) => Value::Object(two_way_maps(original, modified)),
+        (Value::Object(original), Value::Object(modified)) => {
+            Value::Object(two_way_maps(original, modified))
+        }
         _ => modified.clone(),
     }
 }
 
-/// What `kubectl apply` sends: everything in which `current` differs from `modified`, and nulls for what was in the last
-/// applied `original` but no longer is (`jsonmergepatch.CreateThreeWayJSONMergePatch`).
+/// What `kubectl apply` sends: everything in which `current` differs from `modified`, and nulls for
+/// what was in the last applied `original` but no longer is
+/// (`jsonmergepatch.CreateThreeWayJSONMergePatch`).
 #[must_use]
 pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
     let map = |value: &Value| value.as_object().cloned().unwrap_or_default();
@@ -32,7 +35,10 @@ pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
     patch
 }
 
-fn two_way_maps(original: &Map<String, Value>, modified: &Map<String, Value>) -> Map<String, Value> {
+fn two_way_maps(
+    original: &Map<String, Value>,
+    modified: &Map<String, Value>,
+) -> Map<String, Value> {
     let mut patch = changes(original, modified);
     patch.extend(deletions(original, modified));
     patch
@@ -54,13 +60,19 @@ fn changes(original: &Map<String, Value>, modified: &Map<String, Value>) -> Map<
 }
 
 fn deletions(original: &Map<String, Value>, modified: &Map<String, Value>) -> Vec<(String, Value)> {
-    original.keys().filter(|key| !modified.contains_key(*key)).map(|key| (key.clone(), Value::Null)).collect()
+    original
+        .keys()
+        .filter(|key| !modified.contains_key(*key))
+        .map(|key| (key.clone(), Value::Null))
+        .collect()
 }
 
 /// Keeps only the nulls of a patch, or only the other values.
 fn filter_nulls(patch: Map<String, Value>, keep_nulls: bool) -> Map<String, Value> {
     let kept = patch.into_iter().filter_map(|(key, value)| match value {
-        Value::Object(inner) if inner.is_empty() => (!keep_nulls).then_some((key, Value::Object(inner))),
+        Value::Object(inner) if inner.is_empty() => {
+            (!keep_nulls).then_some((key, Value::Object(inner)))
+        }
         Value::Object(inner) => {
             let inner = filter_nulls(inner, keep_nulls);
             (!inner.is_empty()).then_some((key, Value::Object(inner)))

@@ -1,9 +1,12 @@
-//! The patches of the API: merge (RFC 7386), JSON (RFC 6902) and strategic merge, and how kubectl computes them.
+//! The patches of the API: merge (RFC 7386), JSON (RFC 6902) and strategic merge, and how kubectl
+//! computes them.
 //!
-//! Everything works on JSON values. `schema` holds what upstream keeps in struct tags: which lists of the built-in types
-//! merge, and by which key. Server-side apply is not here: it works on sets of fields.
+//! Everything works on JSON values. `schema` holds what upstream keeps in struct tags: which lists
+//! of the built-in types merge, and by which key. Server-side apply is not here: it works on sets
+//! of fields.
 //!
-//! **Not modelled:** the `unable to find api field` error for unknown fields; the decoder rejects those.
+//! **Not modelled:** the `unable to find api field` error for unknown fields; the decoder rejects
+//! those.
 //!
 //! Reading order: [`merge`], [`json`], [`schema`], [`strategic`], [`diff`].
 
@@ -22,7 +25,8 @@ pub use merge::{apply as apply_merge, three_way as merge_three_way, two_way as m
 pub use schema::Schema;
 pub use strategic::apply as apply_strategic;
 
-/// An error in creating or applying a patch, with the messages of apimachinery (`util/mergepatch`) and evanphx/json-patch.
+/// An error in creating or applying a patch, with the messages of apimachinery (`util/mergepatch`)
+/// and evanphx/json-patch.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatchError {
     /// The object or the patch is not a JSON object.
@@ -85,9 +89,12 @@ pub fn go_print(value: &Value) -> String {
         Value::Null => "<nil>".into(),
         Value::String(text) => text.clone(),
         Value::Bool(_) | Value::Number(_) => value.to_string(),
-        Value::Array(items) => format!("[{}]", items.iter().map(go_print).collect::<Vec<_>>().join(" ")),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(go_print).collect::<Vec<_>>().join(" "))
+        }
         Value::Object(pairs) => {
-            let pairs: Vec<_> = pairs.iter().map(|(key, value)| format!("{key}:{}", go_print(value))).collect();
+            let pairs: Vec<_> =
+                pairs.iter().map(|(key, value)| format!("{key}:{}", go_print(value))).collect();
             format!("map[{}]", pairs.join(" "))
         }
     }

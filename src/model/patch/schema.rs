@@ -1,4 +1,5 @@
-//! Which lists and maps of the built-in types merge: the tags `patchStrategy` and `patchMergeKey` of k8s.io/api v1.36.
+//! Which lists and maps of the built-in types merge: the tags `patchStrategy` and `patchMergeKey`
+//! of k8s.io/api v1.36.
 
 /// The patch metadata of an API type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +43,8 @@ impl PatchStrategy {
 const OPAQUE: Schema = Schema("");
 
 /// Kinds that consist of a Pod template and conditions.
-const WORKLOADS: [&str; 5] = ["ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job"];
+const WORKLOADS: [&str; 5] =
+    ["ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job"];
 
 /// Kinds whose only merged list outside the metadata is `status.conditions`.
 const KINDS_WITH_CONDITIONS: [&str; 8] = [
@@ -134,7 +136,9 @@ impl Schema {
         match (self.0, name) {
             ("", _) => (OPAQUE, PatchStrategy::Plain),
             ("Workload", "spec") => (Self("WorkloadSpec"), PatchStrategy::Plain),
-            ("Workload" | "ConditionedKind", "status") => (Self("Conditioned"), PatchStrategy::Plain),
+            ("Workload" | "ConditionedKind", "status") => {
+                (Self("Conditioned"), PatchStrategy::Plain)
+            }
             (_, "metadata") => (Self("ObjectMeta"), PatchStrategy::Plain),
             _ => {
                 let row = FIELDS.iter().find(|row| row.0 == self.0 && row.1 == name);

@@ -59,14 +59,22 @@ impl Merge {
         Ok(object)
     }
 
-    fn merge_field(self, object: &mut Object, key: String, value: Value, schema: Schema) -> Result<(), PatchError> {
+    fn merge_field(
+        self,
+        object: &mut Object,
+        key: String,
+        value: Value,
+        schema: Schema,
+    ) -> Result<(), PatchError> {
         if let Some(name) = key.strip_prefix(DELETE_FROM_LIST) {
             if self == Self::IntoPatch {
                 object.insert(key, value);
                 return Ok(());
             }
             let name = name.strip_prefix('/').ok_or(PatchError::PrimitiveList)?;
-            if let (Some(Value::Array(items)), Value::Array(deleted)) = (object.get_mut(name), &value) {
+            if let (Some(Value::Array(items)), Value::Array(deleted)) =
+                (object.get_mut(name), &value)
+            {
                 items.retain(|item| !deleted.contains(item));
             }
             return Ok(());
@@ -77,7 +85,11 @@ impl Merge {
         }
         let (child, rule) = schema.field(&key);
         let merged = match (before, value) {
-            (Some(Value::Object(_)), after @ Value::Object(_)) if rule == PatchStrategy::Replace => Some(after),
+            (Some(Value::Object(_)), after @ Value::Object(_))
+                if rule == PatchStrategy::Replace =>
+            {
+                Some(after)
+            }
             (Some(Value::Object(before)), Value::Object(after)) => {
                 Some(Value::Object(self.merge_maps(before, after, child)?))
             }
@@ -100,8 +112,12 @@ impl Merge {
         }
         let kept = list.as_array().ok_or(PatchError::RetainKeys)?;
         let is_kept = |key: &String| kept.iter().any(|name| name == key.as_str());
-        let must_be_retained = |key: &str| !key.starts_with(DELETE_FROM_LIST) && !key.starts_with(SET_ORDER);
-        if patch.iter().any(|(key, value)| !value.is_null() && must_be_retained(key) && !is_kept(key)) {
+        let must_be_retained =
+            |key: &str| !key.starts_with(DELETE_FROM_LIST) && !key.starts_with(SET_ORDER);
+        if patch
+            .iter()
+            .any(|(key, value)| !value.is_null() && must_be_retained(key) && !is_kept(key))
+        {
             return Err(PatchError::RetainKeys);
         }
         object.retain(|key, _| is_kept(key));
@@ -109,11 +125,19 @@ impl Merge {
     }
 
     /// Merges the lists that have a `$setElementOrder` and removes them from the patch.
-    fn merge_ordered_lists(self, object: &mut Object, patch: &mut Object, schema: Schema) -> Result<(), PatchError> {
-        let directives: Vec<String> = patch.keys().filter(|key| key.starts_with(SET_ORDER)).cloned().collect();
+    fn merge_ordered_lists(
+        self,
+        object: &mut Object,
+        patch: &mut Object,
+        schema: Schema,
+    ) -> Result<(), PatchError> {
+        let directives: Vec<String> =
+            patch.keys().filter(|key| key.starts_with(SET_ORDER)).cloned().collect();
         for directive in directives {
             let Some(order) = patch.remove(&directive) else { continue };
-            if self == Self::IntoPatch && *object.entry(&directive).or_insert_with(|| order.clone()) != order {
+            if self == Self::IntoPatch
+                && *object.entry(&directive).or_insert_with(|| order.clone()) != order
+            {
                 return Err(PatchError::SetElementOrder);
             }
             let order = into_list(Some(order))?.unwrap_or_default();
@@ -128,11 +152,18 @@ impl Merge {
             let merged = match (before, after) {
                 (None, None) => continue,
                 (Some(before), None) => before,
-                (None, Some(after)) => after.into_iter().filter_map(|element| self.strip_directives(element)).collect(),
-                (Some(before), Some(after)) if rule.merges_lists() => self.merge_lists(before, after, child, rule)?,
+                (None, Some(after)) => {
+                    after.into_iter().filter_map(|element| self.strip_directives(element)).collect()
+                }
+                (Some(before), Some(after)) if rule.merges_lists() => {
+                    self.merge_lists(before, after, child, rule)?
+                }
                 (Some(_), Some(after)) => after,
             };
-            object.insert(name.to_owned(), Value::Array(merge_key.normalize_order(merged, &order, &live)?));
+            object.insert(
+                name.to_owned(),
+                Value::Array(merge_key.normalize_order(merged, &order, &live)?),
+            );
         }
         Ok(())
     }
@@ -154,45 +185,58 @@ impl Merge {
         let mut merged = live.clone();
         for element in &patch {
             match merge_key.position(&merged, element)? {
-                Some(at) => merged[at] = self.merge_elements(merged[at].clone(), element.clone(), child)?,
+                Some(at) => {
+                    merged[at] = self.merge_elements(merged[at].clone(), element.clone(), child)?
+                }
                 None => merged.extend(self.strip_directives(element.clone())),
             }
         }
         merge_key.normalize_order(merged, &patch, &live)
     }
 
-    /// Prepares a patch value that has nothing to merge with. Maps with `$patch` are dropped; when merging into an object, so
-    /// are nulls and other directives (upstream leaves those to the decoder, which drops them).
+    /// Prepares a patch value that has nothing to merge with. Maps with `$patch` are dropped; when
+    /// merging into an object, so are nulls and other directives (upstream leaves those to the
+    /// decoder, which drops them).
     fn strip_directives(self, value: Value) -> Option<Value> {
         match value {
             Value::Object(map) if map.contains_key(DIRECTIVE) => None,
             Value::Object(map) => {
                 let keeps = |key: &str, value: &Value| {
-                    let is_directive =
-                        [RETAIN_KEYS, SET_ORDER, DELETE_FROM_LIST].iter().any(|name| key.starts_with(name));
+                    let is_directive = [RETAIN_KEYS, SET_ORDER, DELETE_FROM_LIST]
+                        .iter()
+                        .any(|name| key.starts_with(name));
                     self == Self::IntoPatch || !value.is_null() && !is_directive
                 };
                 let kept = map.into_iter().filter(|(key, value)| keeps(key, value));
                 Some(Value::Object(
-                    kept.filter_map(|(key, value)| Some((key, self.strip_directives(value)?))).collect(),
+                    kept.filter_map(|(key, value)| Some((key, self.strip_directives(value)?)))
+                        .collect(),
                 ))
             }
-            Value::Array(items) => {
-                Some(Value::Array(items.into_iter().filter_map(|item| self.strip_directives(item)).collect()))
-            }
+            Value::Array(items) => Some(Value::Array(
+                items.into_iter().filter_map(|item| self.strip_directives(item)).collect(),
+            )),
             other => Some(other),
         }
     }
 
-    fn merge_elements(self, before: Value, after: Value, child: Schema) -> Result<Value, PatchError> {
+    fn merge_elements(
+        self,
+        before: Value,
+        after: Value,
+        child: Schema,
+    ) -> Result<Value, PatchError> {
         match (before, after) {
-            (Value::Object(before), Value::Object(after)) => self.merge_maps(before, after, child).map(Value::Object),
+            (Value::Object(before), Value::Object(after)) => {
+                self.merge_maps(before, after, child).map(Value::Object)
+            }
             (_, after) => Ok(after),
         }
     }
 }
 
-/// Applies `$patch: delete` and `$patch: replace` elements. Returns the remaining live and patch elements.
+/// Applies `$patch: delete` and `$patch: replace` elements. Returns the remaining live and patch
+/// elements.
 fn apply_list_directives(
     live: Vec<Value>,
     patch: Vec<Value>,
@@ -209,7 +253,12 @@ fn apply_list_directives(
             }
             Some(Some("replace")) => replaces = true,
             Some(Some("merge")) => return Err(PatchError::MergeInList),
-            Some(_) => return Err(unknown_directive(element.get(DIRECTIVE).unwrap_or(&Value::Null), &element)),
+            Some(_) => {
+                return Err(unknown_directive(
+                    element.get(DIRECTIVE).unwrap_or(&Value::Null),
+                    &element,
+                ));
+            }
         }
     }
     Ok(if replaces { (plain, Vec::new()) } else { (live, plain) })
@@ -221,7 +270,9 @@ fn validate_order(patch: &[Value], order: &[Value], merge_key: MergeKey) -> Resu
         return Ok(());
     }
     let mut rest = order;
-    for element in patch.iter().filter(|element| element.get(DIRECTIVE).is_none() && !is_deletion(element)) {
+    for element in
+        patch.iter().filter(|element| element.get(DIRECTIVE).is_none() && !is_deletion(element))
+    {
         match merge_key.position(rest, element)? {
             Some(at) => rest = &rest[at + 1..],
             None => {
@@ -237,7 +288,9 @@ fn into_list(value: Option<Value>) -> Result<Option<Vec<Value>>, PatchError> {
     match value {
         None => Ok(None),
         Some(Value::Array(items)) => Ok(Some(items)),
-        Some(other) => Err(PatchError::Type { expected: "[]interface {}", received: go_type(&other) }),
+        Some(other) => {
+            Err(PatchError::Type { expected: "[]interface {}", received: go_type(&other) })
+        }
     }
 }
 

@@ -15,17 +15,25 @@ fn template(spec: Value) -> Value {
 
 #[test]
 fn containers_merge_by_name_and_new_ones_go_first() {
-    let object =
-        template(json!({"containers": [{"name": "nginx", "image": "nginx", "env": [{"name": "A", "value": "1"}]}]}));
-    let side = patched(object.clone(), template(json!({"containers": [{"name": "side", "image": "busybox"}]})));
+    let object = template(
+        json!({"containers": [{"name": "nginx", "image": "nginx", "env": [{"name": "A", "value": "1"}]}]}),
+    );
+    let side = patched(
+        object.clone(),
+        template(json!({"containers": [{"name": "side", "image": "busybox"}]})),
+    );
     assert_eq!(side["spec"]["template"]["spec"]["containers"][0]["name"], "side");
-    let gone = patched(side, template(json!({"containers": [{"$patch": "delete", "name": "side"}]})));
+    let gone =
+        patched(side, template(json!({"containers": [{"$patch": "delete", "name": "side"}]})));
     assert_eq!(gone, object);
     let env = patched(
         object,
-        template(json!({"containers": [{"name": "nginx", "env": [{"name": "B", "value": "2"}], "image": null}]})),
+        template(
+            json!({"containers": [{"name": "nginx", "env": [{"name": "B", "value": "2"}], "image": null}]}),
+        ),
     );
-    let container = json!({"name": "nginx", "env": [{"name": "B", "value": "2"}, {"name": "A", "value": "1"}]});
+    let container =
+        json!({"name": "nginx", "env": [{"name": "B", "value": "2"}, {"name": "A", "value": "1"}]});
     assert_eq!(env, template(json!({"containers": [container]})));
 }
 
@@ -39,8 +47,7 @@ fn directives_replace_retain_and_order() {
         "metadata": {"$deleteFromPrimitiveList/finalizers": ["a"], "labels": {"$patch": "replace", "z": "1"}},
         "spec": {"strategy": {"$retainKeys": ["type"], "type": "Recreate"}}
     });
-    let wanted =
-        json!({"metadata": {"finalizers": ["b"], "labels": {"z": "1"}}, "spec": {"strategy": {"type": "Recreate"}}});
+    let wanted = json!({"metadata": {"finalizers": ["b"], "labels": {"z": "1"}}, "spec": {"strategy": {"type": "Recreate"}}});
     assert_eq!(patched(object, patch), wanted);
     let ordered = template(json!({
         "$setElementOrder/containers": [{"name": "b"}, {"name": "a"}],
@@ -60,7 +67,10 @@ fn directives_replace_retain_and_order() {
 fn lists_without_a_key_are_replaced() {
     let object = template(json!({"tolerations": [{"key": "a"}], "containers": []}));
     let patch = template(json!({"tolerations": [{"key": "b"}]}));
-    assert_eq!(patched(object, patch)["spec"]["template"]["spec"]["tolerations"], json!([{"key": "b"}]));
+    assert_eq!(
+        patched(object, patch)["spec"]["template"]["spec"]["tolerations"],
+        json!([{"key": "b"}])
+    );
 }
 
 #[test]
@@ -73,7 +83,10 @@ fn errors_match_apimachinery() {
         error_for(template(json!({"containers": [{"image": "x"}]}))),
         "map: map[image:x] does not contain declared merge key: name"
     );
-    assert_eq!(error_for(json!({"spec": {"$patch": "zap"}})), "unknown patch type: zap in map: map[$patch:zap]");
+    assert_eq!(
+        error_for(json!({"spec": {"$patch": "zap"}})),
+        "unknown patch type: zap in map: map[$patch:zap]"
+    );
     assert_eq!(error_for(json!([])), "invalid JSON document");
     assert_eq!(
         go_print(&template(json!({"replicas": "two", "l": [1, null]}))),
@@ -96,7 +109,10 @@ fn apply_sends_changes_and_what_was_taken_away() {
     let schema = Schema::for_kind("Deployment");
     let patch = three_way(&original, &modified, &current, schema).unwrap();
     let spec = &patch["spec"]["template"]["spec"];
-    assert_eq!(spec["containers"], json!([{"name": "a", "image": "2"}, {"$patch": "delete", "name": "b"}]));
+    assert_eq!(
+        spec["containers"],
+        json!([{"name": "a", "image": "2"}, {"$patch": "delete", "name": "b"}])
+    );
     assert_eq!(spec["$setElementOrder/containers"], json!([{"name": "a"}]));
     assert_eq!(
         spec["volumes"],
@@ -125,15 +141,17 @@ fn json_patches_say_what_did_not_apply() {
         error_for(json!([{"op": "remove", "path": "/metadata/labels/none"}])),
         "error in remove for path: '/metadata/labels/none': Unable to remove nonexistent key: none: missing value"
     );
-    let patch =
-        json!([{"op": "replace", "path": "/spec/replicas", "value": 2}, {"op": "add", "path": "/spec/x", "value": []}]);
+    let patch = json!([{"op": "replace", "path": "/spec/replicas", "value": 2}, {"op": "add", "path": "/spec/x", "value": []}]);
     assert_eq!(apply_json(&object, &patch).unwrap()["spec"], json!({"replicas": 2, "x": []}));
 }
 
 #[test]
 fn merge_patches_take_fields_away_with_nulls() {
     let object = json!({"a": {"b": 1, "c": 2}, "d": [1]});
-    assert_eq!(apply_merge(&object, &json!({"a": {"b": null}, "d": [2]})), json!({"a": {"c": 2}, "d": [2]}));
+    assert_eq!(
+        apply_merge(&object, &json!({"a": {"b": null}, "d": [2]})),
+        json!({"a": {"c": 2}, "d": [2]})
+    );
     let patch = merge_three_way(
         &json!({"a": {"b": 1}, "x": 1}),
         &json!({"a": {"c": 3}}),
@@ -163,7 +181,9 @@ fn keyed(key: &'static str, extra: impl Strategy<Value = Value> + 'static) -> Bo
 fn some_fields(fields: Vec<(&'static str, BoxedStrategy<Value>)>) -> BoxedStrategy<Value> {
     let pairs: Vec<_> = fields
         .into_iter()
-        .map(|(name, value)| prop::option::of(value.prop_map(move |value| (name.to_owned(), value))))
+        .map(|(name, value)| {
+            prop::option::of(value.prop_map(move |value| (name.to_owned(), value)))
+        })
         .collect();
     pairs.prop_map(|pairs| Value::Object(pairs.into_iter().flatten().collect())).boxed()
 }
@@ -184,14 +204,20 @@ fn deployment() -> impl Strategy<Value = Value> {
         ("volumes", keyed("name", source)),
         ("nodeName", text().boxed()),
     ]);
-    let finalizers =
-        prop::collection::btree_set("[a-d]", 0..4).prop_map(|set| set.into_iter().collect::<Vec<_>>()).prop_shuffle();
+    let finalizers = prop::collection::btree_set("[a-d]", 0..4)
+        .prop_map(|set| set.into_iter().collect::<Vec<_>>())
+        .prop_shuffle();
     let metadata = some_fields(vec![
         ("finalizers", finalizers.prop_map(Value::from).boxed()),
-        ("labels", prop::collection::btree_map("[ab]", "[xy]", 0..3).prop_map(|map| json!(map)).boxed()),
+        (
+            "labels",
+            prop::collection::btree_map("[ab]", "[xy]", 0..3).prop_map(|map| json!(map)).boxed(),
+        ),
     ]);
-    let strategy =
-        some_fields(vec![("type", text().boxed()), ("rollingUpdate", some_fields(vec![("maxSurge", text().boxed())]))]);
+    let strategy = some_fields(vec![
+        ("type", text().boxed()),
+        ("rollingUpdate", some_fields(vec![("maxSurge", text().boxed())])),
+    ]);
     (metadata, spec, strategy).prop_map(|(metadata, spec, strategy)| json!({"metadata": metadata, "spec": {"strategy": strategy, "template": {"spec": spec}}}))
 }
 

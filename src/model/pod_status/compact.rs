@@ -1,14 +1,17 @@
-//! The status of a Pod as its kubelet reports it, without what follows from the spec and without the texts that all Pods have.
+//! The status of a Pod as its kubelet reports it, without what follows from the spec and without
+//! the texts that all Pods have.
 //!
-//! **Invariant.** With the same spec, different values give different API types, so that they can be compared instead.
+//! **Invariant.** With the same spec, different values give different API types, so that they can
+//! be compared instead.
 
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use crate::PodPhase;
 use crate::core::{
-    ContainerState, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting, ContainerStatus, HostIP,
-    PodCondition, PodIP, PodSpec, PodStatus, ResourceRequirements, VolumeMount, VolumeMountStatus,
+    ContainerState, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting,
+    ContainerStatus, HostIP, PodCondition, PodIP, PodSpec, PodStatus, ResourceRequirements,
+    VolumeMount, VolumeMountStatus,
 };
 use crate::metav1::Time;
 use crate::per_pod_spec::volume_name;
@@ -116,7 +119,11 @@ impl CompactCondition {
             type_: type_.to_owned(),
             status: self.status().to_owned(),
             reason: self.reason.as_ref().map(|it| it.reason.to_owned()),
-            message: self.reason.as_ref().map(|it| it.message.clone()).filter(|message| !message.is_empty()),
+            message: self
+                .reason
+                .as_ref()
+                .map(|it| it.message.clone())
+                .filter(|message| !message.is_empty()),
             last_probe_time: None,
             last_transition_time: Some(self.since.clone()),
             observed_generation: generation,
@@ -127,7 +134,11 @@ impl CompactCondition {
 impl CompactStatus {
     #[inline]
     pub(super) fn standard_condition(&self, type_: &str) -> Option<&CompactCondition> {
-        STANDARD_CONDITIONS.iter().zip(&self.conditions).find(|(known, _)| **known == type_).map(|(_, found)| found)
+        STANDARD_CONDITIONS
+            .iter()
+            .zip(&self.conditions)
+            .find(|(known, _)| **known == type_)
+            .map(|(_, found)| found)
     }
 
     /// Whether all but the spec and the token volume is equal.
@@ -145,16 +156,22 @@ impl CompactStatus {
             containers,
             extras,
         } = self;
-        (phase, qos_class, host_ip, pod_ip) == (&other.phase, &other.qos_class, &other.host_ip, &other.pod_ip)
-            && (start_time, generation, conditions) == (&other.start_time, &other.generation, &other.conditions)
+        (phase, qos_class, host_ip, pod_ip)
+            == (&other.phase, &other.qos_class, &other.host_ip, &other.pod_ip)
+            && (start_time, generation, conditions)
+                == (&other.start_time, &other.generation, &other.conditions)
             && (containers, extras) == (&other.containers, &other.extras)
     }
 
     pub(super) fn expand(&self) -> PodStatus {
         let extras = self.extras.as_deref().cloned().unwrap_or_default();
-        let standard =
-            self.conditions.iter().zip(STANDARD_CONDITIONS).map(|(it, type_)| it.expand(type_, self.generation));
-        let (host_ip, pod_ip) = (self.host_ip.to_string(), self.pod_ip.as_deref().map(str::to_owned));
+        let standard = self
+            .conditions
+            .iter()
+            .zip(STANDARD_CONDITIONS)
+            .map(|(it, type_)| it.expand(type_, self.generation));
+        let (host_ip, pod_ip) =
+            (self.host_ip.to_string(), self.pod_ip.as_deref().map(str::to_owned));
         PodStatus {
             phase: Some(self.phase.into()),
             host_ip: Some(host_ip.clone()),
@@ -164,11 +181,18 @@ impl CompactStatus {
             start_time: Some(self.start_time.clone()),
             qos_class: Some(self.qos_class.as_str().to_owned()),
             conditions: Some(
-                extras.first_conditions.into_iter().chain(standard).chain(extras.last_condition).collect(),
+                extras
+                    .first_conditions
+                    .into_iter()
+                    .chain(standard)
+                    .chain(extras.last_condition)
+                    .collect(),
             ),
-            init_container_statuses: Some(self.statuses(ContainerList::Init)).filter(|all| !all.is_empty()),
+            init_container_statuses: Some(self.statuses(ContainerList::Init))
+                .filter(|all| !all.is_empty()),
             container_statuses: Some(self.statuses(ContainerList::App)),
-            ephemeral_container_statuses: Some(self.statuses(ContainerList::Ephemeral)).filter(|all| !all.is_empty()),
+            ephemeral_container_statuses: Some(self.statuses(ContainerList::Ephemeral))
+                .filter(|all| !all.is_empty()),
             observed_generation: self.generation,
             nominated_node_name: extras.nominated_node,
             reason: extras.reason,
@@ -191,7 +215,9 @@ impl CompactStatus {
 
     fn container_status(&self, container: &CompactContainer) -> ContainerStatus {
         let spec = match container.list {
-            ContainerList::Init => &self.spec.init_containers.as_deref().unwrap_or_default()[container.index],
+            ContainerList::Init => {
+                &self.spec.init_containers.as_deref().unwrap_or_default()[container.index]
+            }
             ContainerList::App | ContainerList::Ephemeral => &self.spec.containers[container.index],
         };
         let terminated = container.last_state.as_deref().cloned();
@@ -202,7 +228,10 @@ impl CompactStatus {
             last_state: Some(ContainerState { terminated, ..ContainerState::default() }),
             started: (container.list != ContainerList::Ephemeral).then_some(container.is_started),
             ready: container.is_ready,
-            volume_mounts: spec.volume_mounts.as_ref().map(|all| all.iter().map(|it| self.mount_status(it)).collect()),
+            volume_mounts: spec
+                .volume_mounts
+                .as_ref()
+                .map(|all| all.iter().map(|it| self.mount_status(it)).collect()),
             ..ContainerStatus::default()
         };
         if let Some(instance) = &container.instance {
@@ -212,8 +241,10 @@ impl CompactStatus {
             status.image_id = instance.image_id.as_ref().to_owned();
             // A container that does not run gets the allocated resources when it starts. Source:
             // `convertContainerStatusResources`.
-            status.resources = instance.actual_resources.as_deref().or(spec.resources.as_ref()).cloned();
-            status.allocated_resources = spec.resources.as_ref().and_then(|resources| resources.requests.clone());
+            status.resources =
+                instance.actual_resources.as_deref().or(spec.resources.as_ref()).cloned();
+            status.allocated_resources =
+                spec.resources.as_ref().and_then(|resources| resources.requests.clone());
         }
         status
     }
@@ -237,10 +268,13 @@ impl State {
         let mut state = ContainerState::default();
         match self {
             Self::Waiting { reason, message } => {
-                let (reason, message) = (Some((*reason).to_owned()), message.as_deref().map(str::to_owned));
+                let (reason, message) =
+                    (Some((*reason).to_owned()), message.as_deref().map(str::to_owned));
                 state.waiting = Some(ContainerStateWaiting { reason, message });
             }
-            Self::Running { since } => state.running = Some(ContainerStateRunning { started_at: since.clone() }),
+            Self::Running { since } => {
+                state.running = Some(ContainerStateRunning { started_at: since.clone() })
+            }
             Self::Terminated(terminated) => state.terminated = Some((**terminated).clone()),
         }
         state

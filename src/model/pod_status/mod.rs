@@ -1,5 +1,6 @@
-//! The status of a Pod. A kubelet reports it in a [compact form](CompactStatus), a tenth of the size of the API's type, which
-//! is built when somebody first reads a field. What runs for every change of every Pod uses the methods instead.
+//! The status of a Pod. A kubelet reports it in a [compact form](CompactStatus), a tenth of the
+//! size of the API's type, which is built when somebody first reads a field. What runs for every
+//! change of every Pod uses the methods instead.
 
 mod compact;
 #[cfg(test)]
@@ -13,8 +14,8 @@ use crate::core::{PodCondition, PodSpec, PodStatus};
 use crate::metav1::Time;
 
 pub use compact::{
-    CompactCondition, CompactContainer, CompactStatus, ContainerList, Extras, Instance, Reason, STANDARD_CONDITIONS,
-    State,
+    CompactCondition, CompactContainer, CompactStatus, ContainerList, Extras, Instance, Reason,
+    STANDARD_CONDITIONS, State,
 };
 
 /// Dereferences to the API's [`PodStatus`].
@@ -46,7 +47,9 @@ impl LazyPodStatus {
 
     #[must_use]
     pub fn pod_ip(&self) -> Option<&str> {
-        self.compact.as_ref().map_or_else(|| self.pod_ip.as_deref(), |compact| compact.pod_ip.as_deref())
+        self.compact
+            .as_ref()
+            .map_or_else(|| self.pod_ip.as_deref(), |compact| compact.pod_ip.as_deref())
     }
 
     /// `podIPs`.
@@ -58,12 +61,16 @@ impl LazyPodStatus {
 
     #[must_use]
     pub fn start_time(&self) -> Option<&Time> {
-        self.compact.as_ref().map_or_else(|| self.start_time.as_ref(), |compact| Some(&compact.start_time))
+        self.compact
+            .as_ref()
+            .map_or_else(|| self.start_time.as_ref(), |compact| Some(&compact.start_time))
     }
 
     #[must_use]
     pub fn qos_class(&self) -> Option<&str> {
-        self.compact.as_ref().map_or_else(|| self.qos_class.as_deref(), |compact| Some(compact.qos_class.as_str()))
+        self.compact
+            .as_ref()
+            .map_or_else(|| self.qos_class.as_deref(), |compact| Some(compact.qos_class.as_str()))
     }
 
     #[must_use]
@@ -76,8 +83,13 @@ impl LazyPodStatus {
 
     #[must_use]
     pub fn condition_state(&self, type_: &str) -> Option<ConditionState<'_>> {
-        if let Some(condition) = self.compact.as_ref().and_then(|compact| compact.standard_condition(type_)) {
-            return Some(ConditionState { status: condition.status(), since: Some(&condition.since) });
+        if let Some(condition) =
+            self.compact.as_ref().and_then(|compact| compact.standard_condition(type_))
+        {
+            return Some(ConditionState {
+                status: condition.status(),
+                since: Some(&condition.since),
+            });
         }
         let found = self.other_conditions().find(|condition| condition.type_ == type_)?;
         Some(ConditionState { status: &found.status, since: found.last_transition_time.as_ref() })
@@ -135,9 +147,12 @@ impl LazyPodStatus {
     /// True if all containers are known to have the resources that `spec` asks for.
     #[must_use]
     pub fn has_resources_of(&self, spec: &Arc<PodSpec>) -> bool {
-        let is_resizing =
-            |one: &CompactContainer| one.instance.as_ref().is_some_and(|it| it.actual_resources.is_some());
-        self.compact.as_ref().is_some_and(|it| Arc::ptr_eq(&it.spec, spec) && !it.containers.iter().any(is_resizing))
+        let is_resizing = |one: &CompactContainer| {
+            one.instance.as_ref().is_some_and(|it| it.actual_resources.is_some())
+        };
+        self.compact
+            .as_ref()
+            .is_some_and(|it| Arc::ptr_eq(&it.spec, spec) && !it.containers.iter().any(is_resizing))
     }
 
     /// The API's type, without keeping it.
@@ -188,7 +203,9 @@ impl Deref for LazyPodStatus {
 
     #[inline]
     fn deref(&self) -> &PodStatus {
-        self.full.get_or_init(|| Box::new(self.compact.as_ref().expect("a status has one of its forms").expand()))
+        self.full.get_or_init(|| {
+            Box::new(self.compact.as_ref().expect("a status has one of its forms").expand())
+        })
     }
 }
 
@@ -198,7 +215,8 @@ impl PartialEq for LazyPodStatus {
         match (&self.compact, &other.compact) {
             _ if std::ptr::eq(self, other) => true,
             (Some(one), Some(other))
-                if Arc::ptr_eq(&one.spec, &other.spec) && one.token_volume == other.token_volume =>
+                if Arc::ptr_eq(&one.spec, &other.spec)
+                    && one.token_volume == other.token_volume =>
             {
                 one.has_same_values(other)
             }

@@ -10,9 +10,15 @@ use crate::{PodPhase, from_value, time};
 fn running() -> CompactStatus {
     let since = time::time(SimTime::from_secs(5));
     let spec = json!({"containers": [{"name": "web", "image": "nginx", "resources": {"requests": {"cpu": "1"}}}]});
-    let instance =
-        Instance { id: 7, restart_count: 0, image: "nginx:1".into(), image_id: "sha".into(), actual_resources: None };
-    let gate = PodCondition { type_: "gate".into(), status: "False".into(), ..PodCondition::default() };
+    let instance = Instance {
+        id: 7,
+        restart_count: 0,
+        image: "nginx:1".into(),
+        image_id: "sha".into(),
+        actual_resources: None,
+    };
+    let gate =
+        PodCondition { type_: "gate".into(), status: "False".into(), ..PodCondition::default() };
     CompactStatus {
         spec: Arc::new(from_value(spec).unwrap()),
         token_volume: None,
@@ -22,7 +28,11 @@ fn running() -> CompactStatus {
         pod_ip: Some("10.244.0.2".into()),
         start_time: since.clone(),
         generation: Some(1),
-        conditions: std::array::from_fn(|at| CompactCondition { is_true: at != 2, since: since.clone(), reason: None }),
+        conditions: std::array::from_fn(|at| CompactCondition {
+            is_true: at != 2,
+            since: since.clone(),
+            reason: None,
+        }),
         containers: Box::new([CompactContainer {
             list: ContainerList::App,
             index: 0,
@@ -45,10 +55,15 @@ fn both_forms_give_the_same_answers_and_the_compact_one_stays_compact() {
     let (compact, full) = (LazyPodStatus::from(running()), LazyPodStatus::from(running().expand()));
     for status in [&compact, &full] {
         assert_eq!((status.phase(), status.qos_class()), ("Running", Some("Burstable")));
-        assert_eq!((status.pod_ip(), status.pod_ips().collect()), (Some("10.244.0.2"), vec!["10.244.0.2"]));
+        assert_eq!(
+            (status.pod_ip(), status.pod_ips().collect()),
+            (Some("10.244.0.2"), vec!["10.244.0.2"])
+        );
         assert_eq!(status.nominated_node(), Some("node-2"));
         assert!(status.holds("ContainersReady") && !status.holds("Ready") && !status.holds("gate"));
-        assert!(status.condition("gate").is_some() && status.condition("DisruptionTarget").is_none());
+        assert!(
+            status.condition("gate").is_some() && status.condition("DisruptionTarget").is_none()
+        );
     }
     assert_eq!(compact.condition_state("Ready"), full.condition_state("Ready"));
     assert_eq!(compact, full);

@@ -11,7 +11,9 @@ pub(super) fn format(quantity: Quantity) -> String {
     match quantity.format {
         _ if nanos == 0 => "0".into(),
         // Below 1024, or with a fraction, a binary suffix would round.
-        Format::BinarySi if nanos.saturating_abs() >= 1024 * NANO && nanos % NANO == 0 => format_binary(nanos / NANO),
+        Format::BinarySi if nanos.saturating_abs() >= 1024 * NANO && nanos % NANO == 0 => {
+            format_binary(nanos / NANO)
+        }
         Format::DecimalExponent => {
             let (mantissa, thousands) = reduce(nanos, 1000, usize::MAX);
             match thousands as i64 * 3 - 9 {

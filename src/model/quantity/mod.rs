@@ -1,7 +1,8 @@
 //! Resource quantities: `100m`, `1.5Gi`, `2e3`.
 //!
-//! Models `resource.Quantity` of apimachinery (`pkg/api/resource`): a fixed-point number that remembers the family of
-//! its suffix and prints itself in canonical form. The number is kept in billionths, the finest step of the original.
+//! Models `resource.Quantity` of apimachinery (`pkg/api/resource`): a fixed-point number that
+//! remembers the family of its suffix and prints itself in canonical form. The number is kept in
+//! billionths, the finest step of the original.
 //!
 //! **Not modelled:** magnitudes beyond 10²⁹, which saturate.
 
@@ -22,7 +23,9 @@ const NANO: i128 = 1_000_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuantityError {
     /// The text is not a number followed by a suffix.
-    #[error("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")]
+    #[error(
+        "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
+    )]
     FormatWrong,
     #[error("unable to parse numeric part of quantity")]
     Numeric,
@@ -58,7 +61,8 @@ impl Quantity {
         parse::quantity(text)
     }
 
-    /// The text that the API server stores for `text`: canonical, unless the original passes as canonical already.
+    /// The text that the API server stores for `text`: canonical, unless the original passes as
+    /// canonical already.
     pub fn canonical(text: &str) -> Result<String, QuantityError> {
         parse::canonical(text)
     }

@@ -27,7 +27,8 @@ pub(super) fn quantity(text: &str) -> Result<Quantity, QuantityError> {
     }
 }
 
-/// Fast path for an integer with a common suffix, which covers nearly all quantities and runs for every Pod.
+/// Fast path for an integer with a common suffix, which covers nearly all quantities and runs for
+/// every Pod.
 fn parse_fast(text: &[u8]) -> Option<Quantity> {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     if digits == 0 || digits > 15 {
@@ -49,7 +50,8 @@ fn binary(amount: i64, shift: u32) -> Option<Quantity> {
     amount.checked_mul(1 << shift).map(Quantity::from_bytes)
 }
 
-/// The text as stored: `ParseQuantity` keeps the original where a cheap test takes it for canonical (`1.500`, `+5`).
+/// The text as stored: `ParseQuantity` keeps the original where a cheap test takes it for canonical
+/// (`1.500`, `+5`).
 pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
     let quantity = quantity(text)?;
     let parts = split(text)?;
@@ -58,7 +60,11 @@ pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
     let keeps_original = match parse_suffix(parts.suffix)? {
         (Factor::Ten(exponent), _) => {
             let scale = exponent.saturating_sub(places);
-            scale >= -9 && scale % 3 == 0 && digits.len() <= 18 && !digits.ends_with("000") && !digits.starts_with('0')
+            scale >= -9
+                && scale % 3 == 0
+                && digits.len() <= 18
+                && !digits.ends_with("000")
+                && !digits.starts_with('0')
         }
         (Factor::Two(exponent), _) => {
             let precision = 15 - digits.len() as i64 - i64::from(exponent * 3 / 10) - 1;
@@ -69,7 +75,8 @@ pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
     Ok(if keeps_original { text.to_owned() } else { quantity.to_string() })
 }
 
-/// Splits `text` into sign, digits and suffix. Leading zeros are dropped, and missing digits count as zero.
+/// Splits `text` into sign, digits and suffix. Leading zeros are dropped, and missing digits count
+/// as zero.
 fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     if text.is_empty() {
         return Err(QuantityError::FormatWrong);
@@ -124,16 +131,21 @@ fn parse_exact(parts: &Parts<'_>) -> Result<Quantity, QuantityError> {
     let (digits, dropped, is_inexact) = parse_digits(parts);
     let places = i32::try_from(parts.fraction.len()).map_err(|_| QuantityError::Numeric)? - dropped;
     let (nanos, format) = match factor {
-        Factor::Ten(exponent) => (scale(digits, is_inexact, exponent.saturating_sub(places).saturating_add(9)), format),
+        Factor::Ten(exponent) => {
+            (scale(digits, is_inexact, exponent.saturating_sub(places).saturating_add(9)), format)
+        }
         Factor::Two(exponent) => binary_nanos(scale(digits, is_inexact, 9 - places), exponent),
     };
     Ok(Quantity { nanos: if parts.negative { -nanos } else { nanos }, format })
 }
 
-/// Returns the number, how many trailing digits were dropped, and whether any of those was non-zero.
+/// Returns the number, how many trailing digits were dropped, and whether any of those was
+/// non-zero.
 fn parse_digits(parts: &Parts<'_>) -> (i128, i32, bool) {
     let (mut digits, mut dropped, mut is_inexact) = (0i128, 0, false);
-    for digit in parts.whole.bytes().chain(parts.fraction.bytes()).map(|byte| i128::from(byte - b'0')) {
+    for digit in
+        parts.whole.bytes().chain(parts.fraction.bytes()).map(|byte| i128::from(byte - b'0'))
+    {
         // 2⁶⁰ times a billion must still fit, else binary suffixes would overflow.
         match digits.checked_mul(10).filter(|&next| dropped == 0 && next < i128::MAX / 2) {
             Some(next) => digits = next + digit,

@@ -70,7 +70,8 @@ fn values_round_away_from_zero() {
 
 #[test]
 fn a_sum_takes_its_format_from_the_first_that_is_not_zero() {
-    let sum: Quantity = ["0", "512Mi", "1536Mi"].iter().map(|text| Quantity::parse(text).unwrap()).sum();
+    let sum: Quantity =
+        ["0", "512Mi", "1536Mi"].iter().map(|text| Quantity::parse(text).unwrap()).sum();
     assert_eq!(sum.to_string(), "2Gi");
     assert!(Quantity::parse("1000m").unwrap() == Quantity::parse("1").unwrap());
     assert_eq!((Quantity::from_milli(100) - Quantity::from_milli(250)).to_string(), "-150m");

@@ -43,7 +43,8 @@ impl Selector {
         parse::selector(text).map(Self::from_requirements)
     }
 
-    /// Selects objects that carry all of `labels`: selectors of Services and ReplicationControllers.
+    /// Selects objects that carry all of `labels`: selectors of Services and
+    /// ReplicationControllers.
     #[must_use]
     pub fn from_labels(labels: &Labels) -> Self {
         let equals = |(key, value): (&String, &String)| Requirement::equals(key, value);
@@ -66,7 +67,11 @@ impl Selector {
                 "NotIn" => Operator::NotIn,
                 "Exists" => Operator::Exists,
                 "DoesNotExist" => Operator::DoesNotExist,
-                other => return Err(SelectorError(format!("{other:?} is not a valid label selector operator"))),
+                other => {
+                    return Err(SelectorError(format!(
+                        "{other:?} is not a valid label selector operator"
+                    )));
+                }
             };
             let values = expression.values.clone().unwrap_or_default();
             requirements.push(Requirement::new(&expression.key, operator, values)?);
@@ -82,7 +87,8 @@ impl Selector {
 
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
-        !self.selects_nothing && self.requirements.iter().all(|requirement| requirement.matches(labels))
+        !self.selects_nothing
+            && self.requirements.iter().all(|requirement| requirement.matches(labels))
     }
 
     /// Whether it selects everything.
@@ -115,7 +121,8 @@ impl fmt::Display for Selector {
     }
 }
 
-/// A typed selector in a column or a description: `<none>` when empty, `<error>` when wrong (`metav1.FormatLabelSelector`).
+/// A typed selector in a column or a description: `<none>` when empty, `<error>` when wrong
+/// (`metav1.FormatLabelSelector`).
 #[must_use]
 pub fn format_typed(typed: Option<&LabelSelector>) -> String {
     match Selector::from_typed(typed).map(|selector| selector.to_string()) {

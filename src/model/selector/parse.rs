@@ -9,7 +9,8 @@ use crate::names;
 /// The operators that may follow a key, in the order in which upstream lists them.
 const OPERATORS: &str = "in, notin, =, ==, !=, gt, lt";
 
-/// Everything up to the next blank or symbol is a word; `in` and `notin` are words too, with meaning after a key.
+/// Everything up to the next blank or symbol is a word; `in` and `notin` are words too, with
+/// meaning after a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Token<'t> {
     Word(&'t str),
@@ -37,8 +38,9 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
         match parser.peek() {
             Token::Word(_) | Token::Symbol("!") => {
                 let requirement = parser.requirement();
-                requirements
-                    .push(requirement.map_err(|error| syntax_error(format!("unable to parse requirement: {error}")))?);
+                requirements.push(requirement.map_err(|error| {
+                    syntax_error(format!("unable to parse requirement: {error}"))
+                })?);
             }
             Token::End => return Ok(requirements),
             other => {
@@ -52,10 +54,16 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
             (Token::End, _) => return Ok(requirements),
             (Token::Symbol(","), Token::Word(_) | Token::Symbol("!")) => {}
             (Token::Symbol(","), other) => {
-                return Err(syntax_error(format!("found '{}', expected: identifier after ','", other.text())));
+                return Err(syntax_error(format!(
+                    "found '{}', expected: identifier after ','",
+                    other.text()
+                )));
             }
             (other, _) => {
-                return Err(syntax_error(format!("found '{}', expected: ',' or 'end of string'", other.text())));
+                return Err(syntax_error(format!(
+                    "found '{}', expected: ',' or 'end of string'",
+                    other.text()
+                )));
             }
         }
     }
@@ -83,11 +91,18 @@ impl<'t> Parser<'t> {
         let length = match rest.chars().next() {
             // A NUL ends the text upstream, where it stands for "no more bytes".
             None | Some('\0') => return (Token::End, rest),
-            Some(ch) if is_symbol(ch) => 1 + usize::from(rest.starts_with("==") || rest.starts_with("!=")),
-            Some(_) => rest.find(|ch| is_blank(ch) || is_symbol(ch) || ch == '\0').unwrap_or(rest.len()),
+            Some(ch) if is_symbol(ch) => {
+                1 + usize::from(rest.starts_with("==") || rest.starts_with("!="))
+            }
+            Some(_) => {
+                rest.find(|ch| is_blank(ch) || is_symbol(ch) || ch == '\0').unwrap_or(rest.len())
+            }
         };
         let (token, after) = rest.split_at(length);
-        (if token.starts_with(is_symbol) { Token::Symbol(token) } else { Token::Word(token) }, after)
+        (
+            if token.starts_with(is_symbol) { Token::Symbol(token) } else { Token::Word(token) },
+            after,
+        )
     }
 
     fn requirement(&mut self) -> Result<Requirement, SelectorError> {
@@ -126,7 +141,12 @@ impl<'t> Parser<'t> {
             Token::Symbol("!=") => Operator::NotEquals,
             Token::Symbol(">") => Operator::GreaterThan,
             Token::Symbol("<") => Operator::LessThan,
-            other => return Err(syntax_error(format!("found '{}', expected: {OPERATORS}", other.text()))),
+            other => {
+                return Err(syntax_error(format!(
+                    "found '{}', expected: {OPERATORS}",
+                    other.text()
+                )));
+            }
         })
     }
 
@@ -147,7 +167,10 @@ impl<'t> Parser<'t> {
             return Err(syntax_error(format!("found '{}' expected: '('", open.text())));
         }
         if !matches!(self.peek(), Token::Word(_) | Token::Symbol("," | ")")) {
-            return Err(syntax_error(format!("found '{}', expected: ',', ')' or identifier", self.peek().text())));
+            return Err(syntax_error(format!(
+                "found '{}', expected: ',', ')' or identifier",
+                self.peek().text()
+            )));
         }
         let mut values = BTreeSet::new();
         let mut is_empty_item = true;
@@ -157,7 +180,10 @@ impl<'t> Parser<'t> {
                     values.insert(value);
                     is_empty_item = false;
                     if !matches!(self.peek(), Token::Symbol("," | ")")) {
-                        return Err(syntax_error(format!("found '{}', expected: ',' or ')'", self.peek().text())));
+                        return Err(syntax_error(format!(
+                            "found '{}', expected: ',' or ')'",
+                            self.peek().text()
+                        )));
                     }
                 }
                 Token::Symbol(symbol @ ("," | ")")) => {
@@ -169,7 +195,12 @@ impl<'t> Parser<'t> {
                         return Ok(values);
                     }
                 }
-                other => return Err(syntax_error(format!("found '{}', expected: ',', or identifier", other.text()))),
+                other => {
+                    return Err(syntax_error(format!(
+                        "found '{}', expected: ',', or identifier",
+                        other.text()
+                    )));
+                }
             }
         }
     }

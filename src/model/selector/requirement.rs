@@ -37,19 +37,26 @@ pub struct Requirement {
 }
 
 impl Requirement {
-    /// Validates the key and values, with the messages of `labels.NewRequirement`; several errors are joined in brackets.
+    /// Validates the key and values, with the messages of `labels.NewRequirement`; several errors
+    /// are joined in brackets.
     pub fn new(key: &str, operator: Operator, values: Vec<String>) -> Result<Self, SelectorError> {
-        let mut errors: Vec<String> = invalid_value_error("key", key, &names::label_key(key)).into_iter().collect();
+        let mut errors: Vec<String> =
+            invalid_value_error("key", key, &names::label_key(key)).into_iter().collect();
         errors.extend(value_count_error(operator, &values));
         if matches!(operator, Operator::GreaterThan | Operator::LessThan) {
-            let non_integers = values.iter().enumerate().filter(|(_, value)| value.parse::<i64>().is_err());
+            let non_integers =
+                values.iter().enumerate().filter(|(_, value)| value.parse::<i64>().is_err());
             let message = "for 'Gt', 'Lt' operators, the value must be an integer";
-            errors.extend(
-                non_integers.map(|(index, value)| format!("values[{index}]: Invalid value: {value:?}: {message}")),
-            );
+            errors.extend(non_integers.map(|(index, value)| {
+                format!("values[{index}]: Invalid value: {value:?}: {message}")
+            }));
         }
         for (index, value) in values.iter().enumerate() {
-            errors.extend(invalid_value_error(&format!("values[{index}][{key}]"), value, &names::label_value(value)));
+            errors.extend(invalid_value_error(
+                &format!("values[{index}][{key}]"),
+                value,
+                &names::label_value(value),
+            ));
         }
         match &errors[..] {
             [] => Ok(Self { key: key.to_owned(), operator, values }),
@@ -87,8 +94,12 @@ impl Requirement {
             Operator::NotIn | Operator::NotEquals => !listed(),
             Operator::Exists => label.is_some(),
             Operator::DoesNotExist => label.is_none(),
-            Operator::GreaterThan => self.integers(label).is_some_and(|(actual, bound)| actual > bound),
-            Operator::LessThan => self.integers(label).is_some_and(|(actual, bound)| actual < bound),
+            Operator::GreaterThan => {
+                self.integers(label).is_some_and(|(actual, bound)| actual > bound)
+            }
+            Operator::LessThan => {
+                self.integers(label).is_some_and(|(actual, bound)| actual < bound)
+            }
         }
     }
 
@@ -113,13 +124,15 @@ fn value_count_error(operator: Operator, values: &[String]) -> Option<String> {
         }
     };
     (!fits).then(|| {
-        let printed = if values.is_empty() { "null".into() } else { serde_json::json!(values).to_string() };
+        let printed =
+            if values.is_empty() { "null".into() } else { serde_json::json!(values).to_string() };
         format!("values: Invalid value: {printed}: {message}")
     })
 }
 
 pub(super) fn invalid_value_error(field: &str, value: &str, errors: &[String]) -> Option<String> {
-    (!errors.is_empty()).then(|| format!("{field}: Invalid value: {value:?}: {}", errors.join("; ")))
+    (!errors.is_empty())
+        .then(|| format!("{field}: Invalid value: {value:?}: {}", errors.join("; ")))
 }
 
 impl fmt::Display for Requirement {

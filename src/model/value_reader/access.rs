@@ -1,6 +1,7 @@
 //! serde's `SeqAccess` and `MapAccess` for JSON arrays and objects.
 //!
-//! The generic functions are compiled for every type of the API, so they hold only what depends on the type.
+//! The generic functions are compiled for every type of the API, so they hold only what depends on
+//! the type.
 
 use std::cell::RefCell;
 use std::iter::Enumerate;
@@ -22,7 +23,11 @@ pub(super) struct ArrayAccess<'p> {
 }
 
 impl<'p> ArrayAccess<'p> {
-    pub(super) fn new(items: Vec<Value>, location: &'p Location<'p>, unknown: &'p RefCell<Vec<String>>) -> Self {
+    pub(super) fn new(
+        items: Vec<Value>,
+        location: &'p Location<'p>,
+        unknown: &'p RefCell<Vec<String>>,
+    ) -> Self {
         Self { count: items.len(), items: items.into_iter().enumerate(), location, unknown }
     }
 
@@ -39,7 +44,10 @@ impl<'p> ArrayAccess<'p> {
 impl<'de> SeqAccess<'de> for &mut ArrayAccess<'_> {
     type Error = DecodeError;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, DecodeError> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(
+        &mut self,
+        seed: T,
+    ) -> Result<Option<T::Value>, DecodeError> {
         let Some((index, value)) = self.items.next() else { return Ok(None) };
         let location = self.location.child(Step::Item(index));
         match seed.deserialize(Reader { value, location: &location, unknown: self.unknown }) {
@@ -70,7 +78,14 @@ impl<'p> ObjectAccess<'p> {
         unknown: &'p RefCell<Vec<String>>,
     ) -> Self {
         let count = fields.len();
-        Self { fields: fields.into_iter(), count, name: String::new(), value: Value::Null, location, unknown }
+        Self {
+            fields: fields.into_iter(),
+            count,
+            name: String::new(),
+            value: Value::Null,
+            location,
+            unknown,
+        }
     }
 
     pub(super) fn is_exhausted(&self) -> bool {
@@ -98,7 +113,10 @@ impl<'p> ObjectAccess<'p> {
 impl<'de> MapAccess<'de> for &mut ObjectAccess<'_> {
     type Error = DecodeError;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, DecodeError> {
+    fn next_key_seed<K: DeserializeSeed<'de>>(
+        &mut self,
+        seed: K,
+    ) -> Result<Option<K::Value>, DecodeError> {
         if !self.advance() {
             return Ok(None);
         }
@@ -108,7 +126,10 @@ impl<'de> MapAccess<'de> for &mut ObjectAccess<'_> {
         }
     }
 
-    fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, DecodeError> {
+    fn next_value_seed<T: DeserializeSeed<'de>>(
+        &mut self,
+        seed: T,
+    ) -> Result<T::Value, DecodeError> {
         let value = self.value.take();
         let location = self.location();
         match seed.deserialize(Reader { value, location: &location, unknown: self.unknown }) {

@@ -44,7 +44,10 @@ impl Reader<'_> {
     }
 }
 
-fn visit_number<'de, V: Visitor<'de>>(number: &Number, visitor: V) -> Result<V::Value, DecodeError> {
+fn visit_number<'de, V: Visitor<'de>>(
+    number: &Number,
+    visitor: V,
+) -> Result<V::Value, DecodeError> {
     match (number.as_u64(), number.as_i64()) {
         (Some(number), _) => visitor.visit_u64(number),
         (None, Some(number)) => visitor.visit_i64(number),
@@ -60,8 +63,9 @@ macro_rules! read_numbers {
     )+ };
 }
 
-/// To limit monomorphized code, each method calls only the visitor methods that it needs, type-independent work is in separate
-/// functions, and `match` replaces `?`, which would add an error conversion.
+/// To limit monomorphized code, each method calls only the visitor methods that it needs,
+/// type-independent work is in separate functions, and `match` replaces `?`, which would add an
+/// error conversion.
 impl<'de> Deserializer<'de> for Reader<'_> {
     type Error = DecodeError;
 
@@ -117,7 +121,10 @@ impl<'de> Deserializer<'de> for Reader<'_> {
         visitor.visit_newtype_struct(self)
     }
 
-    #[expect(clippy::question_mark, reason = "`?` would be compiled again for every type that is read")]
+    #[expect(
+        clippy::question_mark,
+        reason = "`?` would be compiled again for every type that is read"
+    )]
     fn deserialize_seq<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
         let mut items = match self.items(&visitor) {
             Ok(items) => items,
@@ -130,7 +137,10 @@ impl<'de> Deserializer<'de> for Reader<'_> {
         }
     }
 
-    #[expect(clippy::question_mark, reason = "`?` would be compiled again for every type that is read")]
+    #[expect(
+        clippy::question_mark,
+        reason = "`?` would be compiled again for every type that is read"
+    )]
     fn deserialize_map<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
         let mut fields = match self.fields(&visitor) {
             Ok(fields) => fields,
@@ -164,12 +174,22 @@ impl<'de> Deserializer<'de> for Reader<'_> {
                 let mut fields = fields.into_iter();
                 match (fields.next(), fields.next()) {
                     (Some((name, content)), None) => (name, Some(content)),
-                    _ => return Err(de::Error::invalid_value(Unexpected::Map, &"map with a single key")),
+                    _ => {
+                        return Err(de::Error::invalid_value(
+                            Unexpected::Map,
+                            &"map with a single key",
+                        ));
+                    }
                 }
             }
             other => return Err(de::Error::invalid_type(unexpected(&other), &"string or map")),
         };
-        visitor.visit_enum(Variant { name: &name, content, location: self.location, unknown: self.unknown })
+        visitor.visit_enum(Variant {
+            name: &name,
+            content,
+            location: self.location,
+            unknown: self.unknown,
+        })
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {

@@ -41,7 +41,8 @@ fn errors_and_unknown_fields_are_reported_with_their_paths() {
 #[test]
 fn enums_deserialize_as_in_serde_json() {
     let all = json!(["none", {"port": 80}, {"http": {"path": "/"}}, {"pair": [-1, true]}]);
-    let expected = [Probe::None, Probe::Port(80), Probe::Http { path: "/".into() }, Probe::Pair(-1, true)];
+    let expected =
+        [Probe::None, Probe::Port(80), Probe::Http { path: "/".into() }, Probe::Pair(-1, true)];
     assert_eq!(from_value::<Vec<Probe>>(all).unwrap(), expected);
     let wrong = [
         json!("port"),

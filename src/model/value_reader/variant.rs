@@ -2,7 +2,9 @@
 
 use std::cell::RefCell;
 
-use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, Unexpected, VariantAccess, Visitor};
+use serde::de::{
+    self, DeserializeSeed, Deserializer, EnumAccess, Unexpected, VariantAccess, Visitor,
+};
 use serde_json::Value;
 
 use super::key::KeyDeserializer;
@@ -22,7 +24,10 @@ impl<'de> EnumAccess<'de> for Variant<'_> {
     type Error = DecodeError;
     type Variant = Self;
 
-    fn variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<(T::Value, Self), DecodeError> {
+    fn variant_seed<T: DeserializeSeed<'de>>(
+        self,
+        seed: T,
+    ) -> Result<(T::Value, Self), DecodeError> {
         let variant = seed.deserialize(KeyDeserializer(self.name))?;
         Ok((variant, self))
     }
@@ -39,7 +44,8 @@ impl Variant<'_> {
             return Err(de::Error::invalid_type(Unexpected::UnitVariant, &expected));
         };
         let location = self.location.child(Step::Field(self.name));
-        read(Reader { value, location: &location, unknown: self.unknown }).map_err(|error| error.at(&location))
+        read(Reader { value, location: &location, unknown: self.unknown })
+            .map_err(|error| error.at(&location))
     }
 }
 
@@ -53,11 +59,18 @@ impl<'de> VariantAccess<'de> for Variant<'_> {
         }
     }
 
-    fn newtype_variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<T::Value, DecodeError> {
+    fn newtype_variant_seed<T: DeserializeSeed<'de>>(
+        self,
+        seed: T,
+    ) -> Result<T::Value, DecodeError> {
         self.read("newtype variant", |reader| seed.deserialize(reader))
     }
 
-    fn tuple_variant<V: Visitor<'de>>(self, _length: usize, visitor: V) -> Result<V::Value, DecodeError> {
+    fn tuple_variant<V: Visitor<'de>>(
+        self,
+        _length: usize,
+        visitor: V,
+    ) -> Result<V::Value, DecodeError> {
         self.read("tuple variant", |reader| reader.deserialize_seq(visitor))
     }
 

@@ -1,4 +1,5 @@
-//! Counts what a text becomes with its aliases written out, so that a small text cannot take all memory.
+//! Counts what a text becomes with its aliases written out, so that a small text cannot take all
+//! memory.
 
 use crate::limits::{DOCUMENT_BYTES, DOCUMENT_VALUES};
 
@@ -25,7 +26,10 @@ impl Size {
     }
 
     pub(super) const fn plus(self, other: Self) -> Self {
-        Self { bytes: self.bytes.saturating_add(other.bytes), values: self.values.saturating_add(other.values) }
+        Self {
+            bytes: self.bytes.saturating_add(other.bytes),
+            values: self.values.saturating_add(other.values),
+        }
     }
 }
 

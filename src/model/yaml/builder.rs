@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use granit_parser::{Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle};
+use granit_parser::{
+    Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle,
+};
 use serde_json::{Map, Value};
 
 use super::budget::Size;
@@ -12,12 +14,12 @@ use super::resolve;
 use super::span::{Children, Place, Span, Spans};
 use super::{Document, Duplicate, Reader};
 
-/// Limit on values produced by alias expansion, against alias bombs. kubectl's limit depends on the document size; this one
-/// errs on the safe side.
+/// Limit on values produced by alias expansion, against alias bombs. kubectl's limit depends on the
+/// document size; this one errs on the safe side.
 const ALIASED_MAX: usize = 100_000;
 
-/// Nesting limit. goyaml allows 10,000 levels; this is the JSON parser's limit, which is enough for any object and fits on the
-/// stack.
+/// Nesting limit. goyaml allows 10,000 levels; this is the JSON parser's limit, which is enough for
+/// any object and fits on the stack.
 const DEPTH_MAX: usize = 128;
 
 /// A file that is full of tags is reported with its first ones.
@@ -53,10 +55,17 @@ pub(super) struct Builder<'t, 'r> {
 
 impl<'t, 'r> Builder<'t, 'r> {
     /// Parses `text`, which begins at `start` in the file; `None` if the document is empty.
-    pub(super) fn read(text: &'t str, start: Place, reader: &'r mut Reader) -> Result<Option<Document>, ReadError> {
+    pub(super) fn read(
+        text: &'t str,
+        start: Place,
+        reader: &'r mut Reader,
+    ) -> Result<Option<Document>, ReadError> {
         if let Some((offset, _)) = text.char_indices().find(|(_, ch)| is_control(*ch)) {
             let relative = Place::at(text, offset);
-            return Err(ReadError::yaml(to_file_position(start, relative), "yaml: control characters are not allowed"));
+            return Err(ReadError::yaml(
+                to_file_position(start, relative),
+                "yaml: control characters are not allowed",
+            ));
         }
         if let Some(indented) = leading_tab(text) {
             let place = to_file_position(start, Place::at(text, indented));
@@ -70,13 +79,30 @@ impl<'t, 'r> Builder<'t, 'r> {
                 format!("yaml: {line_prefix}found character that cannot start any token"),
             ));
         }
-        let options = granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
+        let options =
+            granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
-        let (anchors, duplicates, path, open) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
-        let mut builder = Self { reader, parser, text, start, anchors, duplicates, decoded: 0, aliased: 0, path, open };
+        let (anchors, duplicates, path, open) =
+            (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
+        let mut builder = Self {
+            reader,
+            parser,
+            text,
+            start,
+            anchors,
+            duplicates,
+            decoded: 0,
+            aliased: 0,
+            path,
+            open,
+        };
         let Some(root) = builder.root()? else { return Ok(None) };
         let is_empty = root.value.is_null();
-        Ok((!is_empty).then_some(Document { value: root.value, spans: root.spans, duplicates: builder.duplicates }))
+        Ok((!is_empty).then_some(Document {
+            value: root.value,
+            spans: root.spans,
+            duplicates: builder.duplicates,
+        }))
     }
 
     fn root(&mut self) -> Result<Option<Node>, ReadError> {
@@ -114,18 +140,25 @@ impl<'t, 'r> Builder<'t, 'r> {
         let span = Span { start: self.position(&marked.start), end: self.position(&marked.end) };
         self.decoded += 1;
         if self.open.len() > DEPTH_MAX {
-            return Err(ReadError::yaml(span.start, format!("yaml: exceeded max depth of {DEPTH_MAX}")));
+            return Err(ReadError::yaml(
+                span.start,
+                format!("yaml: exceeded max depth of {DEPTH_MAX}"),
+            ));
         }
         self.reader.budget.spend(Size::of_one_value(0), span.start)?;
 
         let (node, anchor) = match event {
             Event::Alias(id) => return self.alias(id, span),
             Event::UnresolvedAlias(name) => {
-                return Err(ReadError::yaml(span.start, format!("yaml: unknown anchor '{name}' referenced")));
+                return Err(ReadError::yaml(
+                    span.start,
+                    format!("yaml: unknown anchor '{name}' referenced"),
+                ));
             }
             Event::Scalar(text, style, anchor, tag) => {
                 let scalar = resolve::scalar(&text, style, tag.as_deref());
-                let resolve::Scalar { value, loss } = scalar.map_err(|message| ReadError::yaml(span.start, message))?;
+                let resolve::Scalar { value, loss } =
+                    scalar.map_err(|message| ReadError::yaml(span.start, message))?;
                 self.note(loss, &marked);
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";
@@ -150,7 +183,12 @@ impl<'t, 'r> Builder<'t, 'r> {
                 });
                 (self.mapping(span)?, anchor)
             }
-            _ => return Err(ReadError::yaml(span.start, "yaml: did not find expected node content")),
+            _ => {
+                return Err(ReadError::yaml(
+                    span.start,
+                    "yaml: did not find expected node content",
+                ));
+            }
         };
 
         if anchor > 0 {
@@ -172,12 +210,16 @@ impl<'t, 'r> Builder<'t, 'r> {
     fn alias(&mut self, id: usize, span: Span) -> Result<Node, ReadError> {
         let Some(node) = self.anchors.get(&id) else {
             let name = self.source(span).trim_start_matches('*');
-            return Err(ReadError::yaml(span.start, format!("yaml: anchor '{name}' value contains itself")));
+            return Err(ReadError::yaml(
+                span.start,
+                format!("yaml: anchor '{name}' value contains itself"),
+            ));
         };
         self.decoded += node.size.values;
         self.aliased += node.size.values;
         // goyaml allows 99 % at this size.
-        let mostly_aliased = self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
+        let mostly_aliased =
+            self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
         if mostly_aliased || self.aliased > ALIASED_MAX {
             return Err(ReadError::yaml(span.start, "yaml: document contains excessive aliasing"));
         }
@@ -214,7 +256,8 @@ impl<'t, 'r> Builder<'t, 'r> {
     fn mapping(&mut self, opened: Span) -> Result<Node, ReadError> {
         let (mut values, mut spans, mut end) = (Map::new(), Vec::new(), opened.end);
         let mut size = Size::of_one_value(0);
-        // Where each key was written first. Overriding a key that came from `<<` is not a duplicate.
+        // Where each key was written first. Overriding a key that came from `<<` is not a
+        // duplicate.
         let mut written = BTreeMap::new();
         loop {
             let (event, marked) = self.next()?;
@@ -257,7 +300,8 @@ impl<'t, 'r> Builder<'t, 'r> {
         steps.map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1"))).collect()
     }
 
-    /// After the closing bracket of a flow collection, or after the last entry of a block collection.
+    /// After the closing bracket of a flow collection, or after the last entry of a block
+    /// collection.
     fn collection_end(&self, marked: &Marked, last: Place) -> Place {
         if marked.is_empty() { last } else { self.position(&marked.end) }
     }
@@ -273,23 +317,31 @@ impl<'t, 'r> Builder<'t, 'r> {
 
     fn source(&self, span: Span) -> &'t str {
         let bytes = span.bytes();
-        self.text.get(bytes.start - self.start.offset..bytes.end - self.start.offset).unwrap_or_default()
+        self.text
+            .get(bytes.start - self.start.offset..bytes.end - self.start.offset)
+            .unwrap_or_default()
     }
 }
 
 /// Converts a position in the part that begins at `start` to a position in the file.
 const fn to_file_position(start: Place, relative: Place) -> Place {
-    Place { line: start.line + relative.line - 1, column: relative.column, offset: start.offset + relative.offset }
+    Place {
+        line: start.line + relative.line - 1,
+        column: relative.column,
+        offset: start.offset + relative.offset,
+    }
 }
 
-/// The offset of a tab that indents the first content line; `granit_parser` would accept it as whitespace.
+/// The offset of a tab that indents the first content line; `granit_parser` would accept it as
+/// whitespace.
 fn leading_tab(text: &str) -> Option<usize> {
     let mut lines = text.split_inclusive('\n').scan(0, |next, line| {
         let at = *next;
         *next += line.len();
         Some((at, line))
     });
-    let (at, line) = lines.find(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'))?;
+    let (at, line) =
+        lines.find(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'))?;
     let blanks = &line[..line.len() - line.trim_start().len()];
     blanks.find('\t').map(|tab| at + tab)
 }
@@ -317,7 +369,10 @@ fn key_text(key: &Value) -> Result<String, BadKey> {
 
 fn bad_key(kind: BadKey, key: &Node, value: &Value) -> ReadError {
     let message = match kind {
-        BadKey::Null => format!("unsupported map key of type: %!s(<nil>), key: <nil>, value: {}", go_syntax(value)),
+        BadKey::Null => format!(
+            "unsupported map key of type: %!s(<nil>), key: <nil>, value: {}",
+            go_syntax(value)
+        ),
         // The usual cause is a template: `{{ .Values.x }}` is a mapping whose key is a mapping.
         BadKey::Collection => format!("yaml: invalid map key: {}", go_syntax(&key.value)),
     };
@@ -330,29 +385,45 @@ fn go_syntax(value: &Value) -> String {
         Value::Null => "interface {}(nil)".into(),
         Value::Bool(_) | Value::Number(_) | Value::String(_) => value.to_string(),
         Value::Array(items) => {
-            format!("[]interface {{}}{{{}}}", items.iter().map(go_syntax).collect::<Vec<_>>().join(", "))
+            format!(
+                "[]interface {{}}{{{}}}",
+                items.iter().map(go_syntax).collect::<Vec<_>>().join(", ")
+            )
         }
         Value::Object(pairs) => {
-            let pairs: Vec<_> = pairs.iter().map(|(key, value)| format!("{key:?}:{}", go_syntax(value))).collect();
+            let pairs: Vec<_> =
+                pairs.iter().map(|(key, value)| format!("{key:?}:{}", go_syntax(value))).collect();
             format!("map[interface {{}}]interface {{}}{{{}}}", pairs.join(", "))
         }
     }
 }
 
-/// Applies a `<<` merge key. As in goyaml.v2, merged pairs override earlier ones, and the first of several sources wins.
-fn merge(node: Node, values: &mut Map<String, Value>, spans: &mut Vec<(String, Spans)>) -> Result<(), ReadError> {
+/// Applies a `<<` merge key. As in goyaml.v2, merged pairs override earlier ones, and the first of
+/// several sources wins.
+fn merge(
+    node: Node,
+    values: &mut Map<String, Value>,
+    spans: &mut Vec<(String, Spans)>,
+) -> Result<(), ReadError> {
     let place = node.spans.value.start;
     let sources = match (node.value, node.spans.children) {
-        (Value::Array(items), Children::Sequence(item_spans)) => items.into_iter().zip(item_spans).rev().collect(),
+        (Value::Array(items), Children::Sequence(item_spans)) => {
+            items.into_iter().zip(item_spans).rev().collect()
+        }
         (value, children) => vec![(value, Spans::new(node.spans.value, children))],
     };
     for source in sources {
-        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children) else {
+        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children)
+        else {
             let message = "yaml: map merge requires map or sequence of maps as the value";
             return Err(ReadError::yaml(place, message));
         };
         values.extend(pairs);
-        spans.extend(pair_spans.into_iter().map(|(name, child_spans)| (name, Spans { key: None, ..child_spans })));
+        spans.extend(
+            pair_spans
+                .into_iter()
+                .map(|(name, child_spans)| (name, Spans { key: None, ..child_spans })),
+        );
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Splitting of a multi-document YAML stream.
 //!
-//! kubectl splits the text at `---` lines before parsing any YAML, and reads the first document of each part.
+//! kubectl splits the text at `---` lines before parsing any YAML, and reads the first document of
+//! each part.
 
 use super::budget::{Budget, Size};
 use super::builder::Builder;
@@ -29,7 +30,10 @@ fn split_parts<'t>(text: &'t str, budget: &mut Budget) -> Result<Vec<Part<'t>>, 
         let next = Place { line: here.line + 1, column: 1, offset: here.offset + line.len() };
         if let Some(after) = line.strip_prefix(SEPARATOR).map(str::trim) {
             if !after.is_empty() && !after.starts_with('#') {
-                return Err(ReadError::plain(here, format!("invalid Yaml document separator: {after}")));
+                return Err(ReadError::plain(
+                    here,
+                    format!("invalid Yaml document separator: {after}"),
+                ));
             }
             budget.spend(Size::of_one_value(0), here)?;
             parts.push(Part { text: &text[start.offset..here.offset], start });

@@ -10,8 +10,8 @@ use super::span::Place;
 pub struct ReadError {
     /// The file, or `STDIN`.
     pub file: String,
-    /// The position in the whole file. The line number inside `message` is kubectl's: it counts from the last `---` and is one
-    /// less for structural errors.
+    /// The position in the whole file. The line number inside `message` is kubectl's: it counts
+    /// from the last `---` and is one less for structural errors.
     pub place: Place,
     /// What kubectl says after the name of the file.
     pub message: String,
@@ -111,12 +111,18 @@ impl ScanFailure<'_> {
             | ErrorKind::TabInBlockIndentation => scanner(FOUND_CHARACTER),
             ErrorKind::TabInPlainScalar => (FOUND_TAB, self.next_token_line() + 1),
             ErrorKind::UnknownQuotedScalarEscape => scanner("found unknown escape character"),
-            ErrorKind::ZeroBlockScalarIndent => scanner("found an indentation indicator equal to 0"),
-            ErrorKind::InvalidBlockScalarHeader => scanner("did not find expected comment or line break"),
+            ErrorKind::ZeroBlockScalarIndent => {
+                scanner("found an indentation indicator equal to 0")
+            }
+            ErrorKind::InvalidBlockScalarHeader => {
+                scanner("did not find expected comment or line break")
+            }
             ErrorKind::BlockSequenceEntryNotAllowed => {
                 scanner("block sequence entries are not allowed in this context")
             }
-            ErrorKind::MissingAnchorOrAliasName => scanner("did not find expected alphabetic or numeric character"),
+            ErrorKind::MissingAnchorOrAliasName => {
+                scanner("did not find expected alphabetic or numeric character")
+            }
             _ => scanner(&self.info),
         }
     }
@@ -132,17 +138,24 @@ impl ScanFailure<'_> {
     }
 
     fn follows_indicator(&self) -> bool {
-        self.text.get(..self.offset).is_some_and(|before| before.trim_end().ends_with([':', '-', ',']))
+        self.text
+            .get(..self.offset)
+            .is_some_and(|before| before.trim_end().ends_with([':', '-', ',']))
     }
 
     fn end_line(&self) -> usize {
         self.text.matches('\n').count()
     }
 
-    /// The line, from 0, of the next token: where libyaml notices that something before it is unfinished.
+    /// The line, from 0, of the next token: where libyaml notices that something before it is
+    /// unfinished.
     fn next_token_line(&self) -> usize {
-        let is_token = |line: &str| !line.trim_start().is_empty() && !line.trim_start().starts_with('#');
+        let is_token =
+            |line: &str| !line.trim_start().is_empty() && !line.trim_start().starts_with('#');
         let following = self.text.lines().enumerate().skip(self.line + 1);
-        following.into_iter().find(|(_, line)| is_token(line)).map_or_else(|| self.end_line(), |(number, _)| number)
+        following
+            .into_iter()
+            .find(|(_, line)| is_token(line))
+            .map_or_else(|| self.end_line(), |(number, _)| number)
     }
 }

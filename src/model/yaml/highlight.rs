@@ -1,4 +1,5 @@
-//! YAML syntax highlighting. It works line by line, so it also handles incomplete input during editing.
+//! YAML syntax highlighting. It works line by line, so it also handles incomplete input during
+//! editing.
 
 use std::ops::Range;
 
@@ -59,7 +60,9 @@ impl Highlighter<'_> {
         let indent = line.len() - line.trim_start().len();
         match self.block {
             Some(_) if line.is_empty() => {}
-            Some(opened) if indent > opened => return self.push(Class::String, self.at + indent, end),
+            Some(opened) if indent > opened => {
+                return self.push(Class::String, self.at + indent, end);
+            }
             _ => self.block = None,
         }
         self.at += indent;
@@ -73,7 +76,8 @@ impl Highlighter<'_> {
 
     fn piece(&mut self, indent: usize, end: usize) {
         let rest = &self.text[self.at..end];
-        let follows_blank = self.text[..self.at].chars().next_back().is_none_or(char::is_whitespace);
+        let follows_blank =
+            self.text[..self.at].chars().next_back().is_none_or(char::is_whitespace);
         let before_blank = rest.chars().nth(1).is_none_or(char::is_whitespace);
         let start = self.at;
         let first = rest.chars().next().unwrap_or(' ');
@@ -100,7 +104,11 @@ impl Highlighter<'_> {
             }
             quote @ (b'"' | b'\'') => {
                 let stop = start + quoted_length(rest, quote);
-                let class = if self.text[stop..end].trim_start().starts_with(':') { Class::Key } else { Class::String };
+                let class = if self.text[stop..end].trim_start().starts_with(':') {
+                    Class::Key
+                } else {
+                    Class::String
+                };
                 self.push(class, start, stop);
             }
             _ => self.plain(rest),
@@ -111,11 +119,13 @@ impl Highlighter<'_> {
         let in_flow = self.depth > 0;
         let cut = rest.char_indices().position(|(at, ch)| {
             let after = rest[at + ch.len_utf8()..].chars().next();
-            let ends = after.is_none_or(char::is_whitespace) || in_flow && after.is_some_and(|c| ",[]{}".contains(c));
+            let ends = after.is_none_or(char::is_whitespace)
+                || in_flow && after.is_some_and(|c| ",[]{}".contains(c));
             let comment = ch == '#' && rest[..at].ends_with(char::is_whitespace);
             ch == ':' && ends || comment || in_flow && ",[]{}".contains(ch)
         });
-        let stop = cut.and_then(|index| rest.char_indices().nth(index)).map_or(rest.len(), |(at, _)| at);
+        let stop =
+            cut.and_then(|index| rest.char_indices().nth(index)).map_or(rest.len(), |(at, _)| at);
         let word = rest[..stop].trim_end();
         let class = match word {
             _ if rest[stop..].starts_with(':') => Class::Key,

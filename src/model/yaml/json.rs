@@ -28,7 +28,8 @@ pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, Rea
     Ok(documents)
 }
 
-/// Spends the budget before anything is built: about one value follows each bracket, comma and colon.
+/// Spends the budget before anything is built: about one value follows each bracket, comma and
+/// colon.
 fn count_values(text: &str, budget: &mut Budget) -> Result<(), ReadError> {
     let mut place = Place::START;
     let mut is_in_string = false;

@@ -24,8 +24,12 @@ impl LossKind {
     #[must_use]
     pub const fn remedy(&self) -> &'static str {
         match self {
-            Self::IgnoredTag(_) => "write the value itself; put a text that begins with `!` in double quotes",
-            Self::BinaryNotText => "remove the tag: `binaryData`, and `data` of a Secret, take base64 as it is",
+            Self::IgnoredTag(_) => {
+                "write the value itself; put a text that begins with `!` in double quotes"
+            }
+            Self::BinaryNotText => {
+                "remove the tag: `binaryData`, and `data` of a Secret, take base64 as it is"
+            }
         }
     }
 }

@@ -1,13 +1,16 @@
 //! Manifests: YAML read and written exactly as kubectl does it.
 //!
-//! kubectl converts YAML to JSON by the rules of goyaml.v2 (YAML 1.1: `yes` is true, `0777` is octal) before it considers any
-//! type, which is why a cluster rejects `value: 8080`. [`read`] does the same and records source spans, so that an error about
-//! `/spec/containers/0/env/0/value` can point at a line and column. [`write()`] is `-o yaml`. [`highlight()`] tokenizes for
-//! syntax highlighting.
+//! kubectl converts YAML to JSON by the rules of goyaml.v2 (YAML 1.1: `yes` is true, `0777` is
+//! octal) before it considers any type, which is why a cluster rejects `value: 8080`. [`read`] does
+//! the same and records source spans, so that an error about `/spec/containers/0/env/0/value` can
+//! point at a line and column. [`write()`] is `-o yaml`. [`highlight()`] tokenizes for syntax
+//! highlighting.
 //!
-//! **Not modelled:** `!!timestamp` (it is ignored like an unknown tag), and the messages of rare scanner errors (they come from `granit_parser`).
+//! **Not modelled:** `!!timestamp` (it is ignored like an unknown tag), and the messages of rare
+//! scanner errors (they come from `granit_parser`).
 //!
-//! Reading order: [`span`], `documents`, `builder`, `resolve`, `budget`, `loss`, [`error`], [`writer`], [`mod@highlight`].
+//! Reading order: [`span`], `documents`, `builder`, `resolve`, `budget`, `loss`, [`error`],
+//! [`writer`], [`mod@highlight`].
 
 mod budget;
 mod builder;
@@ -51,17 +54,20 @@ pub struct Duplicate {
     pub again: Span,
 }
 
-/// Parses all documents in `text`, skipping empty and `null` ones. `file` names the input in error messages (`STDIN`).
+/// Parses all documents in `text`, skipping empty and `null` ones. `file` names the input in error
+/// messages (`STDIN`).
 ///
 /// A text that starts with `{` is a stream of JSON, as for kubectl.
 ///
 /// # Errors
-/// kubectl's message, with the position in the file; or podlab's own for a text beyond its [limits](crate::limits).
+/// kubectl's message, with the position in the file; or podlab's own for a text beyond its
+/// [limits](crate::limits).
 pub fn read(file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
     Reader::default().read(file, text)
 }
 
-/// Reads texts like [`read`], and tells what that loses. All texts of one reader share the [limits](crate::limits) of one.
+/// Reads texts like [`read`], and tells what that loses. All texts of one reader share the
+/// [limits](crate::limits) of one.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     budget: Budget,
@@ -92,7 +98,11 @@ impl Reader {
     fn documents(&mut self, text: &str) -> Result<Vec<Document>, ReadError> {
         self.budget.spend(Size::of_bytes(text.len()), Place::START)?;
 
-        if text.trim_start().starts_with('{') { json::read(text, self) } else { documents::read(text, self) }
+        if text.trim_start().starts_with('{') {
+            json::read(text, self)
+        } else {
+            documents::read(text, self)
+        }
     }
 }
 

@@ -21,7 +21,8 @@ pub(super) struct Scalar {
 /// Turns a scalar into a JSON value.
 ///
 /// # Errors
-/// If the value does not match its explicit tag or is a number that JSON cannot represent; with goyaml's message.
+/// If the value does not match its explicit tag or is a number that JSON cannot represent; with
+/// goyaml's message.
 pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Scalar, String> {
     let Some(tag) = tag else {
         let value = if style == ScalarStyle::Plain { plain(text)?.0 } else { text.into() };
@@ -54,7 +55,8 @@ fn type_name(tag: &Tag) -> Option<Cow<'_, str>> {
 
 fn binary(text: &str) -> Result<Scalar, String> {
     let bytes = GO_BASE64.decode(text.replace(['\r', '\n'], ""));
-    let bytes = bytes.map_err(|_| "yaml: !!binary value contains invalid base64 data".to_owned())?;
+    let bytes =
+        bytes.map_err(|_| "yaml: !!binary value contains invalid base64 data".to_owned())?;
 
     // Go's JSON encoder replaces each byte that is not UTF-8 by itself.
     let mut decoded = String::new();
@@ -73,7 +75,9 @@ fn plain(text: &str) -> Result<(Value, &'static str), String> {
         "" | "~" | "null" | "Null" | "NULL" => (Value::Null, "null"),
         _ if is_true(text) => (true.into(), "bool"),
         _ if is_false(text) => (false.into(), "bool"),
-        ".inf" | ".Inf" | ".INF" | "+.inf" | "+.Inf" | "+.INF" => return Err("json: unsupported value: +Inf".into()),
+        ".inf" | ".Inf" | ".INF" | "+.inf" | "+.Inf" | "+.INF" => {
+            return Err("json: unsupported value: +Inf".into());
+        }
         "-.inf" | "-.Inf" | "-.INF" => return Err("json: unsupported value: -Inf".into()),
         ".nan" | ".NaN" | ".NAN" => return Err("json: unsupported value: NaN".into()),
         _ => match number(text) {
@@ -85,12 +89,18 @@ fn plain(text: &str) -> Result<(Value, &'static str), String> {
 
 /// The eleven spellings of true.
 pub(super) fn is_true(text: &str) -> bool {
-    matches!(text, "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON")
+    matches!(
+        text,
+        "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON"
+    )
 }
 
 /// The eleven spellings of false.
 pub(super) fn is_false(text: &str) -> bool {
-    matches!(text, "n" | "N" | "no" | "No" | "NO" | "false" | "False" | "FALSE" | "off" | "Off" | "OFF")
+    matches!(
+        text,
+        "n" | "N" | "no" | "No" | "NO" | "false" | "False" | "FALSE" | "off" | "Off" | "OFF"
+    )
 }
 
 /// Whether the text, unquoted, would be read as a number.
@@ -133,11 +143,14 @@ fn integer(text: &str) -> Option<Number> {
     }
 }
 
-/// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`; a float without fraction prints, and so returns, as an integer.
+/// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`; a float without fraction prints, and so
+/// returns, as an integer.
 fn float(text: &str) -> Option<Number> {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (mantissa, exponent) = match body.split_once(['e', 'E']) {
-        Some((mantissa, exponent)) => (mantissa, Some(exponent.strip_prefix(['+', '-']).unwrap_or(exponent))),
+        Some((mantissa, exponent)) => {
+            (mantissa, Some(exponent.strip_prefix(['+', '-']).unwrap_or(exponent)))
+        }
         None => (body, None),
     };
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());

@@ -28,7 +28,8 @@ impl Place {
     /// The place at the end of a text that begins here.
     pub(super) fn after(self, text: &str) -> Self {
         let relative = Self::at(text, text.len());
-        let column = if relative.line == 1 { self.column + relative.column - 1 } else { relative.column };
+        let column =
+            if relative.line == 1 { self.column + relative.column - 1 } else { relative.column };
         Self { line: self.line + relative.line - 1, column, offset: self.offset + text.len() }
     }
 }
@@ -83,7 +84,8 @@ impl Spans {
         (depth == steps.len()).then_some(found)
     }
 
-    /// Like [`Spans::find`], falling back to the nearest existing ancestor; used to report missing fields.
+    /// Like [`Spans::find`], falling back to the nearest existing ancestor; used to report missing
+    /// fields.
     #[must_use]
     pub fn nearest(&self, pointer: &str) -> EntrySpan {
         self.walk(&split_pointer(pointer)).0
@@ -105,7 +107,9 @@ impl Spans {
             Children::None => None,
             Children::Sequence(items) => items.get(step.parse::<usize>().ok()?),
             // The last duplicate key wins.
-            Children::Mapping(pairs) => pairs.iter().rev().find(|(key, _)| key == step).map(|(_, spans)| spans),
+            Children::Mapping(pairs) => {
+                pairs.iter().rev().find(|(key, _)| key == step).map(|(_, spans)| spans)
+            }
         }
     }
 
@@ -118,7 +122,8 @@ fn split_pointer(pointer: &str) -> Vec<String> {
     pointer.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect()
 }
 
-/// The JSON pointer of a field path as the API server names it: `spec.containers[0].image`, `metadata.labels[a.b/c]`.
+/// The JSON pointer of a field path as the API server names it: `spec.containers[0].image`,
+/// `metadata.labels[a.b/c]`.
 #[must_use]
 pub fn pointer_of_field(path: &str) -> String {
     let mut pointer = String::new();

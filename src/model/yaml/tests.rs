@@ -16,10 +16,28 @@ fn parse_error(text: &str) -> String {
 
 #[test]
 fn scalars_mean_what_kubectl_takes_them_for() {
-    let read =
-        values("[yes, n, ~, 0777, 0o17, 1_000, 09, 1e3, .5, 0x1F, 2001-01-01, 12:30, 08m, '1', !!str 1, -0.0, 1e-7]");
-    let expected =
-        json!([true, false, null, 511, 15, 1000, 9, 1000, 0.5, 31, "2001-01-01", "12:30", "08m", "1", "1", 0, 1e-7]);
+    let read = values(
+        "[yes, n, ~, 0777, 0o17, 1_000, 09, 1e3, .5, 0x1F, 2001-01-01, 12:30, 08m, '1', !!str 1, -0.0, 1e-7]",
+    );
+    let expected = json!([
+        true,
+        false,
+        null,
+        511,
+        15,
+        1000,
+        9,
+        1000,
+        0.5,
+        31,
+        "2001-01-01",
+        "12:30",
+        "08m",
+        "1",
+        "1",
+        0,
+        1e-7
+    ]);
     assert_eq!(read, [expected]);
     let keys = values("1: a\nyes: b\n1.5: c\n0x10: d\n");
     assert_eq!(keys, [json!({"1": "a", "true": "b", "1.5": "c", "16": "d"})]);
@@ -37,13 +55,15 @@ fn documents_are_cut_at_dashes_and_empty_ones_skipped() {
 
 #[test]
 fn merges_override_what_came_before_and_aliases_are_bounded() {
-    let text = "base: &base {a: 1, b: 2}\nx:\n  a: 0\n  <<: *base\n  b: 3\nz:\n  <<: [{a: 5}, *base]\n";
+    let text =
+        "base: &base {a: 1, b: 2}\nx:\n  a: 0\n  <<: *base\n  b: 3\nz:\n  <<: [{a: 5}, *base]\n";
     let read = &values(text)[0];
     assert_eq!(read["x"], json!({"a": 1, "b": 3}));
     assert_eq!(read["z"], json!({"a": 5, "b": 2}));
     let mut bomb = "a0: &a0 [x,x,x,x,x,x,x,x,x]\n".to_owned();
     for level in 1..12 {
-        bomb += &format!("a{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 9].join(","));
+        bomb +=
+            &format!("a{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 9].join(","));
     }
     assert!(parse_error(&bomb).ends_with("yaml: document contains excessive aliasing"));
     assert!(parse_error("a: &a [*a]\n").ends_with("yaml: anchor 'a' value contains itself"));
@@ -57,29 +77,46 @@ fn errors_carry_kubectls_line_and_the_real_one() {
         yaml("apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n  spec: {}\n"),
         "4:3 line 3: did not find expected key"
     );
-    assert_eq!(yaml("a: 1\n---\nb:\n\tc: 1\n"), "4:2 line 2: found character that cannot start any token");
-    assert_eq!(yaml("x: 1\na: b: c\n"), "2:5 line 2: mapping values are not allowed in this context");
+    assert_eq!(
+        yaml("a: 1\n---\nb:\n\tc: 1\n"),
+        "4:2 line 2: found character that cannot start any token"
+    );
+    assert_eq!(
+        yaml("x: 1\na: b: c\n"),
+        "2:5 line 2: mapping values are not allowed in this context"
+    );
     assert_eq!(yaml("a: b: c\n"), "1:5 mapping values are not allowed in this context");
-    assert_eq!(yaml("a:\n- b\nkind:Pod\nc: d\n").split_once(' ').unwrap().1, "line 4: could not find expected ':'");
-    assert_eq!(yaml("a: 1\nb: [1, 2\nc: d\n").split_once(' ').unwrap().1, "line 2: did not find expected ',' or ']'");
+    assert_eq!(
+        yaml("a:\n- b\nkind:Pod\nc: d\n").split_once(' ').unwrap().1,
+        "line 4: could not find expected ':'"
+    );
+    assert_eq!(
+        yaml("a: 1\nb: [1, 2\nc: d\n").split_once(' ').unwrap().1,
+        "line 2: did not find expected ',' or ']'"
+    );
     assert_eq!(
         yaml("a: {{ .Values.x }}\n"),
         "1:5 invalid map key: map[interface {}]interface {}{\".Values.x\":interface {}(nil)}"
     );
     let json = parse_error("{\"a\": 1,\n\"b\": {\"c\": 2,}}\n");
-    assert_eq!(json, "2:14 json: offset 23: invalid character '}' looking for beginning of object key string");
+    assert_eq!(
+        json,
+        "2:14 json: offset 23: invalid character '}' looking for beginning of object key string"
+    );
 }
 
 #[test]
 fn every_path_has_a_span() {
-    let text =
-        "a: 1\n---\nkind: Pod\nspec:\n  containers:\n  - name: 埠\n    env: [{name: P, value: 8080}]\n    name: b\n";
+    let text = "a: 1\n---\nkind: Pod\nspec:\n  containers:\n  - name: 埠\n    env: [{name: P, value: 8080}]\n    name: b\n";
     let document = &read("f.yaml", text).unwrap()[1];
     let found = document.spans.find(&pointer("spec.containers[0].env[0].value")).unwrap();
     assert_eq!((found.value.start.line, found.value.start.column), (7, 28));
     assert_eq!(&text[found.value.bytes()], "8080");
     assert_eq!(&text[found.key.unwrap().bytes()], "value");
-    assert_eq!(&text[document.spans.find("/spec/containers/0/env").unwrap().value.bytes()], "[{name: P, value: 8080}]");
+    assert_eq!(
+        &text[document.spans.find("/spec/containers/0/env").unwrap().value.bytes()],
+        "[{name: P, value: 8080}]"
+    );
     assert!(document.spans.find("/spec/containers/0/image").is_none());
     let nearest = document.spans.nearest("/spec/containers/0/image");
     assert_eq!((nearest.value.start.line, nearest.value.start.column), (6, 5));
@@ -153,14 +190,19 @@ fn texts_are_quoted_and_folded_as_kubectl_does() {
 
 #[test]
 fn pieces_cover_everything_but_blanks() {
-    let text =
-        "# hi\napiVersion: v1 # c\nargs: [a, \"b: c\", 1]\nx: |\n  text: # in\n\n  more\ny: &a true\n---\n- 'k': *a\n";
+    let text = "# hi\napiVersion: v1 # c\nargs: [a, \"b: c\", 1]\nx: |\n  text: # in\n\n  more\ny: &a true\n---\n- 'k': *a\n";
     let pieces = highlight(text);
-    let tokens: Vec<_> = pieces.iter().map(|piece| (piece.class, &text[piece.bytes.clone()])).collect();
+    let tokens: Vec<_> =
+        pieces.iter().map(|piece| (piece.class, &text[piece.bytes.clone()])).collect();
     assert_eq!(tokens[0], (Class::Comment, "# hi"));
     assert_eq!(
         tokens[1..5],
-        [(Class::Key, "apiVersion"), (Class::Punctuation, ":"), (Class::String, "v1"), (Class::Comment, "# c")]
+        [
+            (Class::Key, "apiVersion"),
+            (Class::Punctuation, ":"),
+            (Class::String, "v1"),
+            (Class::Comment, "# c")
+        ]
     );
     for piece in [
         (Class::String, "\"b: c\""),
@@ -186,7 +228,8 @@ fn any_value() -> impl Strategy<Value = Value> {
     leaf.prop_recursive(3, 24, 4, move |inner| {
         prop_oneof![
             prop::collection::vec(inner.clone(), 0..4).prop_map(Value::from),
-            prop::collection::btree_map(text.clone(), inner, 0..4).prop_map(|pairs| pairs.into_iter().collect())
+            prop::collection::btree_map(text.clone(), inner, 0..4)
+                .prop_map(|pairs| pairs.into_iter().collect())
         ]
     })
 }

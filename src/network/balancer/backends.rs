@@ -9,7 +9,8 @@ use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, Resource};
 
-/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`, `LabelServiceName`.
+/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
+/// `LabelServiceName`.
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
 #[derive(Clone, Debug)]
@@ -35,7 +36,10 @@ pub(super) enum Port<'a> {
 impl Backends {
     /// The arguments are the informer numbers.
     pub(super) fn new(services: u16, slices: u16) -> Self {
-        Self { services: Informer::new(services, Kind::Service), slices: Informer::new(slices, Kind::EndpointSlice) }
+        Self {
+            services: Informer::new(services, Kind::Service),
+            slices: Informer::new(slices, Kind::EndpointSlice),
+        }
     }
 
     pub(super) fn service(&self, namespace: &str, name: &str) -> Option<&Service> {
@@ -43,7 +47,12 @@ impl Backends {
     }
 
     /// The addresses of the ready endpoints for one Service port.
-    pub(super) fn endpoints(&self, namespace: &str, name: &str, port: Port<'_>) -> Result<Vec<SocketAddr>, Missing> {
+    pub(super) fn endpoints(
+        &self,
+        namespace: &str,
+        name: &str,
+        port: Port<'_>,
+    ) -> Result<Vec<SocketAddr>, Missing> {
         let service = self.service(namespace, name).ok_or(Missing::Service)?;
         let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
         let is_match = |one: &&ServicePort| match port {
@@ -57,10 +66,13 @@ impl Backends {
             _ => None,
         };
         let slices = self.slices.store().in_namespace(namespace).filter_map(EndpointSlice::of);
-        let service_slices = slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
-        let ready = service_slices.flat_map(|slice| Endpoint::from_slice(slice)).filter(|one| one.is_ready);
-        let address =
-            |one: Endpoint| Some(SocketAddr::new(one.ip, one.ports.get(port_name).copied().or(numeric_target)?));
+        let service_slices =
+            slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
+        let ready =
+            service_slices.flat_map(|slice| Endpoint::from_slice(slice)).filter(|one| one.is_ready);
+        let address = |one: Endpoint| {
+            Some(SocketAddr::new(one.ip, one.ports.get(port_name).copied().or(numeric_target)?))
+        };
         Ok(ready.filter_map(address).collect())
     }
 
@@ -69,8 +81,11 @@ impl Backends {
         let Some(service) = self.service(namespace, name) else { return Vec::new() };
         let spec = service.spec.as_ref();
         if spec.and_then(|spec| spec.type_.as_deref()) == Some("LoadBalancer") {
-            let ingresses =
-                service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
+            let ingresses = service
+                .status
+                .iter()
+                .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
+                .flatten();
             return ingresses.filter_map(|ingress| ingress.ip.clone()).collect();
         }
         let cluster_ip = spec.and_then(|spec| spec.cluster_ip.clone());

@@ -1,7 +1,8 @@
-//! The HAProxy Ingress controller: balances across endpoints and retries the next one when a connection fails.
+//! The HAProxy Ingress controller: balances across endpoints and retries the next one when a
+//! connection fails.
 //!
-//! Models <https://github.com/haproxytech/kubernetes-ingress> v3.1. A refused connection gives 503, where nginx gives 502.
-//! **Not modelled.** Its annotations and custom resources.
+//! Models <https://github.com/haproxytech/kubernetes-ingress> v3.1. A refused connection gives 503,
+//! where nginx gives 502. **Not modelled.** Its annotations and custom resources.
 
 use std::sync::Arc;
 
@@ -12,7 +13,8 @@ use podlab_model::Meta;
 
 use super::ingresses::{Ingresses, has_tls_for, match_path_elements, port_of};
 use super::routing::{
-    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url, round_robin,
+    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url,
+    round_robin,
 };
 
 /// The `spec.controller` of its IngressClasses.
@@ -20,7 +22,8 @@ const CONTROLLER: &str = "haproxy.org/ingress-controller/haproxy";
 /// Source: its defaults `--http-bind-port` and `--https-bind-port`.
 const HTTP_PORT: u16 = 8_080;
 const HTTPS_PORT: u16 = 8_443;
-/// Source: its defaults `timeout-connect` and `timeout-server`; `retries` of HAProxy is 3, with `option redispatch`.
+/// Source: its defaults `timeout-connect` and `timeout-server`; `retries` of HAProxy is 3, with
+/// `option redispatch`.
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(50);
 const TRIES: u32 = 4;
@@ -64,10 +67,13 @@ impl HttpBalancer for HaProxy {
         let ingresses = self.watched.managed();
         let secrets = ingresses.iter().flat_map(|ingress| {
             let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
-            tls.filter_map(move |tls| Some((ingress.metadata.namespace(), tls.secret_name.as_deref()?)))
+            tls.filter_map(move |tls| {
+                Some((ingress.metadata.namespace(), tls.secret_name.as_deref()?))
+            })
         });
         // HAProxy selects by the names in the certificates, not by the Ingress's `tls.hosts`.
-        let all = secrets.filter_map(|(namespace, secret)| self.watched.certificate(namespace, secret).ok());
+        let all = secrets
+            .filter_map(|(namespace, secret)| self.watched.certificate(namespace, secret).ok());
         all.into_iter()
             .find(|one| one.matches_host(host))
             .map_or_else(|| Arc::clone(&self.default_certificate), Arc::new)
@@ -89,9 +95,11 @@ impl HttpBalancer for HaProxy {
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
         let ingresses = self.watched.managed();
-        let Some(found) = Ingresses::rule_for(&ingresses, host, path, |_, rule, path| match_path_elements(rule, path))
-        else {
-            let response = HttpResponse::plain(404, Vec::new(), b"default backend - 404".as_slice().into());
+        let Some(found) = Ingresses::rule_for(&ingresses, host, path, |_, rule, path| {
+            match_path_elements(rule, path)
+        }) else {
+            let response =
+                HttpResponse::plain(404, Vec::new(), b"default backend - 404".as_slice().into());
             return respond(
                 response,
                 "default_local_service",
@@ -114,7 +122,8 @@ impl HttpBalancer for HaProxy {
         let port = port_of(service.port.as_ref());
         let reason = format!("Ingress {namespace}/{name}, {path}: Service {}", service.name);
         let upstream = format!("{namespace}_svc_{}", service.name);
-        let endpoints = self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
+        let endpoints =
+            self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
         if endpoints.is_empty() {
             return respond(
                 self.error_response(UpstreamError::Refused),
@@ -135,13 +144,19 @@ impl HttpBalancer for HaProxy {
 
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {
         match failure {
-            UpstreamError::Refused | UpstreamError::ConnectTimeout => {
-                error_page(503, "503 Service Unavailable", "No server is available to handle this request.")
+            UpstreamError::Refused | UpstreamError::ConnectTimeout => error_page(
+                503,
+                "503 Service Unavailable",
+                "No server is available to handle this request.",
+            ),
+            UpstreamError::Reset => error_page(
+                502,
+                "502 Bad Gateway",
+                "The server returned an invalid or incomplete response.",
+            ),
+            UpstreamError::ReadTimeout => {
+                error_page(504, "504 Gateway Time-out", "The server didn't respond in time.")
             }
-            UpstreamError::Reset => {
-                error_page(502, "502 Bad Gateway", "The server returned an invalid or incomplete response.")
-            }
-            UpstreamError::ReadTimeout => error_page(504, "504 Gateway Time-out", "The server didn't respond in time."),
         }
     }
 
@@ -181,5 +196,9 @@ impl Component for HaProxy {
 /// Source: HAProxy, `http_err_msgs`.
 fn error_page(status: u16, heading: &str, text: &str) -> HttpResponse {
     let body = format!("<html><body><h1>{heading}</h1>\n{text}\n</body></html>\n");
-    HttpResponse::plain(status, vec![("content-type".to_owned(), "text/html".to_owned())], body.into_bytes().into())
+    HttpResponse::plain(
+        status,
+        vec![("content-type".to_owned(), "text/html".to_owned())],
+        body.into_bytes().into(),
+    )
 }

@@ -1,7 +1,9 @@
-//! Host name matching for Ingress and Gateway rules: an exact name beats a wildcard, which beats a rule without a host.
+//! Host name matching for Ingress and Gateway rules: an exact name beats a wildcard, which beats a
+//! rule without a host.
 
-/// Ranks a match: 3 for the exact name, 2 for a wildcard, 1 for a rule without a host. With `multi_label` a wildcard matches
-/// any number of labels, as in a Gateway; otherwise one, as in an Ingress.
+/// Ranks a match: 3 for the exact name, 2 for a wildcard, 1 for a rule without a host. With
+/// `multi_label` a wildcard matches any number of labels, as in a Gateway; otherwise one, as in an
+/// Ingress.
 #[must_use]
 pub(super) fn rank(rule: Option<&str>, host: &str, multi_label: bool) -> Option<u8> {
     let host = host.split(':').next().unwrap_or(host);
@@ -11,8 +13,11 @@ pub(super) fn rank(rule: Option<&str>, host: &str, multi_label: bool) -> Option<
         Some(rule) => {
             let wanted = rule.strip_prefix("*.")?;
             let mut suffixes = host.match_indices('.').map(|(at, _)| &host[at + 1..]);
-            let is_match =
-                if multi_label { suffixes.any(|rest| rest == wanted) } else { suffixes.next() == Some(wanted) };
+            let is_match = if multi_label {
+                suffixes.any(|rest| rest == wanted)
+            } else {
+                suffixes.next() == Some(wanted)
+            };
             is_match.then_some(2)
         }
     }
@@ -24,19 +29,24 @@ pub(super) fn any_matches<'a>(mut names: impl Iterator<Item = &'a String>, host:
     names.any(|name| rank(Some(name), host, false).is_some_and(|rank| rank > 1))
 }
 
-/// The host names that a listener and a route share; `None` if there are none. An empty list matches every host.
+/// The host names that a listener and a route share; `None` if there are none. An empty list
+/// matches every host.
 /// Source: Gateway API, `HTTPRouteSpec.Hostnames`.
 #[must_use]
 pub(super) fn intersection(listener: Option<&str>, route: &[String]) -> Option<Vec<String>> {
-    let Some(listener) = listener.filter(|name| !name.is_empty()) else { return Some(route.to_vec()) };
+    let Some(listener) = listener.filter(|name| !name.is_empty()) else {
+        return Some(route.to_vec());
+    };
     if route.is_empty() {
         return Some(vec![listener.to_owned()]);
     }
     let narrower = |name: &String| {
-        if name == listener || name.starts_with("*.") && rank(Some(name), listener, true).is_some() {
+        if name == listener || name.starts_with("*.") && rank(Some(name), listener, true).is_some()
+        {
             return Some(listener.to_owned());
         }
-        let is_below = listener.starts_with("*.") && name.trim_start_matches("*.").ends_with(&listener[1..]);
+        let is_below =
+            listener.starts_with("*.") && name.trim_start_matches("*.").ends_with(&listener[1..]);
         is_below.then(|| name.clone())
     };
     let found: Vec<String> = route.iter().filter_map(narrower).collect();
@@ -61,8 +71,14 @@ mod tests {
     fn a_route_serves_what_it_shares_with_its_listener() {
         let names = |all: &[&str]| all.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
         assert_eq!(intersection(None, &names(&["a.example"])), Some(names(&["a.example"])));
-        assert_eq!(intersection(Some("*.example"), &names(&["a.example", "b.test"])), Some(names(&["a.example"])));
-        assert_eq!(intersection(Some("a.example"), &names(&["*.example"])), Some(names(&["a.example"])));
+        assert_eq!(
+            intersection(Some("*.example"), &names(&["a.example", "b.test"])),
+            Some(names(&["a.example"]))
+        );
+        assert_eq!(
+            intersection(Some("a.example"), &names(&["*.example"])),
+            Some(names(&["a.example"]))
+        );
         assert_eq!(intersection(Some("a.example"), &names(&["b.example"])), None);
         assert_eq!(intersection(Some("a.example"), &[]), Some(names(&["a.example"])));
     }

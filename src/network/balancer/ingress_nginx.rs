@@ -1,8 +1,9 @@
 //! The ingress-nginx Ingress controller.
 //!
-//! Models <https://github.com/kubernetes/ingress-nginx> v1.14: hosts before paths, `Exact` before the longest prefix, regular
-//! expressions for all paths of a host once one of them is rewritten. Status codes: 404 no rule, 503 no endpoint, 502
-//! connection refused or reset, 504 timeout, 308 plain HTTP to a host with a certificate.
+//! Models <https://github.com/kubernetes/ingress-nginx> v1.14: hosts before paths, `Exact` before
+//! the longest prefix, regular expressions for all paths of a host once one of them is rewritten.
+//! Status codes: 404 no rule, 503 no endpoint, 502 connection refused or reset, 504 timeout, 308
+//! plain HTTP to a host with a certificate.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,10 +17,13 @@ use podlab_model::{Meta, Object};
 
 use super::backends::Port;
 use super::hosts;
-use super::ingresses::{CertificateError, Ingresses, MatchedRule, PathRank, has_tls_for, match_path_elements, port_of};
+use super::ingresses::{
+    CertificateError, Ingresses, MatchedRule, PathRank, has_tls_for, match_path_elements, port_of,
+};
 use super::nginx_annotations::Annotations;
 use super::routing::{
-    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url, round_robin,
+    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url,
+    round_robin,
 };
 
 /// The `spec.controller` of its IngressClasses. Source: its default `--controller-class`.
@@ -81,10 +85,15 @@ impl IngressNginx {
                 Ok(certificate) => certificate,
                 Err(reason) => {
                     let reason = match reason {
-                        CertificateError::NoSecret => format!("local SSL certificate {key} was not found"),
-                        CertificateError::NoEntry => format!("no keypair or CA cert could be found in \"{key}\""),
+                        CertificateError::NoSecret => {
+                            format!("local SSL certificate {key} was not found")
+                        }
+                        CertificateError::NoEntry => {
+                            format!("no keypair or CA cert could be found in \"{key}\"")
+                        }
                         CertificateError::Unreadable => {
-                            "unexpected error creating SSL Cert: no valid PEM formatted block found".to_owned()
+                            "unexpected error creating SSL Cert: no valid PEM formatted block found"
+                                .to_owned()
                         }
                     };
                     self.log_lines.push(format!(
@@ -110,7 +119,9 @@ impl IngressNginx {
             rules.into_iter().any(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some())
         };
         // One Ingress with regular expressions enables them for every path of the host.
-        let by_regex = ingresses.iter().any(|ingress| Annotations(ingress).uses_regex() && matches_host(ingress));
+        let by_regex = ingresses
+            .iter()
+            .any(|ingress| Annotations(ingress).uses_regex() && matches_host(ingress));
         Ingresses::rule_for(ingresses, host, path, |_, rule, path| {
             if by_regex { match_regex(rule, path) } else { match_literal(rule, path) }
         })
@@ -124,13 +135,19 @@ impl IngressNginx {
         request: &HttpRequest,
         request_number: usize,
     ) -> Option<IngressBackend> {
-        let (host, path) = (header(request, "host").unwrap_or_default(), found.rule.as_ref()?.path.as_deref());
-        canaries.iter().filter(|one| Annotations(one).selects_canary(request, request_number)).find_map(|ingress| {
-            let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
-            let host_rules = rules.filter(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some());
-            let mut paths = host_rules.flat_map(|rule| rule.http.iter().flat_map(|http| &http.paths));
-            paths.find(|one| one.path.as_deref() == path).map(|one| one.backend.clone())
-        })
+        let (host, path) =
+            (header(request, "host").unwrap_or_default(), found.rule.as_ref()?.path.as_deref());
+        canaries
+            .iter()
+            .filter(|one| Annotations(one).selects_canary(request, request_number))
+            .find_map(|ingress| {
+                let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
+                let host_rules =
+                    rules.filter(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some());
+                let mut paths =
+                    host_rules.flat_map(|rule| rule.http.iter().flat_map(|http| &http.paths));
+                paths.find(|one| one.path.as_deref() == path).map(|one| one.backend.clone())
+            })
     }
 
     fn route_to_backend(
@@ -149,9 +166,18 @@ impl IngressNginx {
             Port::Number(number) => number.to_string(),
         };
         let name = format!("{namespace}-{}-{port_text}", service.name);
-        let rule = found.rule.as_ref().and_then(|rule| rule.path.as_deref()).unwrap_or("the default backend");
-        let reason = format!("Ingress {namespace}/{}, {rule}: Service {}", ingress.metadata.name(), service.name);
-        let mut endpoints = self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
+        let rule = found
+            .rule
+            .as_ref()
+            .and_then(|rule| rule.path.as_deref())
+            .unwrap_or("the default backend");
+        let reason = format!(
+            "Ingress {namespace}/{}, {rule}: Service {}",
+            ingress.metadata.name(),
+            service.name
+        );
+        let mut endpoints =
+            self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
         if endpoints.is_empty()
             && let Some(other) = annotations.default_backend()
         {
@@ -161,8 +187,9 @@ impl IngressNginx {
                 .service(namespace, other)
                 .and_then(|one| one.spec.as_ref()?.ports.as_ref()?.first().cloned());
             let first = first.map(|port| Port::Number(port.port));
-            endpoints =
-                first.and_then(|port| self.watched.backends.endpoints(namespace, other, port).ok()).unwrap_or_default();
+            endpoints = first
+                .and_then(|port| self.watched.backends.endpoints(namespace, other, port).ok())
+                .unwrap_or_default();
         }
         if endpoints.is_empty() {
             let response = status_page(503, "503 Service Temporarily Unavailable");
@@ -176,7 +203,9 @@ impl IngressNginx {
             name,
             reason,
             endpoints: round_robin(endpoints, request_number),
-            path: annotations.rewrite_target().and_then(|to| rewrite_path(found.rule.as_ref()?, &request.path, to)),
+            path: annotations
+                .rewrite_target()
+                .and_then(|to| rewrite_path(found.rule.as_ref()?, &request.path, to)),
             connect_timeout: annotations.connect_timeout(),
             read_timeout: annotations.read_timeout(),
             tries: annotations.tries(),
@@ -206,7 +235,8 @@ impl HttpBalancer for IngressNginx {
         });
         let named = tls.filter(|(_, tls)| hosts::any_matches(tls.hosts.iter().flatten(), host));
         let mut found = named.filter_map(|(namespace, tls)| {
-            let certificate = self.watched.certificate(namespace, tls.secret_name.as_deref()?).ok()?;
+            let certificate =
+                self.watched.certificate(namespace, tls.secret_name.as_deref()?).ok()?;
             certificate.matches_host(host).then(|| Arc::new(certificate))
         });
         found.next().unwrap_or_else(|| Arc::clone(&self.default_certificate))
@@ -214,8 +244,11 @@ impl HttpBalancer for IngressNginx {
 
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
         if request.port == HTTPS_PORT && request.tls.is_none() {
-            let response =
-                status_page_with_heading(400, "400 Bad Request", "400 The plain HTTP request was sent to HTTPS port");
+            let response = status_page_with_heading(
+                400,
+                "400 Bad Request",
+                "400 The plain HTTP request was sent to HTTPS port",
+            );
             return RoutingDecision::Respond {
                 response,
                 upstream: String::new(),
@@ -224,13 +257,20 @@ impl HttpBalancer for IngressNginx {
         }
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
-        let (canaries, ingresses): (Vec<_>, Vec<_>) =
-            self.watched.managed().into_iter().partition(|ingress| Annotations(ingress).is_canary());
+        let (canaries, ingresses): (Vec<_>, Vec<_>) = self
+            .watched
+            .managed()
+            .into_iter()
+            .partition(|ingress| Annotations(ingress).is_canary());
         let Some(found) = self.find_rule(&ingresses, host, path) else {
             return not_found(&format!("no Ingress has a rule for host {host} and path {path}"));
         };
         let annotations = Annotations(&found.ingress);
-        let name = format!("Ingress {}/{}", found.ingress.metadata.namespace(), found.ingress.metadata.name());
+        let name = format!(
+            "Ingress {}/{}",
+            found.ingress.metadata.namespace(),
+            found.ingress.metadata.name()
+        );
         let respond = |response, reason: &str| RoutingDecision::Respond {
             response,
             upstream: String::new(),
@@ -239,24 +279,39 @@ impl HttpBalancer for IngressNginx {
         if !annotations.allows_source(request.from) {
             return respond(status_page(403, "403 Forbidden"), "does not let the sender in");
         }
-        if request.tls.is_none() && annotations.redirects_to_https(has_tls_for(&found.ingress, host)) {
-            return respond(redirect_response(308, &https_url(request)), "sends plain requests to https");
+        if request.tls.is_none()
+            && annotations.redirects_to_https(has_tls_for(&found.ingress, host))
+        {
+            return respond(
+                redirect_response(308, &https_url(request)),
+                "sends plain requests to https",
+            );
         }
         if let Some((code, to)) = annotations.redirect(path) {
             return respond(redirect_response(code, &to), &format!("sends everybody to {to}"));
         }
         let max_body_size = annotations.max_body_size();
         if max_body_size > 0 && request.body.len() as u64 > max_body_size {
-            return respond(status_page(413, "413 Request Entity Too Large"), "takes no request of that size");
+            return respond(
+                status_page(413, "413 Request Entity Too Large"),
+                "takes no request of that size",
+            );
         }
         let canary = self.canary_backend(&canaries, &found, request, request_number);
-        self.route_to_backend(&found, canary.as_ref().unwrap_or(&found.backend), request, request_number)
+        self.route_to_backend(
+            &found,
+            canary.as_ref().unwrap_or(&found.backend),
+            request,
+            request_number,
+        )
     }
 
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {
         match failure {
             UpstreamError::Refused | UpstreamError::Reset => status_page(502, "502 Bad Gateway"),
-            UpstreamError::ConnectTimeout | UpstreamError::ReadTimeout => status_page(504, "504 Gateway Time-out"),
+            UpstreamError::ConnectTimeout | UpstreamError::ReadTimeout => {
+                status_page(504, "504 Gateway Time-out")
+            }
         }
     }
 
@@ -283,7 +338,8 @@ impl Component for IngressNginx {
     }
 }
 
-/// `Exact` and `Prefix` as Kubernetes defines them; `ImplementationSpecific` as a plain string prefix, like nginx.
+/// `Exact` and `Prefix` as Kubernetes defines them; `ImplementationSpecific` as a plain string
+/// prefix, like nginx.
 fn match_literal(rule: &HTTPIngressPath, path: &str) -> Option<PathRank> {
     let wanted = rule.path.as_deref().filter(|path| !path.is_empty()).unwrap_or("/");
     match rule.path_type.as_str() {
@@ -292,28 +348,33 @@ fn match_literal(rule: &HTTPIngressPath, path: &str) -> Option<PathRank> {
     }
 }
 
-/// The path as a regular expression, whatever its type says. Source: ingress-nginx, `template.go`, `buildLocation`.
+/// The path as a regular expression, whatever its type says. Source: ingress-nginx, `template.go`,
+/// `buildLocation`.
 fn match_regex(rule: &HTTPIngressPath, path: &str) -> Option<PathRank> {
     let wanted = rule.path.as_deref().filter(|path| !path.is_empty()).unwrap_or("/");
     let regex = RegexBuilder::new(&format!("^{wanted}")).case_insensitive(true).build().ok()?;
     regex.is_match(path).then_some((1, wanted.len()))
 }
 
-/// The upstream path: `target` with `$1`, `$2`, … substituted. Uncaptured parts of the original path are dropped.
+/// The upstream path: `target` with `$1`, `$2`, … substituted. Uncaptured parts of the original
+/// path are dropped.
 fn rewrite_path(rule: &HTTPIngressPath, path: &str, target: &str) -> Option<Arc<str>> {
-    let (path, query) = path.split_once('?').map_or((path, None), |(path, query)| (path, Some(query)));
+    let (path, query) =
+        path.split_once('?').map_or((path, None), |(path, query)| (path, Some(query)));
     let wanted = rule.path.as_deref().unwrap_or("/");
     let regex = RegexBuilder::new(wanted).case_insensitive(true).build().ok()?;
     let groups = regex.captures(path)?;
     let mut new_path = target.to_owned();
     for index in 1..10 {
-        new_path = new_path.replace(&format!("${index}"), groups.get(index).map_or("", |group| group.as_str()));
+        new_path = new_path
+            .replace(&format!("${index}"), groups.get(index).map_or("", |group| group.as_str()));
     }
     Some(query.map_or(new_path.clone(), |query| format!("{new_path}?{query}")).into())
 }
 
 fn not_found(reason: &str) -> RoutingDecision {
-    let (response, upstream) = (status_page(404, "404 Not Found"), "upstream-default-backend".to_owned());
+    let (response, upstream) =
+        (status_page(404, "404 Not Found"), "upstream-default-backend".to_owned());
     RoutingDecision::Respond { response, upstream, reason: reason.to_owned() }
 }
 
@@ -339,7 +400,11 @@ fn status_page_with_heading(status: u16, title: &str, heading: &str) -> HttpResp
     let body = format!(
         "<html>\r\n<head><title>{title}</title></head>\r\n<body>\r\n<center><h1>{heading}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n"
     );
-    HttpResponse::plain(status, vec![("Content-Type".to_owned(), "text/html".to_owned())], body.into_bytes().into())
+    HttpResponse::plain(
+        status,
+        vec![("Content-Type".to_owned(), "text/html".to_owned())],
+        body.into_bytes().into(),
+    )
 }
 
 #[cfg(test)]
@@ -347,7 +412,11 @@ mod tests {
     use super::*;
 
     fn rule(path: &str) -> HTTPIngressPath {
-        HTTPIngressPath { path: Some(path.into()), path_type: "Prefix".into(), ..HTTPIngressPath::default() }
+        HTTPIngressPath {
+            path: Some(path.into()),
+            path_type: "Prefix".into(),
+            ..HTTPIngressPath::default()
+        }
     }
 
     #[test]
@@ -356,7 +425,14 @@ mod tests {
             rewrite_path(&rule(path), requested, target).map(|path| path.to_string())
         };
         assert_eq!(to("/api", "/api/orders/7", "/").as_deref(), Some("/"));
-        assert_eq!(to("/api(/|$)(.*)", "/api/orders/7?full=1", "/$2").as_deref(), Some("/orders/7?full=1"));
-        assert_eq!(match_regex(&rule("/api"), "/apirent"), Some((1, 4)), "no whole elements any more");
+        assert_eq!(
+            to("/api(/|$)(.*)", "/api/orders/7?full=1", "/$2").as_deref(),
+            Some("/orders/7?full=1")
+        );
+        assert_eq!(
+            match_regex(&rule("/api"), "/apirent"),
+            Some((1, 4)),
+            "no whole elements any more"
+        );
     }
 }

@@ -7,7 +7,8 @@ use podlab_client::{Ctx, Incoming, Informer, Subresource, Verb};
 use podlab_machine::cri::Certificate;
 use podlab_model::core::Secret;
 use podlab_model::networking::{
-    HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressLoadBalancerIngress, ServiceBackendPort,
+    HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressLoadBalancerIngress,
+    ServiceBackendPort,
 };
 use podlab_model::{Kind, Meta, Object, Resource};
 
@@ -49,9 +50,11 @@ impl Ingresses {
         arguments: impl Iterator<Item = &'a str>,
         namespace: &str,
     ) -> Self {
-        let flag = arguments.filter_map(|argument| argument.strip_prefix("--publish-service=")).last();
+        let flag =
+            arguments.filter_map(|argument| argument.strip_prefix("--publish-service=")).last();
         let flag = flag.map(|flag| flag.replace("$(POD_NAMESPACE)", namespace));
-        let (namespace, name) = flag.as_deref().and_then(|flag| flag.split_once('/')).unwrap_or((namespace, service));
+        let (namespace, name) =
+            flag.as_deref().and_then(|flag| flag.split_once('/')).unwrap_or((namespace, service));
         Self {
             ingresses: Informer::new(0, Kind::Ingress),
             classes: Informer::new(1, Kind::IngressClass),
@@ -73,7 +76,9 @@ impl Ingresses {
 
     /// Passes a message to its informer; returns whether all informers have synced.
     pub(super) fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) -> bool {
-        if let Some(informer) = self.informers_mut().into_iter().find(|informer| informer.expects(&incoming)) {
+        if let Some(informer) =
+            self.informers_mut().into_iter().find(|informer| informer.expects(&incoming))
+        {
             informer.handle(incoming, ctx);
         }
         self.informers_mut().iter().all(|informer| informer.has_synced())
@@ -88,10 +93,18 @@ impl Ingresses {
         };
         let is_managed = |ingress: &&Arc<Ingress>| {
             let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
-            named.or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION)).is_some_and(is_own_class)
+            named
+                .or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
+                .is_some_and(is_own_class)
         };
-        let mut managed: Vec<Arc<Ingress>> =
-            self.ingresses.store().iter().filter_map(Ingress::of).filter(is_managed).cloned().collect();
+        let mut managed: Vec<Arc<Ingress>> = self
+            .ingresses
+            .store()
+            .iter()
+            .filter_map(Ingress::of)
+            .filter(is_managed)
+            .cloned()
+            .collect();
         managed.sort_by(|one, other| {
             let key = |ingress: &Ingress| ingress.metadata.created_at();
             key(one).cmp(&key(other)).then_with(|| {
@@ -102,8 +115,9 @@ impl Ingresses {
         managed
     }
 
-    /// Matches the host first, then the path among that host's rules. Falls back to the default backend of an Ingress with that
-    /// host or, for a host that no rule names, of an Ingress without rules.
+    /// Matches the host first, then the path among that host's rules. Falls back to the default
+    /// backend of an Ingress with that host or, for a host that no rule names, of an Ingress
+    /// without rules.
     pub(super) fn rule_for(
         managed: &[Arc<Ingress>],
         host: &str,
@@ -113,7 +127,9 @@ impl Ingresses {
         let rules = || {
             managed.iter().flat_map(|ingress| {
                 let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
-                rules.filter_map(move |rule| Some((hosts::rank(rule.host.as_deref(), host, false)?, ingress, rule)))
+                rules.filter_map(move |rule| {
+                    Some((hosts::rank(rule.host.as_deref(), host, false)?, ingress, rule))
+                })
             })
         };
         let best = rules().map(|(rank, ..)| rank).max();
@@ -132,22 +148,32 @@ impl Ingresses {
             let backend = ingress.spec.as_ref()?.default_backend.clone()?;
             Some(MatchedRule { ingress: Arc::clone(ingress), rule: None, backend })
         };
-        let has_rules =
-            |ingress: &Ingress| ingress.spec.iter().any(|spec| spec.rules.iter().flatten().next().is_some());
+        let has_rules = |ingress: &Ingress| {
+            ingress.spec.iter().any(|spec| spec.rules.iter().flatten().next().is_some())
+        };
         found
             .map(|(_, found)| found)
             .or_else(|| host_rules().find_map(|(_, ingress, _)| default(ingress)))
-            .or_else(|| managed.iter().filter(|one| best < Some(2) && !has_rules(one)).find_map(default))
+            .or_else(|| {
+                managed.iter().filter(|one| best < Some(2) && !has_rules(one)).find_map(default)
+            })
     }
 
     /// The certificate in a Secret, if it holds one.
-    pub(super) fn certificate(&self, namespace: &str, secret: &str) -> Result<Certificate, CertificateError> {
+    pub(super) fn certificate(
+        &self,
+        namespace: &str,
+        secret: &str,
+    ) -> Result<Certificate, CertificateError> {
         certificate_in(&self.secrets, namespace, secret)
     }
 
     /// Writes the publish Service's addresses to each Ingress's `status.loadBalancer`.
     pub(super) fn publish_addresses(&self, ctx: &mut Ctx<'_>) {
-        let of_ip = |ip: String| IngressLoadBalancerIngress { ip: Some(ip), ..IngressLoadBalancerIngress::default() };
+        let of_ip = |ip: String| IngressLoadBalancerIngress {
+            ip: Some(ip),
+            ..IngressLoadBalancerIngress::default()
+        };
         let addresses: Vec<_> = self
             .backends
             .published_addresses(&self.publish_service.0, &self.publish_service.1)
@@ -155,21 +181,31 @@ impl Ingresses {
             .map(of_ip)
             .collect();
         for ingress in self.managed() {
-            let current = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref()?.ingress.clone());
+            let current = ingress
+                .status
+                .as_ref()
+                .and_then(|status| status.load_balancer.as_ref()?.ingress.clone());
             if current.unwrap_or_default() == addresses {
                 continue;
             }
             let mut changed = (*ingress).clone();
-            let balancer = changed.status.get_or_insert_default().load_balancer.get_or_insert_default();
+            let balancer =
+                changed.status.get_or_insert_default().load_balancer.get_or_insert_default();
             balancer.ingress = (!addresses.is_empty()).then(|| addresses.clone());
-            let request = ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
+            let request = ctx
+                .request_with(Verb::Update, Object::from(Arc::new(changed)))
+                .part(Subresource::Status);
             ctx.send(request);
         }
     }
 
     /// Returns the Ingresses whose generation differs from `known`, and updates `known`.
-    pub(super) fn take_changed(&self, known: &mut BTreeMap<(String, String), i64>) -> Vec<Arc<Ingress>> {
-        let key = |one: &Ingress| (one.metadata.namespace().to_owned(), one.metadata.name().to_owned());
+    pub(super) fn take_changed(
+        &self,
+        known: &mut BTreeMap<(String, String), i64>,
+    ) -> Vec<Arc<Ingress>> {
+        let key =
+            |one: &Ingress| (one.metadata.namespace().to_owned(), one.metadata.name().to_owned());
         known.retain(|(namespace, name), _| self.ingresses.store().get(namespace, name).is_some());
         let mut managed = self.managed();
         managed.retain(|one| {
@@ -196,9 +232,21 @@ pub(super) enum CertificateError {
 }
 
 /// Reads the certificate of a cached Secret.
-pub(super) fn certificate_in(secrets: &Informer, namespace: &str, name: &str) -> Result<Certificate, CertificateError> {
-    let secret = secrets.store().get(namespace, name).and_then(Secret::of).ok_or(CertificateError::NoSecret)?;
-    let bytes = secret.data.as_ref().and_then(|data| data.get("tls.crt")).ok_or(CertificateError::NoEntry)?;
+pub(super) fn certificate_in(
+    secrets: &Informer,
+    namespace: &str,
+    name: &str,
+) -> Result<Certificate, CertificateError> {
+    let secret = secrets
+        .store()
+        .get(namespace, name)
+        .and_then(Secret::of)
+        .ok_or(CertificateError::NoSecret)?;
+    let bytes = secret
+        .data
+        .as_ref()
+        .and_then(|data| data.get("tls.crt"))
+        .ok_or(CertificateError::NoEntry)?;
     Certificate::parse_chain(&bytes.0).into_iter().next().ok_or(CertificateError::Unreadable)
 }
 
@@ -265,7 +313,9 @@ mod tests {
             "spec": {"defaultBackend": {"service": {"name": "rest", "port": {"number": 80}}}},
         }));
         let routed = |managed: &[Arc<Ingress>], host: &str, path: &str| {
-            let found = Ingresses::rule_for(managed, host, path, |_, rule, path| match_path_elements(rule, path));
+            let found = Ingresses::rule_for(managed, host, path, |_, rule, path| {
+                match_path_elements(rule, path)
+            });
             found.and_then(|found| found.backend.service).map(|service| service.name)
         };
         let all = [Arc::clone(&shop), any, Arc::clone(&rest)];

@@ -24,7 +24,12 @@ pub(super) struct Condition {
 }
 
 impl Condition {
-    pub(super) fn new(type_: &'static str, status: bool, reason: &'static str, message: impl Into<String>) -> Self {
+    pub(super) fn new(
+        type_: &'static str,
+        status: bool,
+        reason: &'static str,
+        message: impl Into<String>,
+    ) -> Self {
         Self { type_, status, reason, message: message.into() }
     }
 
@@ -70,10 +75,14 @@ impl GatewayContext<'_> {
                 && one.kind.as_deref() == Some(kind)
                 && one.namespace.as_deref() == Some(from)
         };
-        let is_to = |one: &Reference| one.kind.as_deref() == Some(kind_to) && (one.name.is_empty() || one.name == name);
+        let is_to = |one: &Reference| {
+            one.kind.as_deref() == Some(kind_to) && (one.name.is_empty() || one.name == name)
+        };
         from == namespace
             || self.grants.iter().any(|(own_namespace, grant)| {
-                own_namespace == namespace && grant.from.iter().any(is_from) && grant.to.iter().any(is_to)
+                own_namespace == namespace
+                    && grant.from.iter().any(is_from)
+                    && grant.to.iter().any(is_to)
             })
     }
 
@@ -82,13 +91,20 @@ impl GatewayContext<'_> {
         let mut checked: Vec<CheckedListener> = Vec::with_capacity(listeners.len());
         for listener in listeners {
             let key = |one: &Listener| (one.port, one.protocol.clone(), one.hostname.clone());
-            let has_conflict = checked.iter().any(|one| one.errors.is_empty() && key(&one.listener) == key(&listener));
+            let has_conflict = checked
+                .iter()
+                .any(|one| one.errors.is_empty() && key(&one.listener) == key(&listener));
             checked.push(self.check_one(listener, namespace, has_conflict));
         }
         checked
     }
 
-    fn check_one(&self, listener: Listener, namespace: &str, has_conflict: bool) -> CheckedListener {
+    fn check_one(
+        &self,
+        listener: Listener,
+        namespace: &str,
+        has_conflict: bool,
+    ) -> CheckedListener {
         let allowed = &listener.allowed_routes;
         let from = allowed.namespaces.from.as_deref().unwrap_or("Same");
         let namespaces = match from {
@@ -103,20 +119,27 @@ impl GatewayContext<'_> {
             _ => &[],
         };
         let is_allowed = |kind: &&&'static str| {
-            allowed.kinds.is_empty() || allowed.kinds.iter().any(|one| one.kind.as_deref() == Some(**kind))
+            allowed.kinds.is_empty()
+                || allowed.kinds.iter().any(|one| one.kind.as_deref() == Some(**kind))
         };
         let kinds = supported.iter().filter(is_allowed).copied().collect();
-        let (errors, certificates) = match self.validate(&listener, namespace, supported, has_conflict) {
-            Ok(certificates) => (Vec::new(), certificates),
-            Err(errors) => (errors, Vec::new()),
-        };
+        let (errors, certificates) =
+            match self.validate(&listener, namespace, supported, has_conflict) {
+                Ok(certificates) => (Vec::new(), certificates),
+                Err(errors) => (errors, Vec::new()),
+            };
         CheckedListener { listener, errors, namespaces, kinds, certificates, attached_routes: 0 }
     }
 
-    fn selected_namespaces(&self, selector: Option<&podlab_model::metav1::LabelSelector>) -> Vec<String> {
+    fn selected_namespaces(
+        &self,
+        selector: Option<&podlab_model::metav1::LabelSelector>,
+    ) -> Vec<String> {
         let Ok(selector) = Selector::from_typed(selector) else { return Vec::new() };
         let all = self.namespaces.store().iter().filter_map(Namespace::of);
-        all.filter(|one| selector.matches(one.metadata.label_map())).map(|one| one.metadata.name().to_owned()).collect()
+        all.filter(|one| selector.matches(one.metadata.label_map()))
+            .map(|one| one.metadata.name().to_owned())
+            .collect()
     }
 
     /// Returns the listener's certificates, or the conditions that make it invalid.
@@ -128,13 +151,21 @@ impl GatewayContext<'_> {
         has_conflict: bool,
     ) -> Result<Vec<Certificate>, Vec<Condition>> {
         let (port, protocol) = (listener.port, &listener.protocol);
-        let rejected = |reason, message: String| Err(vec![Condition::new("Accepted", false, reason, message)]);
+        let rejected =
+            |reason, message: String| Err(vec![Condition::new("Accepted", false, reason, message)]);
         if supported.is_empty() {
-            return rejected("UnsupportedProtocol", format!("Unsupported listener protocol {protocol:?}"));
+            return rejected(
+                "UnsupportedProtocol",
+                format!("Unsupported listener protocol {protocol:?}"),
+            );
         }
         if !self.ports.contains(&port) {
-            let detail = format!("no matching entryPoint for port {port} and protocol {protocol:?}");
-            return rejected("PortUnavailable", format!("Cannot find entryPoint for Gateway: {detail}"));
+            let detail =
+                format!("no matching entryPoint for port {port} and protocol {protocol:?}");
+            return rejected(
+                "PortUnavailable",
+                format!("Cannot find entryPoint for Gateway: {detail}"),
+            );
         }
         let unknown = listener
             .allowed_routes
@@ -143,8 +174,13 @@ impl GatewayContext<'_> {
             .filter(|one| !supported.contains(&one.kind.as_deref().unwrap_or_default()));
         let unknown: Vec<Condition> = unknown
             .map(|one| {
-                let (group, kind) = (one.group.as_deref().unwrap_or(GROUP), one.kind.as_deref().unwrap_or_default());
-                let message = format!("Listener protocol {protocol:?} does not support RouteGroupKind {group}/{kind}");
+                let (group, kind) = (
+                    one.group.as_deref().unwrap_or(GROUP),
+                    one.kind.as_deref().unwrap_or_default(),
+                );
+                let message = format!(
+                    "Listener protocol {protocol:?} does not support RouteGroupKind {group}/{kind}"
+                );
                 Condition::new("ResolvedRefs", false, "InvalidRouteKinds", message)
             })
             .collect();
@@ -160,14 +196,22 @@ impl GatewayContext<'_> {
         }
         let Some(tls) = &listener.tls else {
             let name = &listener.name;
-            let message = format!("No TLS configuration for Gateway Listener {name}:{port} and protocol {protocol:?}");
+            let message = format!(
+                "No TLS configuration for Gateway Listener {name}:{port} and protocol {protocol:?}"
+            );
             return rejected("InvalidTLSConfiguration", message);
         };
         if tls.certificate_refs.is_empty() {
             let message = "One TLS CertificateRef is required in Terminate mode";
-            return Err(vec![Condition::new("ResolvedRefs", false, "InvalidCertificateRef", message)]);
+            return Err(vec![Condition::new(
+                "ResolvedRefs",
+                false,
+                "InvalidCertificateRef",
+                message,
+            )]);
         }
-        let found = tls.certificate_refs.iter().map(|reference| self.certificate(reference, namespace));
+        let found =
+            tls.certificate_refs.iter().map(|reference| self.certificate(reference, namespace));
         let (found, invalid): (Vec<_>, Vec<_>) = found.partition(Result::is_ok);
         if invalid.is_empty() {
             return Ok(found.into_iter().flatten().collect());
@@ -177,11 +221,18 @@ impl GatewayContext<'_> {
         Err(errors)
     }
 
-    fn certificate(&self, reference: &Reference, own_namespace: &str) -> Result<Certificate, Condition> {
-        let (namespace, name) = (reference.namespace.as_deref().unwrap_or(own_namespace), &reference.name);
+    fn certificate(
+        &self,
+        reference: &Reference,
+        own_namespace: &str,
+    ) -> Result<Certificate, Condition> {
+        let (namespace, name) =
+            (reference.namespace.as_deref().unwrap_or(own_namespace), &reference.name);
         let invalid = |reason, message| Condition::new("ResolvedRefs", false, reason, message);
         if !self.permits("Gateway", own_namespace, ("Secret", namespace, name)) {
-            let message = format!("Cannot reference CertificateRef {namespace}/{name}: missing ReferenceGrant");
+            let message = format!(
+                "Cannot reference CertificateRef {namespace}/{name}: missing ReferenceGrant"
+            );
             return Err(invalid("RefNotPermitted", message));
         }
         certificate_in(self.secrets, namespace, name).map_err(|detail| {
@@ -202,8 +253,13 @@ impl GatewayContext<'_> {
 impl CheckedListener {
     /// The entry for the Gateway's `status.listeners`.
     pub(super) fn to_value(&self, generation: i64, now: SimTime) -> Value {
-        let healthy = [("Accepted", "Accepted"), ("ResolvedRefs", "ResolvedRefs"), ("Programmed", "Programmed")];
-        let healthy = healthy.map(|(type_, reason)| Condition::new(type_, true, reason, NO_ERROR_MESSAGE));
+        let healthy = [
+            ("Accepted", "Accepted"),
+            ("ResolvedRefs", "ResolvedRefs"),
+            ("Programmed", "Programmed"),
+        ];
+        let healthy =
+            healthy.map(|(type_, reason)| Condition::new(type_, true, reason, NO_ERROR_MESSAGE));
         let conditions: &[Condition] = if self.errors.is_empty() { &healthy } else { &self.errors };
         json!({
             "name": self.listener.name, "attachedRoutes": self.attached_routes,

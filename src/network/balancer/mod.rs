@@ -1,11 +1,11 @@
-//! HTTP load balancers (ingress controllers): they route each request by host and path directly to an endpoint, bypassing
-//! kube-proxy.
+//! HTTP load balancers (ingress controllers): they route each request by host and path directly to
+//! an endpoint, bypassing kube-proxy.
 //!
-//! [`IngressNginx`] and [`HaProxy`] implement Ingresses, [`Traefik`] implements Gateways and HTTPRoutes. Each returns a
-//! [`RoutingDecision`] per request, which the cluster carries out.
+//! [`IngressNginx`] and [`HaProxy`] implement Ingresses, [`Traefik`] implements Gateways and
+//! HTTPRoutes. Each returns a [`RoutingDecision`] per request, which the cluster carries out.
 //!
-//! Reading order: [`routing`], `backends`, `hosts`, `ingresses`, `nginx_annotations`, [`ingress_nginx`], [`haproxy`]; `routes`,
-//! `listeners`, [`traefik`], `traefik_proxy`.
+//! Reading order: [`routing`], `backends`, `hosts`, `ingresses`, `nginx_annotations`,
+//! [`ingress_nginx`], [`haproxy`]; `routes`, `listeners`, [`traefik`], `traefik_proxy`.
 
 mod backends;
 pub mod haproxy;

@@ -1,4 +1,5 @@
-//! The ingress-nginx annotations of an Ingress. Source: its `docs/user-guide/nginx-configuration/annotations.md`.
+//! The ingress-nginx annotations of an Ingress. Source: its
+//! `docs/user-guide/nginx-configuration/annotations.md`.
 
 use std::net::IpAddr;
 
@@ -35,7 +36,8 @@ const SUPPORTED: &[&str] = &[
     "use-regex",
     "whitelist-source-range",
 ];
-/// Source: the ConfigMap's defaults, `proxy-connect-timeout`, `proxy-read-timeout`, `proxy-next-upstream-tries`, `proxy-body-size`.
+/// Source: the ConfigMap's defaults, `proxy-connect-timeout`, `proxy-read-timeout`,
+/// `proxy-next-upstream-tries`, `proxy-body-size`.
 const CONNECT_SECONDS: u64 = 5;
 const READ_SECONDS: u64 = 60;
 const TRIES: u32 = 3;
@@ -55,13 +57,18 @@ impl<'a> Annotations<'a> {
     }
 
     fn seconds(self, name: &str, default: u64) -> SimDuration {
-        SimDuration::from_secs(self.text(name).and_then(|text| text.parse().ok()).unwrap_or(default))
+        SimDuration::from_secs(
+            self.text(name).and_then(|text| text.parse().ok()).unwrap_or(default),
+        )
     }
 
     /// The annotations that are set but not supported.
     pub(super) fn ignored(self) -> Vec<&'a str> {
         let names = self.0.metadata.annotations.iter().flat_map(|all| all.keys());
-        names.filter_map(|name| name.strip_prefix(PREFIX)).filter(|name| !SUPPORTED.contains(name)).collect()
+        names
+            .filter_map(|name| name.strip_prefix(PREFIX))
+            .filter(|name| !SUPPORTED.contains(name))
+            .collect()
     }
 
     /// Replaces the whole request path.
@@ -75,7 +82,8 @@ impl<'a> Annotations<'a> {
     }
 
     pub(super) fn redirects_to_https(self, has_certificate: bool) -> bool {
-        self.flag("force-ssl-redirect") == Some(true) || has_certificate && self.flag("ssl-redirect") != Some(false)
+        self.flag("force-ssl-redirect") == Some(true)
+            || has_certificate && self.flag("ssl-redirect") != Some(false)
     }
 
     /// The status code and location of a configured redirect.
@@ -85,25 +93,37 @@ impl<'a> Annotations<'a> {
             configured.filter(|code| (300..=308).contains(code)).unwrap_or(default)
         };
         let root = self.text("app-root").filter(|_| path == "/").map(|root| (302, root.to_owned()));
-        root.or_else(|| Some((code("temporal-redirect-code", 302), self.text("temporal-redirect")?.to_owned())))
-            .or_else(|| Some((code("permanent-redirect-code", 301), self.text("permanent-redirect")?.to_owned())))
+        root.or_else(|| {
+            Some((code("temporal-redirect-code", 302), self.text("temporal-redirect")?.to_owned()))
+        })
+        .or_else(|| {
+            Some((
+                code("permanent-redirect-code", 301),
+                self.text("permanent-redirect")?.to_owned(),
+            ))
+        })
     }
 
     /// Checks the client IP against the allowlist and denylist.
     pub(super) fn allows_source(self, from: Option<IpAddr>) -> bool {
         let contains_source = |list: &str| {
             list.split(',').map(str::trim).any(|range| {
-                from.is_some_and(|ip| in_range(range, ip) || range.parse().is_ok_and(|one: IpAddr| one == ip))
+                from.is_some_and(|ip| {
+                    in_range(range, ip) || range.parse().is_ok_and(|one: IpAddr| one == ip)
+                })
             })
         };
-        let allowlist = self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
-        !self.text("denylist-source-range").is_some_and(contains_source) && allowlist.is_none_or(contains_source)
+        let allowlist =
+            self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
+        !self.text("denylist-source-range").is_some_and(contains_source)
+            && allowlist.is_none_or(contains_source)
     }
 
     /// In bytes; 0 means unlimited.
     pub(super) fn max_body_size(self) -> u64 {
         let Some(text) = self.text("proxy-body-size") else { return MAX_BODY_BYTES };
-        let (digits, unit) = text.split_at(text.find(|one: char| !one.is_ascii_digit()).unwrap_or(text.len()));
+        let (digits, unit) =
+            text.split_at(text.find(|one: char| !one.is_ascii_digit()).unwrap_or(text.len()));
         let factor = match unit.to_ascii_lowercase().as_str() {
             "k" => 1 << 10,
             "m" => 1 << 20,
@@ -157,19 +177,30 @@ mod tests {
 
     fn with(annotations: serde_json::Value) -> Ingress {
         let all = annotations.as_object().unwrap().iter();
-        let all: serde_json::Map<_, _> = all.map(|(name, value)| (format!("{PREFIX}{name}"), value.clone())).collect();
-        podlab_model::from_value(serde_json::json!({"metadata": {"name": "a", "annotations": all}})).unwrap()
+        let all: serde_json::Map<_, _> =
+            all.map(|(name, value)| (format!("{PREFIX}{name}"), value.clone())).collect();
+        podlab_model::from_value(serde_json::json!({"metadata": {"name": "a", "annotations": all}}))
+            .unwrap()
     }
 
     #[test]
     fn a_header_comes_before_the_weight_of_a_canary() {
-        let ingress = with(serde_json::json!({"canary": "true", "canary-weight": "10", "canary-by-header": "X-Beta"}));
+        let ingress = with(
+            serde_json::json!({"canary": "true", "canary-weight": "10", "canary-by-header": "X-Beta"}),
+        );
         let count_canary = |value: Option<&str>| {
             let mut request = HttpRequest::get(80, "/");
             request.headers.extend(value.map(|value| ("x-beta".to_owned(), value.to_owned())));
-            (0..100).filter(|request_number| Annotations(&ingress).selects_canary(&request, *request_number)).count()
+            (0..100)
+                .filter(|request_number| {
+                    Annotations(&ingress).selects_canary(&request, *request_number)
+                })
+                .count()
         };
-        assert_eq!((count_canary(Some("always")), count_canary(Some("never")), count_canary(None)), (100, 0, 10));
+        assert_eq!(
+            (count_canary(Some("always")), count_canary(Some("never")), count_canary(None)),
+            (100, 0, 10)
+        );
     }
 
     #[test]

@@ -1,5 +1,6 @@
-//! HTTPRoute matching and filters. Precedence: the most specific host, then `Exact` before the longest prefix, then a method,
-//! then most headers, then most query parameters, then the older route. Source: Gateway API, `HTTPRouteRule.Matches`.
+//! HTTPRoute matching and filters. Precedence: the most specific host, then `Exact` before the
+//! longest prefix, then a method, then most headers, then most query parameters, then the older
+//! route. Source: Gateway API, `HTTPRouteRule.Matches`.
 
 use std::sync::Arc;
 
@@ -8,8 +9,8 @@ use regex::Regex;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::HttpRequest;
 use podlab_model::gateway::{
-    BackendRef, HeaderModifier, HttpRouteFilter, HttpRouteMatch, HttpRouteRule, Listener, PathModifier, Pattern,
-    RequestRedirect,
+    BackendRef, HeaderModifier, HttpRouteFilter, HttpRouteMatch, HttpRouteRule, Listener,
+    PathModifier, Pattern, RequestRedirect,
 };
 
 use super::hosts;
@@ -25,7 +26,8 @@ pub(super) struct CheckedRoute {
 }
 
 impl CheckedRoute {
-    /// One router per match of every rule, for a listener and the hosts that it shares with the route.
+    /// One router per match of every rule, for a listener and the hosts that it shares with the
+    /// route.
     pub(super) fn routers(&self, listener: &Listener, hosts: &[String]) -> Vec<Router> {
         let mut routers = Vec::new();
         for (rule, invalid_backends) in &self.rules {
@@ -73,33 +75,42 @@ impl Router {
             return None;
         }
         let host = header(request, "host").unwrap_or_default();
-        let named = self.hosts.iter().filter_map(|name| Some((hosts::rank(Some(name), host, true)?, name.len())));
+        let named = self
+            .hosts
+            .iter()
+            .filter_map(|name| Some((hosts::rank(Some(name), host, true)?, name.len())));
         let (host, length) = if self.hosts.is_empty() { (1, 0) } else { named.max()? };
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
         let (kind, depth) = path_rank(self.matcher.path.as_ref(), path)?;
         let method = self.matcher.method.as_deref();
-        let parameter =
-            |name: &str| query.split('&').find_map(|pair| pair.split_once('=').filter(|(key, _)| *key == name));
+        let parameter = |name: &str| {
+            query.split('&').find_map(|pair| pair.split_once('=').filter(|(key, _)| *key == name))
+        };
         let is_match = method.is_none_or(|method| *method == *request.method)
-            && self
-                .matcher
-                .headers
-                .iter()
-                .all(|one| header(request, &one.name).is_some_and(|value| pattern_matches(one, value)))
-            && self
-                .matcher
-                .query_params
-                .iter()
-                .all(|one| parameter(&one.name).is_some_and(|(_, value)| pattern_matches(one, value)));
+            && self.matcher.headers.iter().all(|one| {
+                header(request, &one.name).is_some_and(|value| pattern_matches(one, value))
+            })
+            && self.matcher.query_params.iter().all(|one| {
+                parameter(&one.name).is_some_and(|(_, value)| pattern_matches(one, value))
+            });
         let counts = (self.matcher.headers.len(), self.matcher.query_params.len());
-        is_match.then_some((host, length, kind, depth, u8::from(method.is_some()), counts.0, counts.1))
+        is_match.then_some((
+            host,
+            length,
+            kind,
+            depth,
+            u8::from(method.is_some()),
+            counts.0,
+            counts.1,
+        ))
     }
 
     /// Picks a backend by weight; the flag is true if it is valid.
     pub(super) fn backend(&self, request_number: usize) -> Option<(&BackendRef, bool)> {
         let all = &self.rule.backend_refs;
         let total = all.iter().map(|one| one.weight).fold(0, u32::saturating_add);
-        let mut bucket = u32::try_from(weight_bucket(request_number, total as usize)).unwrap_or_default();
+        let mut bucket =
+            u32::try_from(weight_bucket(request_number, total as usize)).unwrap_or_default();
         let index = all.iter().position(|one| {
             let is_selected = bucket < one.weight;
             bucket = bucket.saturating_sub(one.weight);
@@ -115,23 +126,31 @@ impl Router {
 
     /// The status code and location of a `RequestRedirect` filter.
     pub(super) fn redirect(&self, request: &HttpRequest) -> Option<(u16, String)> {
-        let to: &RequestRedirect = self.rule.filters.iter().find_map(|filter| filter.request_redirect.as_ref())?;
+        let to: &RequestRedirect =
+            self.rule.filters.iter().find_map(|filter| filter.request_redirect.as_ref())?;
         let request_host = header(request, "host").unwrap_or_default();
         let scheme = to.scheme.as_deref().unwrap_or(if self.is_secure { "https" } else { "http" });
-        let host = to.hostname.as_deref().unwrap_or_else(|| request_host.split(':').next().unwrap_or(request_host));
+        let host = to
+            .hostname
+            .as_deref()
+            .unwrap_or_else(|| request_host.split(':').next().unwrap_or(request_host));
         let default_port = if scheme == "https" { 443 } else { 80 };
         let port = to.port.unwrap_or(if to.scheme.is_some() { default_port } else { self.port });
         let port = if port == default_port { String::new() } else { format!(":{port}") };
-        let path = to
-            .path
-            .as_ref()
-            .map_or_else(|| request.path.to_string(), |path| apply_path_modifier(path, self.prefix(), &request.path));
+        let path = to.path.as_ref().map_or_else(
+            || request.path.to_string(),
+            |path| apply_path_modifier(path, self.prefix(), &request.path),
+        );
         Some((to.status_code.unwrap_or(302), format!("{scheme}://{host}{port}{path}")))
     }
 
     /// The upstream path, if a `URLRewrite` filter changes it.
     pub(super) fn rewritten_path(&self, request: &HttpRequest) -> Option<Arc<str>> {
-        let path = self.rule.filters.iter().find_map(|filter| filter.url_rewrite.as_ref()?.path.as_ref())?;
+        let path = self
+            .rule
+            .filters
+            .iter()
+            .find_map(|filter| filter.url_rewrite.as_ref()?.path.as_ref())?;
         Some(apply_path_modifier(path, self.prefix(), &request.path).into())
     }
 
@@ -139,8 +158,9 @@ impl Router {
     pub(super) fn header_changes(&self) -> (HeaderChange, HeaderChange) {
         let merge = |pick: fn(&HttpRouteFilter) -> Option<&HeaderModifier>| {
             let mut change = HeaderChange::default();
-            let pairs =
-                |all: &[Pattern]| all.iter().map(|one| (one.name.clone(), one.value.clone())).collect::<Vec<_>>();
+            let pairs = |all: &[Pattern]| {
+                all.iter().map(|one| (one.name.clone(), one.value.clone())).collect::<Vec<_>>()
+            };
             for one in self.rule.filters.iter().filter_map(pick) {
                 change.set.extend(pairs(&one.set));
                 change.add.extend(pairs(&one.add));
@@ -149,7 +169,11 @@ impl Router {
             change
         };
         let mut request_change = merge(|filter| filter.request_header_modifier.as_ref());
-        let host = self.rule.filters.iter().find_map(|filter| filter.url_rewrite.as_ref()?.hostname.clone());
+        let host = self
+            .rule
+            .filters
+            .iter()
+            .find_map(|filter| filter.url_rewrite.as_ref()?.hostname.clone());
         request_change.set.extend(host.map(|host| ("Host".to_owned(), host)));
         (request_change, merge(|filter| filter.response_header_modifier.as_ref()))
     }
@@ -224,8 +248,10 @@ mod tests {
     #[test]
     fn more_specific_rules_rank_higher() {
         let mut request = HttpRequest::get(80, "/cart/7?full=yes");
-        request.headers = vec![("Host".into(), "shop.example".into()), ("X-Beta".into(), "yes".into())];
-        let path = |kind: &str, value: &str| serde_json::json!({"path": {"type": kind, "value": value}});
+        request.headers =
+            vec![("Host".into(), "shop.example".into()), ("X-Beta".into(), "yes".into())];
+        let path =
+            |kind: &str, value: &str| serde_json::json!({"path": {"type": kind, "value": value}});
         let ranks = [
             router(path("PathPrefix", "/"), &[]),
             router(path("PathPrefix", "/cart"), &[]),
@@ -246,7 +272,8 @@ mod tests {
     #[test]
     fn a_prefix_is_replaced_as_the_table_of_the_api_says() {
         let to = |path: &str, prefix: &str, new: &str| {
-            let change = PathModifier { replace_prefix_match: Some(new.into()), ..PathModifier::default() };
+            let change =
+                PathModifier { replace_prefix_match: Some(new.into()), ..PathModifier::default() };
             apply_path_modifier(&change, prefix, path)
         };
         assert_eq!(to("/foo/bar", "/foo", "/xyz"), "/xyz/bar");

@@ -107,10 +107,14 @@ impl AccessLogEntry<'_> {
     /// The combined log format, with empty referrer and user agent.
     #[must_use]
     pub fn combined_log_line(&self) -> String {
-        let at = podlab_model::time::time(self.at).0.strftime("%d/%b/%Y:%H:%M:%S +0000").to_string();
+        let at =
+            podlab_model::time::time(self.at).0.strftime("%d/%b/%Y:%H:%M:%S +0000").to_string();
         let (HttpRequest { method, path, .. }, response) = (self.request, self.response);
         let (from, size) = (self.client_ip(), response.body.len());
-        format!("{from} - - [{at}] \"{method} {path} HTTP/1.1\" {} {size} \"-\" \"-\"", response.status)
+        format!(
+            "{from} - - [{at}] \"{method} {path} HTTP/1.1\" {} {size} \"-\" \"-\"",
+            response.status
+        )
     }
 }
 
@@ -122,18 +126,26 @@ pub(super) fn https_url(request: &HttpRequest) -> String {
 
 #[must_use]
 pub fn header<'r>(request: &'r HttpRequest, name: &str) -> Option<&'r str> {
-    request.headers.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
+    request
+        .headers
+        .iter()
+        .find(|(known, _)| known.eq_ignore_ascii_case(name))
+        .map(|(_, value)| value.as_str())
 }
 
 /// Rotates the endpoints so that this request's endpoint comes first.
 #[must_use]
-pub(super) fn round_robin(mut endpoints: Vec<SocketAddr>, request_number: usize) -> Vec<SocketAddr> {
+pub(super) fn round_robin(
+    mut endpoints: Vec<SocketAddr>,
+    request_number: usize,
+) -> Vec<SocketAddr> {
     let count = endpoints.len().max(1);
     endpoints.rotate_left(request_number % count);
     endpoints
 }
 
-/// Maps a request number to `0..total`. Consecutive requests land far apart, so that weights hold even over a few requests.
+/// Maps a request number to `0..total`. Consecutive requests land far apart, so that weights hold
+/// even over a few requests.
 #[must_use]
 pub(super) fn weight_bucket(request_number: usize, total: usize) -> usize {
     if total == 0 { 0 } else { request_number.wrapping_mul(7_919) % total }
@@ -147,18 +159,25 @@ mod tests {
     fn weights_hold_over_a_few_requests() {
         let few = (0..20).filter(|request_number| weight_bucket(*request_number, 100) < 10).count();
         assert!((1..=3).contains(&few), "{few} of 20 where a tenth is meant");
-        assert_eq!((0..100).filter(|request_number| weight_bucket(*request_number, 100) < 10).count(), 10);
+        assert_eq!(
+            (0..100).filter(|request_number| weight_bucket(*request_number, 100) < 10).count(),
+            10
+        );
     }
 
     #[test]
     fn header_changes_ignore_case() {
-        let mut headers = vec![("X-Env".to_owned(), "test".to_owned()), ("Cookie".to_owned(), "a".to_owned())];
+        let mut headers =
+            vec![("X-Env".to_owned(), "test".to_owned()), ("Cookie".to_owned(), "a".to_owned())];
         let change = HeaderChange {
             set: vec![("x-env".into(), "live".into())],
             add: vec![("X-Env".into(), "blue".into())],
             remove: vec!["cookie".into()],
         };
         change.apply(&mut headers);
-        assert_eq!(headers, [("x-env".to_owned(), "live".to_owned()), ("X-Env".to_owned(), "blue".to_owned())]);
+        assert_eq!(
+            headers,
+            [("x-env".to_owned(), "live".to_owned()), ("X-Env".to_owned(), "blue".to_owned())]
+        );
     }
 }

@@ -1,7 +1,9 @@
-//! Traefik as a controller of the Gateway API: one proxy for all Gateways of its class, on the ports that it was started with.
+//! Traefik as a controller of the Gateway API: one proxy for all Gateways of its class, on the
+//! ports that it was started with.
 //!
-//! Models <https://github.com/traefik/traefik> v3.7, `pkg/provider/kubernetes/gateway`: conditions and messages, 404 without a route, 500 for a
-//! backend that cannot be used, 503 for one without endpoints, 502 and 504. **Not modelled.** Everything but HTTPRoutes, `supportedFeatures`,
+//! Models <https://github.com/traefik/traefik> v3.7, `pkg/provider/kubernetes/gateway`: conditions
+//! and messages, 404 without a route, 500 for a backend that cannot be used, 503 for one without
+//! endpoints, 502 and 504. **Not modelled.** Everything but HTTPRoutes, `supportedFeatures`,
 //! regular expressions in hosts, mirroring, and its own kinds.
 
 use std::sync::Arc;
@@ -12,7 +14,9 @@ use podlab_client::{Component, Ctx, Incoming, Informer, Subresource, Verb};
 use podlab_engine::SimTime;
 use podlab_machine::cri::Certificate;
 use podlab_model::apiextensions::CustomResourceDefinition;
-use podlab_model::gateway::{BackendRef, GROUP, GatewayClassSpec, GatewaySpec, HttpRouteSpec, Reference, spec};
+use podlab_model::gateway::{
+    BackendRef, GROUP, GatewayClassSpec, GatewaySpec, HttpRouteSpec, Reference, spec,
+};
 use podlab_model::{CustomObject, Kind, Meta, Object, Resource, custom_kind};
 
 use super::backends::{Backends, Missing, Port};
@@ -75,8 +79,11 @@ impl Traefik {
             let (name, value) = argument.split_once('=').unwrap_or((argument, ""));
             let name = name.to_ascii_lowercase();
             if name.starts_with("--entrypoints.") && name.ends_with(".address") {
-                let port: Option<u16> =
-                    value.trim_end_matches("/tcp").rsplit(':').next().and_then(|port| port.parse().ok());
+                let port: Option<u16> = value
+                    .trim_end_matches("/tcp")
+                    .rsplit(':')
+                    .next()
+                    .and_then(|port| port.parse().ok());
                 traefik.ports.extend(port);
             }
             match name.strip_prefix("--providers.kubernetesgateway.statusaddress.service.") {
@@ -107,33 +114,48 @@ impl Traefik {
                 .store()
                 .get("", &format!("{plural}.{GROUP}"))
                 .and_then(CustomResourceDefinition::of)?;
-            custom_kind::is_established(definition).then(|| custom_kind::kinds_of(definition).first().copied())?
+            custom_kind::is_established(definition)
+                .then(|| custom_kind::kinds_of(definition).first().copied())?
         };
         let found: Option<Vec<Kind>> = KINDS.iter().map(|plural| kind_of(plural)).collect();
-        let informers = found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
+        let informers =
+            found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
         self.gateway_informers = informers.collect();
         self.gateway_informers.iter_mut().for_each(|informer| informer.start(ctx));
     }
 
     /// The objects of `KINDS[kind]`, oldest first.
     fn list(&self, kind: usize) -> Vec<Arc<CustomObject>> {
-        let mut all: Vec<_> =
-            self.gateway_informers[kind].store().iter().filter_map(CustomObject::of).cloned().collect();
+        let mut all: Vec<_> = self.gateway_informers[kind]
+            .store()
+            .iter()
+            .filter_map(CustomObject::of)
+            .cloned()
+            .collect();
         all.sort_by_key(|one| {
-            (one.metadata.created_at(), one.metadata.namespace().to_owned(), one.metadata.name().to_owned())
+            (
+                one.metadata.created_at(),
+                one.metadata.namespace().to_owned(),
+                one.metadata.name().to_owned(),
+            )
         });
         all
     }
 
-    /// Rebuilds the whole configuration, as Traefik does on every change, and updates each object's status.
+    /// Rebuilds the whole configuration, as Traefik does on every change, and updates each object's
+    /// status.
     fn reconcile(&mut self, ctx: &mut Ctx<'_>) {
-        if self.gateway_informers.is_empty() || !self.informers_mut().all(|informer| informer.has_synced()) {
+        if self.gateway_informers.is_empty()
+            || !self.informers_mut().all(|informer| informer.has_synced())
+        {
             return;
         }
         let classes: Vec<_> = self.list(0).into_iter().filter(is_managed_class).collect();
         for class in &classes {
-            let condition = Condition::new("Accepted", true, "Handled", "Handled by Traefik controller");
-            let conditions = [condition.to_value(class.metadata.generation.unwrap_or_default(), ctx.now)];
+            let condition =
+                Condition::new("Accepted", true, "Handled", "Handled by Traefik controller");
+            let conditions =
+                [condition.to_value(class.metadata.generation.unwrap_or_default(), ctx.now)];
             update_status(class, json!({"conditions": conditions}), ctx);
         }
         let grants: Vec<_> = self
@@ -150,7 +172,8 @@ impl Traefik {
         let mut gateways = Vec::new();
         for object in self.list(1) {
             let gateway_spec: GatewaySpec = spec(&Object::from(Arc::clone(&object)));
-            if classes.iter().any(|class| class.metadata.name() == gateway_spec.gateway_class_name) {
+            if classes.iter().any(|class| class.metadata.name() == gateway_spec.gateway_class_name)
+            {
                 let listeners = context.check(gateway_spec.listeners, object.metadata.namespace());
                 gateways.push(ManagedGateway { object, listeners });
             }
@@ -159,8 +182,10 @@ impl Traefik {
         for route in self.list(2) {
             self.load_route(&route, &mut gateways, &context, &mut routers, ctx);
         }
-        let addresses =
-            self.publish_service.as_ref().map(|(namespace, name)| self.backends.published_addresses(namespace, name));
+        let addresses = self
+            .publish_service
+            .as_ref()
+            .map(|(namespace, name)| self.backends.published_addresses(namespace, name));
         let certificates = gateways
             .iter()
             .flat_map(|one| &one.listeners)
@@ -168,7 +193,11 @@ impl Traefik {
         self.certificates = Arc::new(certificates.collect());
         self.routers = Arc::new(routers);
         for gateway in &gateways {
-            update_status(&gateway.object, gateway.status(addresses.as_deref().unwrap_or_default(), ctx.now), ctx);
+            update_status(
+                &gateway.object,
+                gateway.status(addresses.as_deref().unwrap_or_default(), ctx.now),
+                ctx,
+            );
         }
     }
 
@@ -182,30 +211,41 @@ impl Traefik {
         ctx: &mut Ctx<'_>,
     ) {
         let route_spec: HttpRouteSpec = spec(&Object::from(Arc::clone(route)));
-        let (namespace, generation) = (route.metadata.namespace(), route.metadata.generation.unwrap_or_default());
+        let (namespace, generation) =
+            (route.metadata.namespace(), route.metadata.generation.unwrap_or_default());
         let mut resolved_refs = Condition::new("ResolvedRefs", true, "ResolvedRefs", "");
         let name = format!("{namespace}/{}", route.metadata.name()).into();
         let mut checked = CheckedRoute { name, hostnames: route_spec.hostnames, rules: Vec::new() };
         for rule in route_spec.rules {
-            let errors: Vec<Option<Condition>> =
-                rule.backend_refs.iter().map(|one| self.backend_error(one, namespace, context)).collect();
+            let errors: Vec<Option<Condition>> = rule
+                .backend_refs
+                .iter()
+                .map(|one| self.backend_error(one, namespace, context))
+                .collect();
             resolved_refs = errors.iter().flatten().last().cloned().unwrap_or(resolved_refs);
             let broken = errors.iter().map(Option::is_some).collect();
             checked.rules.push((Arc::new(rule), Arc::new(broken)));
         }
         let mut parents = Vec::new();
         for (index, parent) in route_spec.parent_refs.iter().enumerate() {
-            let Some(gateway) = gateways.iter_mut().find(|one| one.is_referenced_by(parent, namespace)) else {
+            let Some(gateway) =
+                gateways.iter_mut().find(|one| one.is_referenced_by(parent, namespace))
+            else {
                 continue;
             };
             let accepted = gateway.attach_route(parent, &checked, namespace, routers);
-            let parent_ref =
-                route.get_path("spec.parentRefs").and_then(|all| all.get(index)).cloned().unwrap_or_default();
-            let conditions = [&accepted, &resolved_refs].map(|one| one.to_value(generation, ctx.now));
+            let parent_ref = route
+                .get_path("spec.parentRefs")
+                .and_then(|all| all.get(index))
+                .cloned()
+                .unwrap_or_default();
+            let conditions =
+                [&accepted, &resolved_refs].map(|one| one.to_value(generation, ctx.now));
             parents.push(json!({"parentRef": parent_ref, "controllerName": CONTROLLER, "conditions": conditions}));
         }
         // Preserve the entries of other controllers.
-        let others = route.get_path("status.parents").and_then(Value::as_array).cloned().unwrap_or_default();
+        let others =
+            route.get_path("status.parents").and_then(Value::as_array).cloned().unwrap_or_default();
         parents.extend(others.into_iter().filter(|one| one["controllerName"] != CONTROLLER));
         if !parents.is_empty() || route.get_path("status.parents").is_some() {
             update_status(route, json!({"parents": parents}), ctx);
@@ -219,24 +259,32 @@ impl Traefik {
         context: &GatewayContext<'_>,
     ) -> Option<Condition> {
         let Reference { group, kind, namespace, name, port, .. } = &backend.to;
-        let (kind, namespace) = (kind.as_deref().unwrap_or("Service"), namespace.as_deref().unwrap_or(route_namespace));
+        let (kind, namespace) =
+            (kind.as_deref().unwrap_or("Service"), namespace.as_deref().unwrap_or(route_namespace));
         let group = group.as_deref().filter(|group| !group.is_empty()).unwrap_or("core");
         let unresolved = |reason, detail: String| {
-            let message = format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
+            let message =
+                format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
             Some(Condition::new("ResolvedRefs", false, reason, message))
         };
         if !context.permits("HTTPRoute", route_namespace, (kind, namespace, name)) {
             return unresolved("RefNotPermitted", "missing ReferenceGrant".to_owned());
         }
         if group != "core" || kind != "Service" {
-            return unresolved("InvalidKind", format!("unsupported HTTPBackendRef {group}/{kind}/{name}"));
+            return unresolved(
+                "InvalidKind",
+                format!("unsupported HTTPBackendRef {group}/{kind}/{name}"),
+            );
         }
         let port = port.unwrap_or_default();
         match self.backends.endpoints(namespace, name, Port::Number(port.into())) {
-            Err(Missing::Service) => {
-                unresolved("BackendNotFound", format!("getting service: service {name:?} not found"))
+            Err(Missing::Service) => unresolved(
+                "BackendNotFound",
+                format!("getting service: service {name:?} not found"),
+            ),
+            Err(Missing::Port) => {
+                unresolved("BackendNotFound", format!("service port {port} not found"))
             }
-            Err(Missing::Port) => unresolved("BackendNotFound", format!("service port {port} not found")),
             Ok(_) => None,
         }
     }
@@ -259,8 +307,10 @@ impl ManagedGateway {
         routers: &mut Vec<Router>,
     ) -> Condition {
         let mut accepted = Condition::new("Accepted", false, "NoMatchingParent", "");
-        for one in
-            self.listeners.iter_mut().filter(|one| selects_listener(&one.listener.name, one.listener.port, parent))
+        for one in self
+            .listeners
+            .iter_mut()
+            .filter(|one| selects_listener(&one.listener.name, one.listener.port, parent))
         {
             let shared = hosts::intersection(one.listener.hostname.as_deref(), &route.hostnames);
             let reason = match &shared {
@@ -284,8 +334,9 @@ impl ManagedGateway {
     fn status(&self, addresses: &[String], now: SimTime) -> Value {
         let generation = self.object.metadata.generation.unwrap_or_default();
         let is_invalid = |one: &CheckedListener| !one.errors.is_empty();
-        let has_unresolved =
-            |one: &CheckedListener| one.errors.iter().any(|error| error.type_ == "ResolvedRefs" && !error.status);
+        let has_unresolved = |one: &CheckedListener| {
+            one.errors.iter().any(|error| error.type_ == "ResolvedRefs" && !error.status)
+        };
         let resolved_refs = if self.listeners.iter().any(has_unresolved) {
             Condition::new(
                 "ResolvedRefs",
@@ -299,7 +350,12 @@ impl ManagedGateway {
         let conditions = if self.listeners.iter().all(is_invalid) {
             [
                 resolved_refs,
-                Condition::new("Accepted", false, "ListenersNotValid", "At least one Listener must be valid"),
+                Condition::new(
+                    "Accepted",
+                    false,
+                    "ListenersNotValid",
+                    "At least one Listener must be valid",
+                ),
                 Condition::new("Programmed", false, "Invalid", "No Listener is valid"),
             ]
         } else {
@@ -308,8 +364,18 @@ impl ManagedGateway {
             let reason = if any_invalid { "ListenersNotValid" } else { "Accepted" };
             [
                 resolved_refs,
-                Condition::new("Accepted", true, reason, format!("Gateway successfully scheduled{suffix}")),
-                Condition::new("Programmed", true, "Programmed", format!("Gateway successfully programmed{suffix}")),
+                Condition::new(
+                    "Accepted",
+                    true,
+                    reason,
+                    format!("Gateway successfully scheduled{suffix}"),
+                ),
+                Condition::new(
+                    "Programmed",
+                    true,
+                    "Programmed",
+                    format!("Gateway successfully programmed{suffix}"),
+                ),
             ]
         };
         json!({
@@ -338,7 +404,8 @@ fn update_status(object: &Arc<CustomObject>, status: Value, ctx: &mut Ctx<'_>) {
     }
     let mut changed = (**object).clone();
     changed.fields.insert("status".into(), status);
-    let request = ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
+    let request =
+        ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
     ctx.send(request);
 }
 
@@ -348,7 +415,9 @@ fn without_timestamps(mut value: Value) -> Value {
             fields.remove("lastTransitionTime");
             fields.values_mut().for_each(|value| *value = without_timestamps(value.take()));
         }
-        Value::Array(all) => all.iter_mut().for_each(|value| *value = without_timestamps(value.take())),
+        Value::Array(all) => {
+            all.iter_mut().for_each(|value| *value = without_timestamps(value.take()))
+        }
         _ => {}
     }
     value
@@ -360,7 +429,10 @@ impl Component for Traefik {
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        let Some(informer) = self.informers_mut().find(|informer| informer.expects(&incoming)) else { return };
+        let Some(informer) = self.informers_mut().find(|informer| informer.expects(&incoming))
+        else {
+            return;
+        };
         informer.handle(incoming, ctx);
         self.watch_kinds_if_defined(ctx);
         self.reconcile(ctx);

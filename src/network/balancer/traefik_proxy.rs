@@ -7,10 +7,13 @@ use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 
 use super::backends::Port;
 use super::routes::Router;
-use super::routing::{AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, round_robin};
+use super::routing::{
+    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, round_robin,
+};
 use super::traefik::Traefik;
 
-/// Source: `serversTransport.forwardingTimeouts`, `dialTimeout`. Traefik has no default response timeout.
+/// Source: `serversTransport.forwardingTimeouts`, `dialTimeout`. Traefik has no default response
+/// timeout.
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(86_400);
 
@@ -34,8 +37,11 @@ impl HttpBalancer for Traefik {
     }
 
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
-        let respond =
-            |response, reason: String| RoutingDecision::Respond { response, upstream: "-".to_owned(), reason };
+        let respond = |response, reason: String| RoutingDecision::Respond {
+            response,
+            upstream: "-".to_owned(),
+            reason,
+        };
         let mut best: Option<(_, &Router)> = None;
         for router in self.routers.iter() {
             let Some(rank) = router.rank(request) else { continue };
@@ -45,8 +51,10 @@ impl HttpBalancer for Traefik {
         }
         let Some((_, router)) = best else {
             let host = header(request, "host").unwrap_or_default();
-            let reason =
-                format!("no HTTPRoute of a listener on {} takes host {host} and path {}", request.port, request.path);
+            let reason = format!(
+                "no HTTPRoute of a listener on {} takes host {host} and path {}",
+                request.port, request.path
+            );
             return respond(text_response(404, "404 page not found\n"), reason);
         };
         let name = format!("HTTPRoute {}", router.route);
@@ -60,16 +68,30 @@ impl HttpBalancer for Traefik {
         let Some((backend, is_usable)) = router.backend(request_number) else {
             return respond(text_response(500, ""), format!("{name} leads nowhere"));
         };
-        let namespace = backend.to.namespace.as_deref().or_else(|| router.route.split('/').next()).unwrap_or_default();
+        let namespace = backend
+            .to
+            .namespace
+            .as_deref()
+            .or_else(|| router.route.split('/').next())
+            .unwrap_or_default();
         let reason = format!("{name}: Service {namespace}/{}", backend.to.name);
         let port = backend.to.port.unwrap_or_default();
-        let endpoints = self.backends.endpoints(namespace, &backend.to.name, Port::Number(port.into()));
+        let endpoints =
+            self.backends.endpoints(namespace, &backend.to.name, Port::Number(port.into()));
         let endpoints = match endpoints {
             Ok(endpoints) if is_usable => endpoints,
-            _ => return respond(text_response(500, ""), format!("{reason} cannot be used, its status says why")),
+            _ => {
+                return respond(
+                    text_response(500, ""),
+                    format!("{reason} cannot be used, its status says why"),
+                );
+            }
         };
         if endpoints.is_empty() {
-            return respond(text_response(503, "no available server\n"), format!("{reason} has no ready endpoint"));
+            return respond(
+                text_response(503, "no available server\n"),
+                format!("{reason} has no ready endpoint"),
+            );
         }
         let (request_headers, response_headers) = router.header_changes();
         RoutingDecision::Forward(Box::new(Upstream {
@@ -79,7 +101,9 @@ impl HttpBalancer for Traefik {
             path: router.rewritten_path(request),
             request_headers,
             response_headers,
-            connect_timeout: router.timeout().map_or(CONNECT_TIMEOUT, |timeout| timeout.min(CONNECT_TIMEOUT)),
+            connect_timeout: router
+                .timeout()
+                .map_or(CONNECT_TIMEOUT, |timeout| timeout.min(CONNECT_TIMEOUT)),
             read_timeout: router.timeout().unwrap_or(READ_TIMEOUT),
             tries: 1,
         }))
@@ -88,14 +112,17 @@ impl HttpBalancer for Traefik {
     fn error_response(&self, failure: UpstreamError) -> HttpResponse {
         match failure {
             UpstreamError::Refused | UpstreamError::Reset => text_response(502, "Bad Gateway"),
-            UpstreamError::ConnectTimeout | UpstreamError::ReadTimeout => text_response(504, "Gateway Timeout"),
+            UpstreamError::ConnectTimeout | UpstreamError::ReadTimeout => {
+                text_response(504, "Gateway Timeout")
+            }
         }
     }
 
     /// Source: the common log format of its access log, without the count and the time at its end.
     fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
         let endpoint = entry.endpoint.map_or_else(|| "-".to_owned(), |one| format!("http://{one}"));
-        self.has_access_log.then(|| format!("{} \"{}\" \"{endpoint}\"", entry.combined_log_line(), entry.upstream))
+        self.has_access_log
+            .then(|| format!("{} \"{}\" \"{endpoint}\"", entry.combined_log_line(), entry.upstream))
     }
 
     fn take_log_lines(&mut self) -> Vec<String> {

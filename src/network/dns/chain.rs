@@ -1,5 +1,5 @@
-//! The plugin chain of a CoreDNS server block. The order is fixed, whatever the Corefile says: cache, rewrite, autopath, hosts,
-//! kubernetes, forward.
+//! The plugin chain of a CoreDNS server block. The order is fixed, whatever the Corefile says:
+//! cache, rewrite, autopath, hosts, kubernetes, forward.
 
 use std::net::IpAddr;
 
@@ -96,9 +96,13 @@ impl Chain {
                     Some(rewrite) => chain.rewrites.push(rewrite),
                     None => chain.ignored.push(format!("rewrite {}", directive.args.join(" "))),
                 },
-                "autopath" => chain.autopath = directive.args.iter().any(|arg| arg == "@kubernetes"),
+                "autopath" => {
+                    chain.autopath = directive.args.iter().any(|arg| arg == "@kubernetes")
+                }
                 "hosts" => chain.hosts = Some(Hosts::from_directive(directive)),
-                "kubernetes" => chain.kubernetes = Some(Kubernetes::from_directive(directive, &block.zones)),
+                "kubernetes" => {
+                    chain.kubernetes = Some(Kubernetes::from_directive(directive, &block.zones))
+                }
                 "forward" => chain.forwards.push(Forward::from_directive(directive, resolv)?),
                 "reload" => {
                     let interval = directive.args.first().and_then(|arg| parse_seconds(arg));
@@ -113,8 +117,9 @@ impl Chain {
 
     /// The first `forward` rule that matches the name.
     pub(super) fn forward_for(&self, name: &str) -> Option<&Forward> {
-        let is_match =
-            |one: &&Forward| is_in_zone(name, &one.zone) && !one.except.iter().any(|zone| is_in_zone(name, zone));
+        let is_match = |one: &&Forward| {
+            is_in_zone(name, &one.zone) && !one.except.iter().any(|zone| is_in_zone(name, zone))
+        };
         self.forwards.iter().find(is_match)
     }
 }
@@ -156,7 +161,11 @@ impl CacheRules {
         } else {
             (self.denial, &self.denial_disabled_zones)
         };
-        if disabled_zones.iter().any(|zone| is_in_zone(name, zone)) { SimDuration::ZERO } else { ttl }
+        if disabled_zones.iter().any(|zone| is_in_zone(name, zone)) {
+            SimDuration::ZERO
+        } else {
+            ttl
+        }
     }
 }
 
@@ -166,7 +175,8 @@ impl Hosts {
         for line in &directive.lines {
             let Some((first, names)) = line.split_first() else { continue };
             if let Ok(ip) = first.parse() {
-                let names = names.iter().map(|name| name.trim_end_matches('.').to_ascii_lowercase());
+                let names =
+                    names.iter().map(|name| name.trim_end_matches('.').to_ascii_lowercase());
                 hosts.lines.push((ip, names.collect()));
             } else if first == "fallthrough" {
                 hosts.falls_through = true;
@@ -184,7 +194,8 @@ impl Forward {
                 "Wrong argument count or unexpected line ending after 'forward'",
             ));
         };
-        let mut forward = Self { zone: zone.trim_end_matches('.').to_ascii_lowercase(), ..Self::default() };
+        let mut forward =
+            Self { zone: zone.trim_end_matches('.').to_ascii_lowercase(), ..Self::default() };
         for arg in to {
             if arg.starts_with('/') {
                 forward.servers.extend(resolv);
@@ -192,12 +203,16 @@ impl Forward {
             }
             let address = arg.split_once("://").map_or(arg.as_str(), |(_, rest)| rest);
             let address = address.parse().ok().or_else(|| address.split_once(':')?.0.parse().ok());
-            let bad = || CorefileError::at(directive.line, format!("not an IP address or file: \"{arg}\""));
+            let bad = || {
+                CorefileError::at(directive.line, format!("not an IP address or file: \"{arg}\""))
+            };
             forward.servers.push(address.ok_or_else(bad)?);
         }
-        let except = directive.lines.iter().filter(|line| line.first().is_some_and(|arg| arg == "except"));
-        forward.except =
-            except.flat_map(|line| line[1..].iter().map(|zone| zone.trim_end_matches('.').into())).collect();
+        let except =
+            directive.lines.iter().filter(|line| line.first().is_some_and(|arg| arg == "except"));
+        forward.except = except
+            .flat_map(|line| line[1..].iter().map(|zone| zone.trim_end_matches('.').into()))
+            .collect();
         Ok(forward)
     }
 }

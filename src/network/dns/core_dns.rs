@@ -1,7 +1,7 @@
 //! The CoreDNS process: Corefile loading, informers, cache and log.
 //!
-//! Models <https://github.com/coredns/coredns> v1.14. If the API is unreachable at startup, it starts serving after five
-//! seconds and returns SERVFAIL for cluster names.
+//! Models <https://github.com/coredns/coredns> v1.14. If the API is unreachable at startup, it
+//! starts serving after five seconds and returns SERVFAIL for cluster names.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -24,7 +24,8 @@ use super::query::{Query, Reply};
 use super::query_log::log_line;
 use super::usage::ServerUsage;
 
-/// How long to wait for the informers before serving. Source: `plugin/kubernetes`, `startup_timeout`.
+/// How long to wait for the informers before serving. Source: `plugin/kubernetes`,
+/// `startup_timeout`.
 const STARTUP_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 /// Source: `plugin/cache`, `defaultCap`.
 const CACHE_MAX: usize = 9_984;
@@ -77,7 +78,8 @@ impl Default for CoreDns {
 }
 
 impl CoreDns {
-    /// Loads the Corefile at startup. `resolv` lists the name servers in CoreDNS's own `/etc/resolv.conf`.
+    /// Loads the Corefile at startup. `resolv` lists the name servers in CoreDNS's own
+    /// `/etc/resolv.conf`.
     ///
     /// # Errors
     /// If the Corefile is invalid; the process must then exit.
@@ -100,7 +102,10 @@ impl CoreDns {
                 self.chains = Arc::new(chains);
                 self.cache.clear();
                 self.warn_ignored();
-                self.log_lines.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(text)));
+                self.log_lines.push(format!(
+                    "[INFO] plugin/reload: Running configuration SHA512 = {}",
+                    digest(text)
+                ));
                 self.log_lines.push("[INFO] Reloading complete".to_owned());
             }
             Err(error) => {
@@ -114,7 +119,8 @@ impl CoreDns {
 
     fn warn_ignored(&mut self) {
         for plugin in self.chains.iter().flat_map(|chain| &chain.ignored) {
-            self.log_lines.push(format!("[WARNING] podlab: \"{plugin}\" is read and has no effect here"));
+            self.log_lines
+                .push(format!("[WARNING] podlab: \"{plugin}\" is read and has no effect here"));
         }
     }
 
@@ -172,11 +178,22 @@ impl CoreDns {
     }
 
     /// Counts an answered query, caches the reply and logs it as the Corefile specifies.
-    pub fn record_query(&mut self, query: &Query, reply: &Reply, server_ip: Option<IpAddr>, now: SimTime) {
+    pub fn record_query(
+        &mut self,
+        query: &Query,
+        reply: &Reply,
+        server_ip: Option<IpAddr>,
+        now: SimTime,
+    ) {
         self.usage.count(query, reply);
         let chains = Arc::clone(&self.chains);
-        let chain = chains.iter().filter(|chain| chain.zones.iter().any(|zone| is_in_zone(&query.name, zone)));
-        let Some(chain) = chain.max_by_key(|chain| chain.zones.iter().map(String::len).max()) else { return };
+        let chain = chains
+            .iter()
+            .filter(|chain| chain.zones.iter().any(|zone| is_in_zone(&query.name, zone)));
+        let Some(chain) = chain.max_by_key(|chain| chain.zones.iter().map(String::len).max())
+        else {
+            return;
+        };
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
             let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
@@ -185,7 +202,10 @@ impl CoreDns {
                     self.cache.retain(|_, (_, expires_at)| *expires_at > now);
                 }
                 if self.cache.len() < CACHE_MAX {
-                    self.cache.insert((query.name.clone(), query.record), (reply.outcome.clone(), now + ttl));
+                    self.cache.insert(
+                        (query.name.clone(), query.record),
+                        (reply.outcome.clone(), now + ttl),
+                    );
                 }
             }
         }
@@ -212,7 +232,9 @@ impl CoreDns {
     }
 
     fn on_slice(&mut self, slice: &Arc<EndpointSlice>, is_deleted: bool, now: SimTime) {
-        let Some(name) = self.index.update(slice, is_deleted).map(|change| change.service) else { return };
+        let Some(name) = self.index.update(slice, is_deleted).map(|change| change.service) else {
+            return;
+        };
         let service = self.table.newest(&name).and_then(|newest| newest.service.clone());
         let endpoints = self.index.endpoints(&name);
         let version = Version { at: now, service, endpoints, sync: SimDuration::ZERO };
@@ -224,14 +246,20 @@ impl CoreDns {
             return;
         }
         if !self.has_synced() {
-            self.log_lines.push("[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API".to_owned());
+            self.log_lines.push(
+                "[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API"
+                    .to_owned(),
+            );
         }
         self.stage = Stage::Serving;
         let zones = self.chains.iter().flat_map(|chain| &chain.zones);
         let zones: Vec<String> = zones.map(|zone| format!("{zone}.:53")).collect();
         self.log_lines.extend(zones);
         if self.chains.iter().any(|chain| chain.reload.is_some()) {
-            self.log_lines.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(&self.text)));
+            self.log_lines.push(format!(
+                "[INFO] plugin/reload: Running configuration SHA512 = {}",
+                digest(&self.text)
+            ));
         }
         self.log_lines.push("CoreDNS-1.14.2".to_owned());
     }
@@ -239,17 +267,23 @@ impl CoreDns {
 
 impl Component for CoreDns {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        let plugins: Vec<_> = self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
+        let plugins: Vec<_> =
+            self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
         if plugins.is_empty() {
             self.start_serving();
         } else {
-            let wants_pods = plugins.iter().any(|plugin| plugin.pods == super::kubernetes::PodMode::Verified);
+            let wants_pods =
+                plugins.iter().any(|plugin| plugin.pods == super::kubernetes::PodMode::Verified);
             self.pods = wants_pods.then(|| Informer::new(2, Kind::Pod));
-            for informer in [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut()) {
+            for informer in
+                [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut())
+            {
                 informer.start(ctx);
             }
-            self.log_lines
-                .push("[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server".to_owned());
+            self.log_lines.push(
+                "[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server"
+                    .to_owned(),
+            );
             ctx.timer(STARTUP_TIMEOUT, STARTUP);
         }
         if let Some(interval) = self.chains.iter().find_map(|chain| chain.reload) {
@@ -269,8 +303,12 @@ impl Component for CoreDns {
             }
             _ => {}
         }
-        let informers = [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut());
-        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
+        let informers =
+            [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut());
+        let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
+        else {
+            return;
+        };
         for delta in informer.handle(incoming, ctx) {
             let (object, is_deleted) = (delta.object(), delta.is_removal());
             if let Some(service) = Service::of(object) {

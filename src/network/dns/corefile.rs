@@ -1,7 +1,7 @@
 //! The Corefile parser: server blocks, each with zones and plugins.
 //!
-//! Models the syntax of <https://github.com/coredns/caddy>, `caddyfile/parse.go`: words, quotes, comments, braces. Snippets, `import`
-//! and variables are not read.
+//! Models the syntax of <https://github.com/coredns/caddy>, `caddyfile/parse.go`: words, quotes,
+//! comments, braces. Snippets, `import` and variables are not read.
 
 use std::fmt;
 
@@ -115,7 +115,10 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
         let Some((last, zones)) = tokens.split_last() else { continue };
         // A block without braces holds the rest of the file.
         let (has_braces, zones) = if last == "{" { (true, zones) } else { (false, &tokens[..]) };
-        let mut block = Block { zones: zones.iter().map(|zone| parse_zone(zone)).collect(), plugins: Vec::new() };
+        let mut block = Block {
+            zones: zones.iter().map(|zone| parse_zone(zone)).collect(),
+            plugins: Vec::new(),
+        };
         let mut is_closed = !has_braces;
         while let Some((number, tokens)) = lines.next() {
             let Some(first) = tokens.first() else { continue };
@@ -151,7 +154,9 @@ fn parse_directive(
         return Ok(directive);
     }
     loop {
-        let Some((_, tokens)) = lines.next() else { return Err(CorefileError::at(line, "Unexpected EOF")) };
+        let Some((_, tokens)) = lines.next() else {
+            return Err(CorefileError::at(line, "Unexpected EOF"));
+        };
         match tokens.first() {
             Some(first) if first == "}" => break,
             Some(_) => directive.lines.push(tokens),
@@ -175,7 +180,8 @@ fn tokenize(line: &str) -> Vec<String> {
     let mut tokens = Vec::new();
     let mut rest = line.trim_start();
     while !rest.is_empty() && !rest.starts_with('#') {
-        let (token, after) = match rest.strip_prefix('"').and_then(|quoted| quoted.split_once('"')) {
+        let (token, after) = match rest.strip_prefix('"').and_then(|quoted| quoted.split_once('"'))
+        {
             Some((token, after)) => (token, after),
             None => rest.split_once(char::is_whitespace).unwrap_or((rest, "")),
         };
@@ -187,7 +193,9 @@ fn tokenize(line: &str) -> Vec<String> {
 
 #[must_use]
 pub(super) fn is_in_zone(name: &str, zone: &str) -> bool {
-    zone.is_empty() || name == zone || name.strip_suffix(zone).is_some_and(|rest| rest.ends_with('.'))
+    zone.is_empty()
+        || name == zone
+        || name.strip_suffix(zone).is_some_and(|rest| rest.ends_with('.'))
 }
 
 #[cfg(test)]
@@ -198,7 +206,10 @@ mod tests {
     fn parses_blocks_plugins_and_comments() {
         let text = "# stub\ncorp.example:53 {\n    forward . 10.150.0.1\n}\n.:53 {\n  errors\n  health {\n    lameduck 5s\n  }\n  cache 30 # s\n}\n";
         let blocks = parse(text).unwrap();
-        assert_eq!(blocks.iter().map(|block| block.zones.join(" ")).collect::<Vec<_>>(), ["corp.example", ""]);
+        assert_eq!(
+            blocks.iter().map(|block| block.zones.join(" ")).collect::<Vec<_>>(),
+            ["corp.example", ""]
+        );
         assert_eq!(blocks[1].plugins[1].lines, [["lameduck", "5s"]]);
         assert_eq!(blocks[1].plugins[2].args, ["30"]);
     }
@@ -210,12 +221,18 @@ mod tests {
             error(".:53 {\n  forwrd . 8.8.8.8\n}\n"),
             "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'forwrd'"
         );
-        assert_eq!(error(".:53 {\n  errors\n"), "/etc/coredns/Corefile:2 - Error during parsing: Unexpected EOF");
+        assert_eq!(
+            error(".:53 {\n  errors\n"),
+            "/etc/coredns/Corefile:2 - Error during parsing: Unexpected EOF"
+        );
     }
 
     #[test]
     fn a_zone_holds_whole_labels() {
-        assert!(is_in_zone("web.cluster.local", "cluster.local") && is_in_zone("cluster.local", "cluster.local"));
+        assert!(
+            is_in_zone("web.cluster.local", "cluster.local")
+                && is_in_zone("cluster.local", "cluster.local")
+        );
         assert!(!is_in_zone("notcluster.local", "cluster.local") && is_in_zone("anything", ""));
     }
 }

@@ -15,7 +15,8 @@ pub struct ExternalDns {
 impl ExternalDns {
     /// Adds records to a server, creating it if needed.
     pub fn add(&mut self, server: IpAddr, names: &BTreeMap<String, IpAddr>) {
-        let names = names.iter().map(|(name, ip)| (name.trim_end_matches('.').to_ascii_lowercase(), *ip));
+        let names =
+            names.iter().map(|(name, ip)| (name.trim_end_matches('.').to_ascii_lowercase(), *ip));
         self.servers.entry(server).or_default().extend(names);
     }
 
@@ -24,9 +25,10 @@ impl ExternalDns {
     pub fn resolve(&self, server: IpAddr, name: &str, record: RecordType) -> Option<DnsOutcome> {
         let known = self.servers.get(&server)?;
         Some(match known.get(name) {
-            Some(ip) if record == RecordType::A => {
-                DnsOutcome::Records(vec![DnsRecord { name: name.to_owned(), data: DnsData::Address(*ip) }])
-            }
+            Some(ip) if record == RecordType::A => DnsOutcome::Records(vec![DnsRecord {
+                name: name.to_owned(),
+                data: DnsData::Address(*ip),
+            }]),
             Some(_) => DnsOutcome::Records(Vec::new()),
             None => DnsOutcome::NoSuchName(Vec::new()),
         })

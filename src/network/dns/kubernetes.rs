@@ -1,8 +1,10 @@
 //! The `kubernetes` plugin of CoreDNS: DNS records for Services, endpoints and Pods.
 //!
-//! Models the schema of <https://github.com/kubernetes/dns>, version 1.1.0, and the options of `plugin/kubernetes`.
+//! Models the schema of <https://github.com/kubernetes/dns>, version 1.1.0, and the options of
+//! `plugin/kubernetes`.
 //!
-//! **Simplified.** A namespace without Services is treated as nonexistent. No wildcards, no `multicluster`, no label selectors.
+//! **Simplified.** A namespace without Services is treated as nonexistent. No wildcards, no
+//! `multicluster`, no label selectors.
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -62,8 +64,10 @@ impl Kubernetes {
     /// `zones` are those of the server block, used if the directive lists none.
     #[must_use]
     pub(super) fn from_directive(directive: &Directive, zones: &[String]) -> Self {
-        let directive_zones = directive.args.iter().map(|zone| zone.trim_end_matches('.').to_ascii_lowercase());
-        let mut plugin = Self { zones: directive_zones.collect(), ttl: DEFAULT_TTL, ..Self::default() };
+        let directive_zones =
+            directive.args.iter().map(|zone| zone.trim_end_matches('.').to_ascii_lowercase());
+        let mut plugin =
+            Self { zones: directive_zones.collect(), ttl: DEFAULT_TTL, ..Self::default() };
         if plugin.zones.is_empty() {
             plugin.zones = zones.to_vec();
         }
@@ -74,11 +78,16 @@ impl Kubernetes {
                 ["pods", "verified"] => plugin.pods = PodMode::Verified,
                 ["endpoint_pod_names"] => plugin.names_by_pod = true,
                 ["ignore", "empty_service"] => plugin.hides_empty = true,
-                ["namespaces", names @ ..] => plugin.namespaces = names.iter().map(|name| (*name).to_owned()).collect(),
-                ["ttl", seconds] => plugin.ttl = seconds.parse().map_or(DEFAULT_TTL, SimDuration::from_secs),
+                ["namespaces", names @ ..] => {
+                    plugin.namespaces = names.iter().map(|name| (*name).to_owned()).collect()
+                }
+                ["ttl", seconds] => {
+                    plugin.ttl = seconds.parse().map_or(DEFAULT_TTL, SimDuration::from_secs)
+                }
                 ["fallthrough"] => plugin.falls_through = vec![String::new()],
                 ["fallthrough", zones @ ..] => {
-                    plugin.falls_through = zones.iter().map(|zone| zone.trim_end_matches('.').to_owned()).collect();
+                    plugin.falls_through =
+                        zones.iter().map(|zone| zone.trim_end_matches('.').to_owned()).collect();
                 }
                 _ => {}
             }
@@ -89,12 +98,15 @@ impl Kubernetes {
     /// The domain of Services.
     #[must_use]
     pub fn domain(&self) -> &str {
-        let domain = self.zones.iter().find(|zone| !REVERSE_ZONES.iter().any(|reverse| is_in_zone(zone, reverse)));
+        let domain = self
+            .zones
+            .iter()
+            .find(|zone| !REVERSE_ZONES.iter().any(|reverse| is_in_zone(zone, reverse)));
         domain.map_or("", String::as_str)
     }
 
-    /// Resolves a lowercase FQDN without its trailing dot; `None` passes the query to the next plugin.
-    /// `is_pod` tells whether an address belongs to a Pod of a namespace.
+    /// Resolves a lowercase FQDN without its trailing dot; `None` passes the query to the next
+    /// plugin. `is_pod` tells whether an address belongs to a Pod of a namespace.
     #[must_use]
     pub fn resolve(
         &self,
@@ -103,17 +115,26 @@ impl Kubernetes {
         table: &ServiceTable,
         is_pod: impl Fn(IpAddr, &str) -> bool,
     ) -> Option<DnsOutcome> {
-        let zone = self.zones.iter().filter(|zone| is_in_zone(name, zone)).max_by_key(|zone| zone.len())?;
+        let zone = self
+            .zones
+            .iter()
+            .filter(|zone| is_in_zone(name, zone))
+            .max_by_key(|zone| zone.len())?;
         let is_reverse = REVERSE_ZONES.iter().any(|reverse| is_in_zone(zone, reverse));
         let lookup = Lookup { plugin: self, table, zone, name, record };
-        let found = match name.strip_suffix(zone.as_str()).map(|relative_name| relative_name.trim_end_matches('.')) {
+        let found = match name
+            .strip_suffix(zone.as_str())
+            .map(|relative_name| relative_name.trim_end_matches('.'))
+        {
             _ if is_reverse => lookup.ptr_records(),
             None | Some("" | "svc" | "pod") => Some(Vec::new()),
             Some(relative_name) => lookup.resolve_in_zone(relative_name, is_pod),
         };
         match found {
             None if self.falls_through.iter().any(|zone| is_in_zone(name, zone)) => None,
-            found => Some(found.map_or_else(|| DnsOutcome::NoSuchName(Vec::new()), DnsOutcome::Records)),
+            found => {
+                Some(found.map_or_else(|| DnsOutcome::NoSuchName(Vec::new()), DnsOutcome::Records))
+            }
         }
     }
 }
@@ -127,10 +148,16 @@ struct Lookup<'a> {
 }
 
 impl<'a> Lookup<'a> {
-    fn resolve_in_zone(&self, relative_name: &str, is_pod: impl Fn(IpAddr, &str) -> bool) -> Option<Vec<DnsRecord>> {
+    fn resolve_in_zone(
+        &self,
+        relative_name: &str,
+        is_pod: impl Fn(IpAddr, &str) -> bool,
+    ) -> Option<Vec<DnsRecord>> {
         let labels: Vec<&str> = relative_name.split('.').collect();
         let namespace = labels.len().checked_sub(2).map(|index| labels[index])?;
-        if !self.plugin.namespaces.is_empty() && !self.plugin.namespaces.iter().any(|exposed| exposed == namespace) {
+        if !self.plugin.namespaces.is_empty()
+            && !self.plugin.namespaces.iter().any(|exposed| exposed == namespace)
+        {
             return None;
         }
         match labels.as_slice() {
@@ -169,7 +196,11 @@ impl<'a> Lookup<'a> {
         match spec.cluster_ip.as_deref() {
             // A headless Service without a ready endpoint has no name at all.
             Some("None") => (!is_empty).then(|| {
-                self.addresses(published_endpoints(version, service).map(|endpoint| endpoint.ip).collect::<Vec<_>>())
+                self.addresses(
+                    published_endpoints(version, service)
+                        .map(|endpoint| endpoint.ip)
+                        .collect::<Vec<_>>(),
+                )
             }),
             Some(_) if is_empty && self.plugin.hides_empty => None,
             Some(ip) => ip.parse().ok().map(|ip| self.addresses([ip])),
@@ -179,17 +210,28 @@ impl<'a> Lookup<'a> {
 
     fn host(&self, namespace: &str, service: &str, host: &str) -> Option<Vec<DnsRecord>> {
         let (version, service) = self.version(namespace, service)?;
-        let found = published_endpoints(version, service).filter(|endpoint| self.host_of(endpoint) == host);
+        let found =
+            published_endpoints(version, service).filter(|endpoint| self.host_of(endpoint) == host);
         let found: Vec<IpAddr> = found.map(|endpoint| endpoint.ip).collect();
         (!found.is_empty()).then(|| self.addresses(found))
     }
 
-    fn port(&self, namespace: &str, service: &str, port: &str, protocol: &str) -> Option<Vec<DnsRecord>> {
+    fn port(
+        &self,
+        namespace: &str,
+        service: &str,
+        port: &str,
+        protocol: &str,
+    ) -> Option<Vec<DnsRecord>> {
         let (version, object) = self.version(namespace, service)?;
         let spec = object.spec.as_ref()?;
         let matches = |one: &&ServicePort| {
             one.name.as_deref() == port.strip_prefix('_')
-                && one.protocol.as_deref().unwrap_or("TCP").eq_ignore_ascii_case(protocol.trim_start_matches('_'))
+                && one
+                    .protocol
+                    .as_deref()
+                    .unwrap_or("TCP")
+                    .eq_ignore_ascii_case(protocol.trim_start_matches('_'))
         };
         let found = spec.ports.iter().flatten().find(matches)?;
         if self.record != RecordType::Srv {
@@ -202,11 +244,14 @@ impl<'a> Lookup<'a> {
         }
         let port_name = found.name.as_deref().unwrap_or_default();
         let targets: Vec<(String, u16)> = published_endpoints(version, object)
-            .filter_map(|one| Some((format!("{}.{base}", self.host_of(one)), *one.ports.get(port_name)?)))
+            .filter_map(|one| {
+                Some((format!("{}.{base}", self.host_of(one)), *one.ports.get(port_name)?))
+            })
             .collect();
         // Source: `plugin/backend_lookup.go`, `SRV`: the weight is shared out.
         let weight = 100 / u16::try_from(targets.len().max(1)).unwrap_or(100);
-        let srv = |(target, number)| self.new_record(DnsData::Service(0, weight.max(1), number, target));
+        let srv =
+            |(target, number)| self.new_record(DnsData::Service(0, weight.max(1), number, target));
         Some(targets.into_iter().map(srv).collect())
     }
 
@@ -216,7 +261,9 @@ impl<'a> Lookup<'a> {
         let ip: IpAddr = reversed.split('.').rev().collect::<Vec<_>>().join(".").parse().ok()?;
         let domain = self.plugin.domain();
         if let Some((namespace, service)) = self.table.by_ip(ip) {
-            return Some(vec![self.new_record(DnsData::Pointer(format!("{service}.{namespace}.svc.{domain}")))]);
+            return Some(vec![
+                self.new_record(DnsData::Pointer(format!("{service}.{namespace}.svc.{domain}"))),
+            ]);
         }
         let matching = self.table.iter().flat_map(|(name, version)| {
             let endpoints = version.endpoints.iter().filter(|endpoint| endpoint.ip == ip);
@@ -225,7 +272,9 @@ impl<'a> Lookup<'a> {
         let found: Vec<DnsRecord> = matching
             .map(|((namespace, service), endpoint)| {
                 let host = self.host_of(endpoint);
-                self.new_record(DnsData::Pointer(format!("{host}.{service}.{namespace}.svc.{domain}")))
+                self.new_record(DnsData::Pointer(format!(
+                    "{host}.{service}.{namespace}.svc.{domain}"
+                )))
             })
             .collect();
         (!found.is_empty()).then_some(found)
@@ -233,7 +282,8 @@ impl<'a> Lookup<'a> {
 
     fn host_of(&self, endpoint: &Endpoint) -> String {
         let dashed = || endpoint.ip.to_string().replace(['.', ':'], "-");
-        let by_pod = self.plugin.names_by_pod && !endpoint.pod.is_empty() && endpoint.pod.len() <= LABEL_MAX;
+        let by_pod =
+            self.plugin.names_by_pod && !endpoint.pod.is_empty() && endpoint.pod.len() <= LABEL_MAX;
         match &endpoint.hostname {
             Some(host) => host.to_string(),
             None if by_pod => endpoint.pod.to_string(),
@@ -252,11 +302,18 @@ impl<'a> Lookup<'a> {
             RecordType::Aaaa => ip.is_ipv6(),
             _ => false,
         };
-        ips.into_iter().filter(is_queried_family).map(|ip| self.new_record(DnsData::Address(ip))).collect()
+        ips.into_iter()
+            .filter(is_queried_family)
+            .map(|ip| self.new_record(DnsData::Address(ip)))
+            .collect()
     }
 }
 
-fn published_endpoints<'a>(version: &'a Version, service: &'a Service) -> impl Iterator<Item = &'a Endpoint> {
-    let all = service.spec.as_ref().is_some_and(|spec| spec.publish_not_ready_addresses == Some(true));
+fn published_endpoints<'a>(
+    version: &'a Version,
+    service: &'a Service,
+) -> impl Iterator<Item = &'a Endpoint> {
+    let all =
+        service.spec.as_ref().is_some_and(|spec| spec.publish_not_ready_addresses == Some(true));
     version.endpoints.iter().filter(move |endpoint| all || endpoint.is_ready)
 }

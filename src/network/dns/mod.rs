@@ -1,10 +1,11 @@
 //! Cluster DNS: CoreDNS, its plugins, and external name servers.
 //!
-//! [`Kubernetes`] resolves the names of Services and Pods. A cluster without a DNS add-on uses it directly; otherwise
-//! [`CoreDns`] runs in Pods, configured by its Corefile, and [`ServerUsage`] tracks its CPU and memory.
+//! [`Kubernetes`] resolves the names of Services and Pods. A cluster without a DNS add-on uses it
+//! directly; otherwise [`CoreDns`] runs in Pods, configured by its Corefile, and [`ServerUsage`]
+//! tracks its CPU and memory.
 //!
-//! Reading order: [`query`], [`kubernetes`], [`corefile`], [`chain`], `rewrite`, [`usage`], [`core_dns`], `resolve`,
-//! [`external`].
+//! Reading order: [`query`], [`kubernetes`], [`corefile`], [`chain`], `rewrite`, [`usage`],
+//! [`core_dns`], `resolve`, [`external`].
 
 mod chain;
 pub mod core_dns;

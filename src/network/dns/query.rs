@@ -50,7 +50,8 @@ impl Reply {
     /// Prepends a CNAME record from `queried` to `target`.
     #[must_use]
     pub(super) fn with_cname(self, queried: &str, target: &str) -> Self {
-        let alias = vec![DnsRecord { name: queried.to_owned(), data: DnsData::Alias(target.to_owned()) }];
+        let alias =
+            vec![DnsRecord { name: queried.to_owned(), data: DnsData::Alias(target.to_owned()) }];
         let outcome = match self.outcome {
             DnsOutcome::Records(records) => DnsOutcome::Records([alias, records].concat()),
             DnsOutcome::NoSuchName(records) => DnsOutcome::NoSuchName([alias, records].concat()),

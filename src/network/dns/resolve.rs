@@ -1,4 +1,5 @@
-//! CoreDNS query handling: runs the plugin chain of the server block with the longest matching zone.
+//! CoreDNS query handling: runs the plugin chain of the server block with the longest matching
+//! zone.
 
 use std::net::IpAddr;
 
@@ -11,21 +12,30 @@ use super::core_dns::CoreDns;
 use super::corefile::is_in_zone;
 use super::query::{NameServers, Query, QueryResult, Reply, cname_target};
 
-/// The timeout per upstream server. Source: `plugin/forward`, "the read timeout is static at 2s"; overall, `defaultTimeout`.
+/// The timeout per upstream server. Source: `plugin/forward`, "the read timeout is static at 2s";
+/// overall, `defaultTimeout`.
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(2);
 const FORWARD_TRIES: usize = 2;
 /// Limits recursion through CNAMEs and `autopath`.
 const DEPTH_MAX: usize = 8;
 
 impl CoreDns {
-    /// Resolves a query without side effects; [`record_query`](Self::record_query) updates the cache, counters and log.
+    /// Resolves a query without side effects; [`record_query`](Self::record_query) updates the
+    /// cache, counters and log.
     pub fn resolve(&self, query: &Query, now: SimTime, upstream: &mut dyn NameServers) -> Reply {
         self.resolve_at_depth(query, now, upstream, 0)
     }
 
-    fn resolve_at_depth(&self, query: &Query, now: SimTime, upstream: &mut dyn NameServers, depth: usize) -> Reply {
-        let zone_of =
-            |chain: &Chain| chain.zones.iter().filter(|zone| is_in_zone(&query.name, zone)).map(String::len).max();
+    fn resolve_at_depth(
+        &self,
+        query: &Query,
+        now: SimTime,
+        upstream: &mut dyn NameServers,
+        depth: usize,
+    ) -> Reply {
+        let zone_of = |chain: &Chain| {
+            chain.zones.iter().filter(|zone| is_in_zone(&query.name, zone)).map(String::len).max()
+        };
         let best = self.chains.iter().filter_map(|chain| Some((zone_of(chain)?, chain)));
         let best = best.reduce(|best, one| if one.0 > best.0 { one } else { best });
         // REFUSED, which resolvers take as a failure too.
@@ -68,14 +78,23 @@ impl CoreDns {
             return reply;
         }
         if let Some(hosts) = &chain.hosts {
-            let named = hosts.lines.iter().filter(|(_, names)| names.contains(&query.name)).map(|(ip, _)| *ip);
+            let named = hosts
+                .lines
+                .iter()
+                .filter(|(_, names)| names.contains(&query.name))
+                .map(|(ip, _)| *ip);
             let is_queried_family = |ip: &IpAddr| ip.is_ipv4() == (query.record == RecordType::A);
             let named: Vec<IpAddr> = named.collect();
             if !named.is_empty() || !hosts.falls_through {
-                let to_record = |ip| DnsRecord { name: query.name.clone(), data: DnsData::Address(ip) };
-                let records = named.iter().copied().filter(is_queried_family).map(to_record).collect();
-                let outcome =
-                    if named.is_empty() { DnsOutcome::NoSuchName(Vec::new()) } else { DnsOutcome::Records(records) };
+                let to_record =
+                    |ip| DnsRecord { name: query.name.clone(), data: DnsData::Address(ip) };
+                let records =
+                    named.iter().copied().filter(is_queried_family).map(to_record).collect();
+                let outcome = if named.is_empty() {
+                    DnsOutcome::NoSuchName(Vec::new())
+                } else {
+                    DnsOutcome::Records(records)
+                };
                 return Reply::new(outcome, SimDuration::from_secs(3_600));
             }
         }
@@ -83,12 +102,18 @@ impl CoreDns {
             if plugin.zones.iter().any(|zone| is_in_zone(&query.name, zone)) && !self.has_synced() {
                 return Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
             }
-            let is_pod =
-                |ip, namespace: &str| self.namespace_of(ip).is_some_and(|pod_namespace| pod_namespace == namespace);
+            let is_pod = |ip, namespace: &str| {
+                self.namespace_of(ip).is_some_and(|pod_namespace| pod_namespace == namespace)
+            };
             if let Some(outcome) = plugin.resolve(&query.name, query.record, &self.table, is_pod) {
                 return match cname_target(&outcome) {
                     Some(target) => {
-                        let found = self.resolve_at_depth(&query.with_name(target), now, upstream, depth + 1);
+                        let found = self.resolve_at_depth(
+                            &query.with_name(target),
+                            now,
+                            upstream,
+                            depth + 1,
+                        );
                         found.with_cname(&query.name, target)
                     }
                     None => Reply::new(outcome, plugin.ttl),
@@ -101,7 +126,8 @@ impl CoreDns {
         }
     }
 
-    /// `autopath @kubernetes`: on a query for the first search domain, the server walks the whole search list.
+    /// `autopath @kubernetes`: on a query for the first search domain, the server walks the whole
+    /// search list.
     fn autopath(
         &self,
         chain: &Chain,
@@ -113,7 +139,8 @@ impl CoreDns {
         let domain = chain.kubernetes.as_ref().filter(|_| chain.autopath && depth == 0)?.domain();
         let namespace = self.namespace_of(query.from?)?;
         let bare = query.name.strip_suffix(&format!(".{namespace}.svc.{domain}"))?.to_owned();
-        let tried = [query.name.clone(), format!("{bare}.svc.{domain}"), format!("{bare}.{domain}"), bare];
+        let tried =
+            [query.name.clone(), format!("{bare}.svc.{domain}"), format!("{bare}.{domain}"), bare];
         for name in &tried {
             let reply = self.resolve_at_depth(&query.with_name(name), now, upstream, depth + 1);
             if matches!(&reply.outcome, DnsOutcome::Records(_)) {
@@ -126,20 +153,32 @@ impl CoreDns {
         Some(Reply::new(DnsOutcome::NoSuchName(Vec::new()), SimDuration::ZERO))
     }
 
-    fn forward(&self, rule: &Forward, chain: &Chain, query: &Query, upstream: &mut dyn NameServers) -> Reply {
+    fn forward(
+        &self,
+        rule: &Forward,
+        chain: &Chain,
+        query: &Query,
+        upstream: &mut dyn NameServers,
+    ) -> Reply {
         // CoreDNS picks upstreams at random; this uses round robin.
         let offset = usize::try_from(self.usage.questions).unwrap_or(0);
         let count = rule.servers.len().max(1);
         let mut upstream_error = None;
-        for server in (0..rule.servers.len().min(FORWARD_TRIES)).map(|index| rule.servers[(offset + index) % count]) {
+        for server in (0..rule.servers.len().min(FORWARD_TRIES))
+            .map(|index| rule.servers[(offset + index) % count])
+        {
             match upstream.send_query(server, query) {
                 QueryResult::Response(outcome) => {
                     let is_success = matches!(outcome, DnsOutcome::Records(_));
-                    let ttl =
-                        chain.cache.as_ref().map_or(SimDuration::ZERO, |rules| rules.ttl(&query.name, is_success));
+                    let ttl = chain
+                        .cache
+                        .as_ref()
+                        .map_or(SimDuration::ZERO, |rules| rules.ttl(&query.name, is_success));
                     return Reply::new(outcome, ttl);
                 }
-                QueryResult::Refused => upstream_error = upstream_error.or(Some((server, "read: connection refused"))),
+                QueryResult::Refused => {
+                    upstream_error = upstream_error.or(Some((server, "read: connection refused")))
+                }
                 QueryResult::NoResponse => {
                     upstream.wait(READ_TIMEOUT);
                     upstream_error = upstream_error.or(Some((server, "i/o timeout")));
@@ -153,7 +192,9 @@ impl CoreDns {
     fn namespace_of(&self, ip: IpAddr) -> Option<String> {
         let ip = ip.to_string();
         let pods = self.pods.as_ref()?.store().iter().filter_map(Pod::of);
-        let found = pods.filter(|pod| pod.spec.host_network != Some(true)).find(|pod| pod.status.pod_ip() == Some(&ip));
+        let found = pods
+            .filter(|pod| pod.spec.host_network != Some(true))
+            .find(|pod| pod.status.pod_ip() == Some(&ip));
         found.map(|pod| pod.metadata.namespace().to_owned())
     }
 }

@@ -1,7 +1,9 @@
-//! The CoreDNS `rewrite name` plugin, which changes the name in a query. Source: `plugin/rewrite/name.go`.
+//! The CoreDNS `rewrite name` plugin, which changes the name in a query. Source:
+//! `plugin/rewrite/name.go`.
 //!
-//! The response carries the rewritten name. Only `exact` rules and those with `answer auto` restore the original automatically;
-//! clients ignore records for other names and report that the name does not exist.
+//! The response carries the rewritten name. Only `exact` rules and those with `answer auto` restore
+//! the original automatically; clients ignore records for other names and report that the name does
+//! not exist.
 
 use regex::Regex;
 
@@ -48,9 +50,13 @@ impl Rewrite {
             all => (false, all),
         };
         let (match_type, from, to, answers) = match args {
-            ["name", match_type @ ("exact" | "prefix" | "suffix" | "substring" | "regex"), from, to, rest @ ..] => {
-                (*match_type, *from, *to, rest)
-            }
+            [
+                "name",
+                match_type @ ("exact" | "prefix" | "suffix" | "substring" | "regex"),
+                from,
+                to,
+                rest @ ..,
+            ] => (*match_type, *from, *to, rest),
             ["name", from, to] => ("exact", *from, *to, &[][..]),
             _ => return None,
         };
@@ -59,7 +65,9 @@ impl Rewrite {
             [] if match_type == "exact" => AnswerRewrite::Auto,
             [] => AnswerRewrite::Unchanged,
             ["answer", "auto"] => AnswerRewrite::Auto,
-            ["answer", "name", from, to] => AnswerRewrite::Regex(Regex::new(from).ok()?, normalize(to)),
+            ["answer", "name", from, to] => {
+                AnswerRewrite::Regex(Regex::new(from).ok()?, normalize(to))
+            }
             _ => return None,
         };
         let from = match match_type {
@@ -77,25 +85,43 @@ impl Rewrite {
         let to = &self.to;
         match &self.from {
             NameMatch::Exact(from) => (name == from).then(|| to.clone()),
-            NameMatch::Prefix(from) => name.strip_prefix(from.as_str()).map(|rest| format!("{to}{rest}")),
-            NameMatch::Suffix(from) => name.strip_suffix(from.as_str()).map(|rest| format!("{rest}{to}")),
-            NameMatch::Substring(from) => name.contains(from.as_str()).then(|| name.replace(from.as_str(), to)),
+            NameMatch::Prefix(from) => {
+                name.strip_prefix(from.as_str()).map(|rest| format!("{to}{rest}"))
+            }
+            NameMatch::Suffix(from) => {
+                name.strip_suffix(from.as_str()).map(|rest| format!("{rest}{to}"))
+            }
+            NameMatch::Substring(from) => {
+                name.contains(from.as_str()).then(|| name.replace(from.as_str(), to))
+            }
             NameMatch::Regex(from) => substitute(from, to, name),
         }
     }
 
-    /// Rewrites the names in the response to a query that was changed from `original` to `rewritten`.
-    pub(super) fn rewrite_response(&self, outcome: &mut DnsOutcome, original: &str, rewritten: &str) {
-        let (DnsOutcome::Records(records) | DnsOutcome::NoSuchName(records)) = outcome else { return };
+    /// Rewrites the names in the response to a query that was changed from `original` to
+    /// `rewritten`.
+    pub(super) fn rewrite_response(
+        &self,
+        outcome: &mut DnsOutcome,
+        original: &str,
+        rewritten: &str,
+    ) {
+        let (DnsOutcome::Records(records) | DnsOutcome::NoSuchName(records)) = outcome else {
+            return;
+        };
         let renamed = |name: &str| match &self.answers {
             AnswerRewrite::Unchanged => None,
             AnswerRewrite::Auto if name == rewritten => Some(original.to_owned()),
-            AnswerRewrite::Auto => name.strip_suffix(&format!(".{rewritten}")).map(|rest| format!("{rest}.{original}")),
+            AnswerRewrite::Auto => {
+                name.strip_suffix(&format!(".{rewritten}")).map(|rest| format!("{rest}.{original}"))
+            }
             AnswerRewrite::Regex(from, to) => substitute(from, to, name),
         };
         for DnsRecord { name, data } in records {
             *name = renamed(name).unwrap_or_else(|| std::mem::take(name));
-            if let (DnsData::Alias(target) | DnsData::Pointer(target), AnswerRewrite::Auto) = (data, &self.answers) {
+            if let (DnsData::Alias(target) | DnsData::Pointer(target), AnswerRewrite::Auto) =
+                (data, &self.answers)
+            {
                 *target = renamed(target).unwrap_or_else(|| std::mem::take(target));
             }
         }
@@ -119,14 +145,21 @@ mod tests {
 
     fn rule(line: &str) -> Rewrite {
         let args = line.split_whitespace().map(str::to_owned).collect();
-        Rewrite::from_directive(&Directive { name: "rewrite".into(), args, lines: Vec::new(), line: 1 }).unwrap()
+        Rewrite::from_directive(&Directive {
+            name: "rewrite".into(),
+            args,
+            lines: Vec::new(),
+            line: 1,
+        })
+        .unwrap()
     }
 
     /// Returns the name that is looked up and the name in the response.
     fn rewrite_names(line: &str, original: &str) -> (String, String) {
         let rule = rule(line);
         let rewritten = rule.apply(original).unwrap();
-        let record = DnsRecord { name: rewritten.clone(), data: DnsData::Address([10, 0, 0, 1].into()) };
+        let record =
+            DnsRecord { name: rewritten.clone(), data: DnsData::Address([10, 0, 0, 1].into()) };
         let mut outcome = DnsOutcome::Records(vec![record]);
         rule.rewrite_response(&mut outcome, original, &rewritten);
         let DnsOutcome::Records(records) = outcome else { panic!("it had one") };
@@ -136,13 +169,18 @@ mod tests {
     #[test]
     fn only_some_rules_give_the_old_name_back() {
         let pair = |one: &str, other: &str| (one.to_owned(), other.to_owned());
-        assert_eq!(rewrite_names("name shop.corp db.example", "shop.corp"), pair("db.example", "shop.corp"));
+        assert_eq!(
+            rewrite_names("name shop.corp db.example", "shop.corp"),
+            pair("db.example", "shop.corp")
+        );
         let suffix = "name suffix .corp .default.svc.cluster.local";
         let rewritten = "web.default.svc.cluster.local";
         assert_eq!(rewrite_names(suffix, "web.corp"), pair(rewritten, rewritten));
-        assert_eq!(rewrite_names(&format!("stop {suffix} answer auto"), "web.corp"), pair(rewritten, "web.corp"));
-        let regex =
-            r"name regex (.*)\.corp\.$ {1}.default.svc.cluster.local answer name (.*)\.default\.svc\..* {1}.corp";
+        assert_eq!(
+            rewrite_names(&format!("stop {suffix} answer auto"), "web.corp"),
+            pair(rewritten, "web.corp")
+        );
+        let regex = r"name regex (.*)\.corp\.$ {1}.default.svc.cluster.local answer name (.*)\.default\.svc\..* {1}.corp";
         assert_eq!(rewrite_names(regex, "web.corp"), pair(rewritten, "web.corp"));
     }
 }

@@ -1,7 +1,8 @@
 //! A name server's query counters and resource usage: CPU time, queueing delay and memory.
 //!
-//! The figures are the CoreDNS project's measurements: one instance using 1.9 of two CPUs serves 33,669 queries a second at 2.6
-//! ms each and needs 5 MB for that; a watched object takes 858 bytes, a cache entry 3 KB.
+//! The figures are the CoreDNS project's measurements: one instance using 1.9 of two CPUs serves
+//! 33,669 queries a second at 2.6 ms each and needs 5 MB for that; a watched object takes 858
+//! bytes, a cache entry 3 KB.
 //! Source: <https://github.com/coredns/deployment>, `kubernetes/Scaling_CoreDNS.md`.
 
 use podlab_engine::{SimDuration, SimTime};
@@ -49,12 +50,19 @@ impl ServerUsage {
     /// Queues one query on a server with `cpu_milli` millicores.
     pub fn enqueue(&mut self, now: SimTime, cpu_milli: u64) {
         self.pending_cpu_nanos += COST_NANOS;
-        self.idle_at = self.idle_at.max(now) + SimDuration::from_micros(COST_NANOS / cpu_milli.max(1));
+        self.idle_at =
+            self.idle_at.max(now) + SimDuration::from_micros(COST_NANOS / cpu_milli.max(1));
     }
 
     /// Bytes used by queued queries, watched objects and cache entries.
     #[must_use]
-    pub fn memory(&self, now: SimTime, cpu_milli: u64, objects: usize, cache_entries: usize) -> u64 {
+    pub fn memory(
+        &self,
+        now: SimTime,
+        cpu_milli: u64,
+        objects: usize,
+        cache_entries: usize,
+    ) -> u64 {
         let micros_per_query = (COST_NANOS / cpu_milli.max(1)).max(1);
         self.queue_delay(now).as_micros() / micros_per_query * QUEUED_QUERY_BYTES
             + objects as u64 * OBJECT_BYTES

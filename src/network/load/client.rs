@@ -85,9 +85,12 @@ impl Load {
     fn start_attempt(&mut self, first_sent_at: SimTime, retries: u32) -> u64 {
         self.next += 1;
         let count = self.connections.len() as u64;
-        let connection = (count > 0).then(|| usize::try_from(self.next % count).unwrap_or_default());
-        self.in_flight
-            .insert(self.next, Attempt { first_sent_at, timeout_outcome: Outcome::TimedOut, retries, connection });
+        let connection =
+            (count > 0).then(|| usize::try_from(self.next % count).unwrap_or_default());
+        self.in_flight.insert(
+            self.next,
+            Attempt { first_sent_at, timeout_outcome: Outcome::TimedOut, retries, connection },
+        );
         self.next
     }
 
@@ -111,14 +114,19 @@ impl Load {
         let Some(attempt) = self.in_flight.remove(&number) else { return NextAction::Done };
         let slot = attempt.connection.and_then(|index| self.connections.get_mut(index));
         if let Some(slot) = slot.filter(|_| !outcome.is_response()) {
-            // A terminating server closes its connections. Reconnecting costs neither the request nor a retry.
+            // A terminating server closes its connections. Reconnecting costs neither the request
+            // nor a retry.
             if slot.take().is_some() && outcome == Outcome::Refused {
-                return NextAction::Retry(self.start_attempt(attempt.first_sent_at, attempt.retries));
+                return NextAction::Retry(
+                    self.start_attempt(attempt.first_sent_at, attempt.retries),
+                );
             }
         }
         if !outcome.is_response() && attempt.retries > 0 {
             self.retried += u64::from(self.spec.weight());
-            return NextAction::Retry(self.start_attempt(attempt.first_sent_at, attempt.retries - 1));
+            return NextAction::Retry(
+                self.start_attempt(attempt.first_sent_at, attempt.retries - 1),
+            );
         }
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
@@ -243,12 +251,23 @@ mod tests {
     fn a_request_counts_once_however_often_it_is_sent() {
         let mut load = load(LoadSpec { retries: 2, ..LoadSpec::default() });
         let first = load.send(NOW).unwrap();
-        let NextAction::Retry(second) = load.finish(first, Outcome::Refused, NOW) else { panic!("it has two left") };
-        assert_eq!(load.finish(first, Outcome::Ok, NOW), NextAction::Done, "the first attempt is over");
-        let NextAction::Retry(third) = load.time_out(second, SimTime::from_secs(2)) else { panic!("it has one left") };
+        let NextAction::Retry(second) = load.finish(first, Outcome::Refused, NOW) else {
+            panic!("it has two left")
+        };
+        assert_eq!(
+            load.finish(first, Outcome::Ok, NOW),
+            NextAction::Done,
+            "the first attempt is over"
+        );
+        let NextAction::Retry(third) = load.time_out(second, SimTime::from_secs(2)) else {
+            panic!("it has one left")
+        };
         assert_eq!(load.finish(third, Outcome::Ok, SimTime::from_secs(3)), NextAction::Done);
         assert_eq!((load.total().total(), load.total().lost(), load.retried()), (1, 0, 2));
-        assert!(load.percentile(50).unwrap() >= SimDuration::from_secs(3), "the client has waited for all of it");
+        assert!(
+            load.percentile(50).unwrap() >= SimDuration::from_secs(3),
+            "the client has waited for all of it"
+        );
     }
 
     #[test]
@@ -270,9 +289,15 @@ mod tests {
         load.finish(first, Outcome::Ok, NOW);
         let second = load.send(NOW).unwrap();
         assert_eq!(load.connection_of(second), Some(connection));
-        let NextAction::Retry(retry) = load.finish(second, Outcome::Refused, NOW) else { panic!("it opens another") };
+        let NextAction::Retry(retry) = load.finish(second, Outcome::Refused, NOW) else {
+            panic!("it opens another")
+        };
         assert_eq!(load.connection_of(retry), None);
-        assert_eq!(load.finish(retry, Outcome::Refused, NOW), NextAction::Done, "nobody is there at all");
+        assert_eq!(
+            load.finish(retry, Outcome::Refused, NOW),
+            NextAction::Done,
+            "nobody is there at all"
+        );
         let third = load.send(NOW).unwrap();
         load.connected(third, connection);
         assert_eq!(load.finish(third, Outcome::Reset, NOW), NextAction::Done);

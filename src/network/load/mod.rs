@@ -1,4 +1,5 @@
-//! Load generation: clients that send requests at a fixed rate and count the outcomes, so that lost requests can be measured.
+//! Load generation: clients that send requests at a fixed rate and count the outcomes, so that lost
+//! requests can be measured.
 //!
 //! Reading order: [`spec`], [`outcome`], [`latency`], [`client`].
 

@@ -14,7 +14,8 @@ pub struct LoadSpec {
     pub is_secure: bool,
     /// Requests per second, at least 1.
     pub rate: u32,
-    /// The most requests per second that are simulated individually. Above this rate, each represents several.
+    /// The most requests per second that are simulated individually. Above this rate, each
+    /// represents several.
     pub one_by_one: u32,
     /// Per attempt.
     pub timeout: SimDuration,
@@ -22,7 +23,8 @@ pub struct LoadSpec {
     pub concurrency: u32,
     /// Retries of a request that got no response.
     pub retries: u32,
-    /// The size of the keep-alive pool, used round robin as with gRPC; 0 opens a connection per request.
+    /// The size of the keep-alive pool, used round robin as with gRPC; 0 opens a connection per
+    /// request.
     pub connections: u32,
     /// How long a DNS result is cached; zero resolves for every connection.
     pub dns_cache: SimDuration,

@@ -31,20 +31,35 @@ impl AffinityTable {
         timeout: SimDuration,
         now: SimTime,
     ) -> Option<SocketAddr> {
-        let (endpoint, at) = self.clients.get(&(Arc::clone(node), service.clone(), client, port))?;
+        let (endpoint, at) =
+            self.clients.get(&(Arc::clone(node), service.clone(), client, port))?;
         (now.since(*at) < timeout).then_some(*endpoint)
     }
 
     /// The number of connections that a node has routed round robin for a Service port.
-    pub(super) fn round_robin_index(&self, node: &Arc<str>, service: &ServiceName, port: &Arc<str>) -> usize {
-        self.round_robin.get(&(Arc::clone(node), service.clone(), Arc::clone(port))).copied().unwrap_or_default()
+    pub(super) fn round_robin_index(
+        &self,
+        node: &Arc<str>,
+        service: &ServiceName,
+        port: &Arc<str>,
+    ) -> usize {
+        self.round_robin
+            .get(&(Arc::clone(node), service.clone(), Arc::clone(port)))
+            .copied()
+            .unwrap_or_default()
     }
 
-    pub(crate) fn record(&mut self, choice: &Choice, (client, port): (Option<IpAddr>, Option<u16>), now: SimTime) {
+    pub(crate) fn record(
+        &mut self,
+        choice: &Choice,
+        (client, port): (Option<IpAddr>, Option<u16>),
+        now: SimTime,
+    ) {
         let node = || Arc::clone(&choice.node);
         let port = port.filter(|_| choice.protocol == "UDP");
         if let Some(client) = client.filter(|_| choice.is_sticky || port.is_some()) {
-            Arc::make_mut(&mut self.clients).insert((node(), choice.service.clone(), client, port), (choice.to, now));
+            Arc::make_mut(&mut self.clients)
+                .insert((node(), choice.service.clone(), client, port), (choice.to, now));
         }
         if choice.pick == Pick::RoundRobin {
             let server = (node(), choice.service.clone(), Arc::clone(&choice.port));

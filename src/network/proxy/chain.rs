@@ -1,5 +1,5 @@
-//! The names of the rules that a connection goes through, as `iptables-save`, `ipvsadm -ln` and `nft list table ip kube-proxy` show
-//! them on a node.
+//! The names of the rules that a connection goes through, as `iptables-save`, `ipvsadm -ln` and
+//! `nft list table ip kube-proxy` show them on a node.
 
 use std::fmt::Write;
 use std::net::SocketAddr;
@@ -22,7 +22,10 @@ pub fn path(mode: Mode, choice: &Choice) -> String {
     let mut text = match mode {
         Mode::Iptables => iptables(choice, &port),
         Mode::Ipvs => {
-            format!("virtual server {} {} rr > {} Masq", choice.protocol, choice.original_destination, choice.to)
+            format!(
+                "virtual server {} {} rr > {} Masq",
+                choice.protocol, choice.original_destination, choice.to
+            )
         }
         Mode::Nftables => nftables(choice),
     };
@@ -36,9 +39,14 @@ pub fn path(mode: Mode, choice: &Choice) -> String {
     text
 }
 
-/// `namespace/name:port`, without the port when it has no name. Source: `pkg/proxy/types.go`, `ServicePortName.String`.
+/// `namespace/name:port`, without the port when it has no name. Source: `pkg/proxy/types.go`,
+/// `ServicePortName.String`.
 pub(super) fn port_name((namespace, name): &ServiceName, port: &str) -> String {
-    if port.is_empty() { format!("{namespace}/{name}") } else { format!("{namespace}/{name}:{port}") }
+    if port.is_empty() {
+        format!("{namespace}/{name}")
+    } else {
+        format!("{namespace}/{name}:{port}")
+    }
 }
 
 /// The end of the name of a Service port's chains, or of the chain of one of its endpoints.
@@ -51,7 +59,8 @@ fn iptables(choice: &Choice, port: &str) -> String {
     let service = iptables_hash(port, choice.protocol, None);
     let endpoint = iptables_hash(port, choice.protocol, Some(choice.to));
     let first = if choice.is_node_port { "KUBE-NODEPORTS" } else { "KUBE-SERVICES" };
-    let external = if choice.is_external { format!(" > KUBE-EXT-{service}") } else { String::new() };
+    let external =
+        if choice.is_external { format!(" > KUBE-EXT-{service}") } else { String::new() };
     let kind = if choice.is_local { "KUBE-SVL" } else { "KUBE-SVC" };
     format!("{first}{external} > {kind}-{service} > KUBE-SEP-{endpoint}")
 }
@@ -61,7 +70,8 @@ fn nftables(choice: &Choice) -> String {
     let base = format!("{namespace}/{name}/{}/{}", choice.protocol.to_lowercase(), choice.port);
     let named = |base: &str| format!("{}-{base}", hash(base, NFTABLES_HASH_LEN));
     let first = if choice.is_node_port { "@service-nodeports" } else { "@service-ips" };
-    let external = if choice.is_external { format!(" > external-{}", named(&base)) } else { String::new() };
+    let external =
+        if choice.is_external { format!(" > external-{}", named(&base)) } else { String::new() };
     let kind = if choice.is_local { "local" } else { "service" };
     let endpoint = format!("{base}__{}/{}", choice.to.ip(), choice.to.port());
     format!("{first}{external} > {kind}-{} > endpoint-{}", named(&base), named(&endpoint))
@@ -72,7 +82,8 @@ fn hash(text: &str, length: usize) -> String {
     const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let digest = Sha256::digest(text.as_bytes());
     let bit = |index: usize| usize::from(digest[index / 8] >> (7 - index % 8) & 1);
-    let letter = |number: usize| (0..5).fold(0, |value, place| value << 1 | bit(number * 5 + place));
+    let letter =
+        |number: usize| (0..5).fold(0, |value, place| value << 1 | bit(number * 5 + place));
     (0..length).map(|number| char::from(ALPHABET[letter(number)])).collect()
 }
 

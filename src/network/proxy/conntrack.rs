@@ -1,13 +1,15 @@
-//! Connection tracking (`nf_conntrack`): every connection takes an entry on each node that it passes, and the entry outlives
-//! it. When a table is full, the first packet of a new connection is dropped silently.
+//! Connection tracking (`nf_conntrack`): every connection takes an entry on each node that it
+//! passes, and the entry outlives it. When a table is full, the first packet of a new connection is
+//! dropped silently.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
 
-/// The lifetime of an entry, equal for closed connections (`nf_conntrack_tcp_timeout_time_wait`) and unanswered ones
-/// (`nf_conntrack_tcp_timeout_syn_sent`). Source: `net/netfilter/nf_conntrack_proto_tcp.c`.
+/// The lifetime of an entry, equal for closed connections (`nf_conntrack_tcp_timeout_time_wait`)
+/// and unanswered ones (`nf_conntrack_tcp_timeout_syn_sent`). Source:
+/// `net/netfilter/nf_conntrack_proto_tcp.c`.
 pub const TCP_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 /// Source: `net/netfilter/nf_conntrack_proto_udp.c`.
 pub const UDP_TIMEOUT: SimDuration = SimDuration::from_secs(30);
@@ -37,7 +39,9 @@ struct Table {
 
 impl Table {
     fn expire(&mut self, now: SimTime) {
-        while let Some(entry) = self.expiring.first_entry().filter(|entry| *entry.key() <= now.as_secs()) {
+        while let Some(entry) =
+            self.expiring.first_entry().filter(|entry| *entry.key() <= now.as_secs())
+        {
             self.count -= entry.remove();
         }
     }
@@ -56,7 +60,13 @@ impl Conntrack {
     }
 
     /// Adds entries on a node; returns false if its table is full.
-    pub fn try_insert(&mut self, node: &Arc<str>, entries: u32, now: SimTime, timeout: SimDuration) -> bool {
+    pub fn try_insert(
+        &mut self,
+        node: &Arc<str>,
+        entries: u32,
+        now: SimTime,
+        timeout: SimDuration,
+    ) -> bool {
         let table = Arc::make_mut(&mut self.nodes).entry(Arc::clone(node)).or_default();
         table.expire(now);
         if table.count >= self.max {
@@ -113,7 +123,10 @@ mod tests {
     fn a_full_table_accepts_entries_after_old_ones_expire() {
         let (node, mut table) = (Arc::from("node-1"), Conntrack::new(2));
         let at = SimTime::from_secs;
-        assert!(table.try_insert(&node, 1, at(0), TCP_TIMEOUT) && table.try_insert(&node, 1, at(60), TCP_TIMEOUT));
+        assert!(
+            table.try_insert(&node, 1, at(0), TCP_TIMEOUT)
+                && table.try_insert(&node, 1, at(60), TCP_TIMEOUT)
+        );
         assert!(!table.try_insert(&node, 1, at(100), TCP_TIMEOUT));
         assert_eq!((table.count("node-1", at(100)), table.dropped("node-1")), (2, 1));
         assert_eq!(table.count("node-1", at(130)), 1);

@@ -1,7 +1,7 @@
 //! The cost model of kube-proxy: rule count, sync time and first-packet lookup time.
 //!
-//! Only what grows with the cluster is counted; what a small one needs is in `delays.proxy`. The figures are derived from what was
-//! published, and good to a factor of two.
+//! Only what grows with the cluster is counted; what a small one needs is in `delays.proxy`. The
+//! figures are derived from what was published, and good to a factor of two.
 
 use std::ops::{AddAssign, SubAssign};
 
@@ -11,10 +11,11 @@ use podlab_model::core::Service;
 use super::mode::Mode;
 use crate::endpoint::Endpoints;
 
-/// Sync time per rule when the whole table is restored. Source: KEP-3453: with 5,000 nodes and 150,000 Pods (some 450,000
-/// rules), the median programming latency was 5 s, at one sync a second.
+/// Sync time per rule when the whole table is restored. Source: KEP-3453: with 5,000 nodes and
+/// 150,000 Pods (some 450,000 rules), the median programming latency was 5 s, at one sync a second.
 const RESTORE_NANOS: u64 = 7_000;
-/// Latency per rule that a packet traverses. Source: measured with 4,500 iptables rules: 215 cycles each.
+/// Latency per rule that a packet traverses. Source: measured with 4,500 iptables rules: 215 cycles
+/// each.
 const MATCH_NANOS: u64 = 70;
 /// The time to write one map element or IPVS real server: a round trip to the kernel.
 const ELEMENT_NANOS: u64 = 20_000;
@@ -39,18 +40,27 @@ impl RuleSetSize {
     #[must_use]
     pub fn for_service(service: Option<&Service>, endpoints: &Endpoints) -> Self {
         let spec = service.and_then(|service| service.spec.as_ref());
-        let Some(spec) = spec.filter(|spec| spec.cluster_ip.as_deref().is_some_and(|ip| ip != "None")) else {
+        let Some(spec) =
+            spec.filter(|spec| spec.cluster_ip.as_deref().is_some_and(|ip| ip != "None"))
+        else {
             return Self::default();
         };
         let ports = spec.ports.iter().flatten();
         let external = spec.external_ips.as_ref().map_or(0, Vec::len) as u64;
-        let (count, node_ports) =
-            ports.fold((0, 0), |(all, open), port| (all + 1, open + u64::from(port.node_port.is_some())));
-        Self { ports: count, frontends: count * (1 + external) + node_ports, endpoints: count * endpoints.len() as u64 }
+        let (count, node_ports) = ports.fold((0, 0), |(all, open), port| {
+            (all + 1, open + u64::from(port.node_port.is_some()))
+        });
+        Self {
+            ports: count,
+            frontends: count * (1 + external) + node_ports,
+            endpoints: count * endpoints.len() as u64,
+        }
     }
 
-    /// The number of iptables rules, IPVS virtual and real servers, or nftables elements and rules on a node.
-    /// Source: what `pkg/proxy/{iptables,ipvs,nftables}/proxier.go` write for a port and for an endpoint.
+    /// The number of iptables rules, IPVS virtual and real servers, or nftables elements and rules
+    /// on a node.
+    /// Source: what `pkg/proxy/{iptables,ipvs,nftables}/proxier.go` write for a port and for an
+    /// endpoint.
     #[must_use]
     pub const fn rule_count(self, mode: Mode) -> u64 {
         match mode {
@@ -99,7 +109,8 @@ impl Mode {
         SimDuration::from_micros(nanos / 1_000)
     }
 
-    /// The rule lookup time of a connection's first packet. With iptables it traverses half the rules on average.
+    /// The rule lookup time of a connection's first packet. With iptables it traverses half the
+    /// rules on average.
     #[must_use]
     pub const fn lookup_time(self, all: RuleSetSize) -> SimDuration {
         let nanos = match self {
@@ -113,7 +124,8 @@ impl Mode {
 /// The cost of one load balancing method.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// A mode of kube-proxy, or `balancer`: HAProxy or an Ingress controller, which go straight to endpoints.
+    /// A mode of kube-proxy, or `balancer`: HAProxy or an Ingress controller, which go straight to
+    /// endpoints.
     pub method: &'static str,
     /// How many rules, servers or elements there are to write, on every node or in the balancer.
     pub rule_count: u64,
@@ -122,7 +134,8 @@ pub struct Cost {
     pub first_packet_latency: SimDuration,
 }
 
-/// Compares all methods for `services` Services with `endpoints` endpoints each. A balancer adds one `hop_latency`.
+/// Compares all methods for `services` Services with `endpoints` endpoints each. A balancer adds
+/// one `hop_latency`.
 #[must_use]
 pub fn compare(services: u64, endpoints: u64, hop_latency: SimDuration) -> Vec<Cost> {
     let all = RuleSetSize::uniform(services, endpoints);

@@ -1,6 +1,7 @@
 //! The virtual servers of kube-proxy's IPVS mode, as `ipvsadm -ln` prints them.
 //!
-//! **Not modelled.** Connections are not counted, and a removed endpoint does not linger with weight 0.
+//! **Not modelled.** Connections are not counted, and a removed endpoint does not linger with
+//! weight 0.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
@@ -17,14 +18,24 @@ pub fn list(ports: &[ProgrammedPort], node: IpAddr) -> String {
     let mut servers = BTreeMap::new();
     for port in ports {
         servers.insert((&port.protocol, port.address), (port, port.is_internal_local));
-        let ips = port.external_ips.iter().chain(&port.load_balancer_ips).map(|ip| (*ip, port.address.port()));
+        let ips = port
+            .external_ips
+            .iter()
+            .chain(&port.load_balancer_ips)
+            .map(|ip| (*ip, port.address.port()));
         for address in ips.chain(port.node_port.map(|number| (node, number))) {
-            servers.insert((&port.protocol, SocketAddr::from(address)), (port, port.is_external_local));
+            servers.insert(
+                (&port.protocol, SocketAddr::from(address)),
+                (port, port.is_external_local),
+            );
         }
     }
     let mut text = HEADER.to_owned();
     for ((protocol, address), (port, is_local)) in servers {
-        let flags = port.affinity.map(|timeout| format!(" persistent {}", timeout.as_secs())).unwrap_or_default();
+        let flags = port
+            .affinity
+            .map(|timeout| format!(" persistent {}", timeout.as_secs()))
+            .unwrap_or_default();
         text += &format!("{protocol:<4} {address} rr{flags}\n");
         for endpoint in port.endpoints_for(is_local) {
             text += &format!("  -> {endpoint:<28} Masq    1      0          0\n");

@@ -40,7 +40,9 @@ impl ProgrammedPort {
     }
 
     pub(super) fn is_exposed(&self) -> bool {
-        self.node_port.is_some() || !self.external_ips.is_empty() || !self.load_balancer_ips.is_empty()
+        self.node_port.is_some()
+            || !self.external_ips.is_empty()
+            || !self.load_balancer_ips.is_empty()
     }
 }
 
@@ -51,7 +53,11 @@ impl Network {
         let mut all = Vec::new();
         for (name, _) in self.table().iter() {
             let Some(version) = self.programmed(name, node, now) else { continue };
-            let ports = version.service.iter().filter_map(|service| service.spec.as_ref()?.ports.as_ref()).flatten();
+            let ports = version
+                .service
+                .iter()
+                .filter_map(|service| service.spec.as_ref()?.ports.as_ref())
+                .flatten();
             all.extend(ports.filter_map(|port| self.programmed_port(name, version, port, node)));
         }
         all
@@ -69,23 +75,41 @@ impl Network {
         let spec = service.spec.as_ref()?;
         let endpoints = |is_local| {
             let candidates = self.candidates(usable_endpoints(version, port), node, is_local);
-            let mut all: Vec<_> = candidates.iter().map(|(one, port)| SocketAddr::new(one.ip, *port)).collect();
+            let mut all: Vec<_> =
+                candidates.iter().map(|(one, port)| SocketAddr::new(one.ip, *port)).collect();
             // kube-proxy sorts them as text.
             all.sort_by_cached_key(ToString::to_string);
             all.dedup();
             all
         };
-        let ingresses = service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
+        let ingresses = service
+            .status
+            .iter()
+            .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
         Some(ProgrammedPort {
             name: port_name(name, port.name.as_deref().unwrap_or_default()),
             protocol: port.protocol.as_deref().unwrap_or("TCP").to_owned(),
-            address: SocketAddr::new(spec.cluster_ip.as_ref()?.parse().ok()?, port.port.try_into().ok()?),
+            address: SocketAddr::new(
+                spec.cluster_ip.as_ref()?.parse().ok()?,
+                port.port.try_into().ok()?,
+            ),
             changed_at: version.at,
             endpoints: endpoints(false),
             local_endpoints: endpoints(true),
-            node_port: port.node_port.and_then(|port| port.try_into().ok()).filter(|port| *port != 0),
-            external_ips: spec.external_ips.iter().flatten().filter_map(|ip| ip.parse().ok()).collect(),
-            load_balancer_ips: ingresses.flatten().filter_map(|ingress| ingress.ip.as_ref()?.parse().ok()).collect(),
+            node_port: port
+                .node_port
+                .and_then(|port| port.try_into().ok())
+                .filter(|port| *port != 0),
+            external_ips: spec
+                .external_ips
+                .iter()
+                .flatten()
+                .filter_map(|ip| ip.parse().ok())
+                .collect(),
+            load_balancer_ips: ingresses
+                .flatten()
+                .filter_map(|ingress| ingress.ip.as_ref()?.parse().ok())
+                .collect(),
             source_ranges: spec.load_balancer_source_ranges.clone().unwrap_or_default(),
             is_internal_local: spec.internal_traffic_policy.as_deref() == Some("Local"),
             is_external_local: spec.external_traffic_policy.as_deref() == Some("Local"),

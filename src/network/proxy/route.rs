@@ -1,8 +1,10 @@
-//! kube-proxy's endpoint selection for one connection, with the rules that a node has programmed so far.
+//! kube-proxy's endpoint selection for one connection, with the rules that a node has programmed so
+//! far.
 //!
-//! Models the rules of `pkg/proxy`: picks a ready endpoint or, if all are terminating, one that is still serving; without
-//! either, the connection is rejected. Topology hints narrow the choice. A traffic policy of `Local` allows only the routing
-//! node's endpoints; if all are on other nodes, the packet is dropped silently.
+//! Models the rules of `pkg/proxy`: picks a ready endpoint or, if all are terminating, one that is
+//! still serving; without either, the connection is rejected. Topology hints narrow the choice. A
+//! traffic policy of `Local` allows only the routing node's endpoints; if all are on other nodes,
+//! the packet is dropped silently.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -111,18 +113,28 @@ type EndpointWithPort<'a> = (&'a Endpoint, u16);
 impl Network {
     /// Where a connection to `to` goes.
     #[must_use]
-    pub fn route(&self, source: ConnectionSource<'_>, to: SocketAddr, now: SimTime, random: &mut Stream) -> Route {
+    pub fn route(
+        &self,
+        source: ConnectionSource<'_>,
+        to: SocketAddr,
+        now: SimTime,
+        random: &mut Stream,
+    ) -> Route {
         let by_address = self.table().by_ip(to.ip());
-        // A node port rule matches only the node's own address, so the addressed node does the routing.
+        // A node port rule matches only the node's own address, so the addressed node does the
+        // routing.
         let addressed_node = self.node_by_ip(to.ip()).filter(|_| by_address.is_none());
         let by_node_port = addressed_node.and_then(|_| self.table().by_node_port(to.port()));
         let Some(name) = by_address.or(by_node_port) else { return self.without_service(to) };
         let routing_node = addressed_node.unwrap_or(source.node);
         let known = self.programmed(name, routing_node, now);
-        let Some((version, service)) = known.and_then(|version| Some((version, version.service.as_deref()?))) else {
+        let Some((version, service)) =
+            known.and_then(|version| Some((version, version.service.as_deref()?)))
+        else {
             return self.without_service(to);
         };
-        let blocked = |reason, is_refused| Route::Blocked { service: Some(name.clone()), reason, is_refused };
+        let blocked =
+            |reason, is_refused| Route::Blocked { service: Some(name.clone()), reason, is_refused };
         let mode = self.proxy().mode;
         let Some(port) = port_of(service, to.port(), source.protocol, by_address.is_none()) else {
             // In iptables mode no rule rejects the packet, so it leaves the node and is lost.
@@ -131,20 +143,27 @@ impl Network {
         let frontend = Frontend {
             is_external: addressed_node.is_some() || !is_cluster_ip(service, to.ip()),
             // iptables and nftables treat the node's own traffic as internal; IPVS does not.
-            is_from_routing_node: !source.is_outside && source.node == routing_node && mode != Mode::Ipvs,
+            is_from_routing_node: !source.is_outside
+                && source.node == routing_node
+                && mode != Mode::Ipvs,
         };
         let all = usable_endpoints(version, port);
         if all.is_empty() {
             return blocked(BlockReason::NoEndpoints, true);
         }
-        if source.is_outside && is_load_balancer_ip(service, to.ip()) && !is_source_allowed(service, source.from) {
+        if source.is_outside
+            && is_load_balancer_ip(service, to.ip())
+            && !is_source_allowed(service, source.from)
+        {
             return blocked(BlockReason::NotAllowed, false);
         }
         let is_local = frontend.is_local_only(service);
         let candidates = self.candidates(all, routing_node, is_local);
         let udp_port = source.port.filter(|_| source.protocol == "UDP");
         let from = Client { node: routing_node, ip: source.from, udp_port, now };
-        let Some(((endpoint, number), pick)) = self.pick(name, service, port, &candidates, from, random) else {
+        let Some(((endpoint, number), pick)) =
+            self.pick(name, service, port, &candidates, from, random)
+        else {
             return blocked(BlockReason::NoLocalEndpoints, mode == Mode::Ipvs);
         };
         let is_hairpin = source.from == Some(endpoint.ip);
@@ -162,26 +181,33 @@ impl Network {
             is_node_port: addressed_node.is_some(),
             is_external: frontend.is_external,
             is_local,
-            masqueraded_by: (is_hairpin || frontend.masquerades(service)).then(|| Arc::clone(routing_node)),
+            masqueraded_by: (is_hairpin || frontend.masquerades(service))
+                .then(|| Arc::clone(routing_node)),
         }))
     }
 
     /// The route of a packet that matches no rule.
     fn without_service(&self, to: SocketAddr) -> Route {
         if self.node_by_ip(to.ip()).is_none() && in_range(SERVICE_RANGE, to.ip()) {
-            return Route::Blocked { service: None, reason: BlockReason::NoRule, is_refused: false };
+            return Route::Blocked {
+                service: None,
+                reason: BlockReason::NoRule,
+                is_refused: false,
+            };
         }
         Route::Direct(to)
     }
 
-    /// The endpoints of which one is picked. Source: `pkg/proxy/topology.go`, `CategorizeEndpoints`.
+    /// The endpoints of which one is picked. Source: `pkg/proxy/topology.go`,
+    /// `CategorizeEndpoints`.
     pub(super) fn candidates<'a>(
         &self,
         all: Vec<EndpointWithPort<'a>>,
         node: &str,
         is_local: bool,
     ) -> Vec<EndpointWithPort<'a>> {
-        let all: Vec<_> = all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
+        let all: Vec<_> =
+            all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
         let ready: Vec<_> = all.iter().filter(|(one, _)| one.is_ready).copied().collect();
         match (ready.is_empty(), is_local) {
             (true, _) => all,
@@ -190,15 +216,22 @@ impl Network {
         }
     }
 
-    /// If every endpoint has hints, prefers those for this node, then those for its zone. Falls back to all.
-    fn filter_by_hints<'a>(&self, ready: Vec<EndpointWithPort<'a>>, node: &str) -> Vec<EndpointWithPort<'a>> {
+    /// If every endpoint has hints, prefers those for this node, then those for its zone. Falls
+    /// back to all.
+    fn filter_by_hints<'a>(
+        &self,
+        ready: Vec<EndpointWithPort<'a>>,
+        node: &str,
+    ) -> Vec<EndpointWithPort<'a>> {
         if ready.iter().any(|(one, _)| one.hints.is_none()) {
             return ready;
         }
         let zone = self.zone_of(node);
-        let by_node = |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| hints.is_for_node(node));
-        let by_zone =
-            |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| zone.is_some_and(|zone| hints.is_for_zone(zone)));
+        let by_node =
+            |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| hints.is_for_node(node));
+        let by_zone = |one: &Endpoint| {
+            one.hints.as_ref().is_some_and(|hints| zone.is_some_and(|zone| hints.is_for_zone(zone)))
+        };
         let same_node: Vec<_> = ready.iter().filter(|(one, _)| by_node(one)).copied().collect();
         let same_zone: Vec<_> = ready.iter().filter(|(one, _)| by_zone(one)).copied().collect();
         [same_node, same_zone].into_iter().find(|some| !some.is_empty()).unwrap_or(ready)
@@ -213,23 +246,39 @@ impl Network {
         from: Client<'_>,
         random: &mut Stream,
     ) -> Option<(EndpointWithPort<'a>, Pick)> {
-        // kube-proxy clears the UDP conntrack entries of removed endpoints; while it is down, they remain.
-        let timeout = if from.udp_port.is_some() { Some(UDP_STREAM_TIMEOUT) } else { affinity_timeout(service) };
+        // kube-proxy clears the UDP conntrack entries of removed endpoints; while it is down, they
+        // remain.
+        let timeout = if from.udp_port.is_some() {
+            Some(UDP_STREAM_TIMEOUT)
+        } else {
+            affinity_timeout(service)
+        };
         let previous = timeout.zip(from.ip).and_then(|(timeout, ip)| {
             self.affinity().last_endpoint(from.node, name, (ip, from.udp_port), timeout, from.now)
         });
-        let is_match = |(one, number): &&EndpointWithPort<'a>| previous == Some(SocketAddr::new(one.ip, *number));
+        let is_match = |(one, number): &&EndpointWithPort<'a>| {
+            previous == Some(SocketAddr::new(one.ip, *number))
+        };
         if let Some(sticky) = candidates.iter().find(is_match) {
-            return Some((*sticky, if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity }));
+            return Some((
+                *sticky,
+                if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity },
+            ));
         }
         if candidates.is_empty() {
             return None;
         }
         let (index, pick) = if self.proxy().mode == Mode::Ipvs {
             let port = port.name.as_deref().unwrap_or_default().into();
-            (self.affinity().round_robin_index(from.node, name, &port) % candidates.len(), Pick::RoundRobin)
+            (
+                self.affinity().round_robin_index(from.node, name, &port) % candidates.len(),
+                Pick::RoundRobin,
+            )
         } else {
-            (usize::try_from(random.below(candidates.len() as u64)).expect("below a length"), Pick::Random)
+            (
+                usize::try_from(random.below(candidates.len() as u64)).expect("below a length"),
+                Pick::Random,
+            )
         };
         candidates.get(index).map(|chosen| (*chosen, pick))
     }
@@ -280,40 +329,64 @@ fn is_cluster_ip(service: &Service, ip: IpAddr) -> bool {
 
 fn is_load_balancer_ip(service: &Service, ip: IpAddr) -> bool {
     let ip = ip.to_string();
-    let ingresses =
-        service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
+    let ingresses = service
+        .status
+        .iter()
+        .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
+        .flatten();
     ingresses.filter_map(|ingress| ingress.ip.as_ref()).any(|known| *known == ip)
 }
 
 /// `spec.loadBalancerSourceRanges`.
 fn is_source_allowed(service: &Service, from: Option<IpAddr>) -> bool {
-    let ranges = service.spec.as_ref().and_then(|spec| spec.load_balancer_source_ranges.as_deref()).unwrap_or_default();
+    let ranges = service
+        .spec
+        .as_ref()
+        .and_then(|spec| spec.load_balancer_source_ranges.as_deref())
+        .unwrap_or_default();
     ranges.is_empty() || from.is_some_and(|ip| ranges.iter().any(|range| in_range(range, ip)))
 }
 
 /// `None` without `sessionAffinity: ClientIP`.
 pub(super) fn affinity_timeout(service: &Service) -> Option<SimDuration> {
-    let spec = service.spec.as_ref().filter(|spec| spec.session_affinity.as_deref() == Some("ClientIP"))?;
-    let configured =
-        spec.session_affinity_config.as_ref().and_then(|config| config.client_ip.as_ref()?.timeout_seconds);
+    let spec = service
+        .spec
+        .as_ref()
+        .filter(|spec| spec.session_affinity.as_deref() == Some("ClientIP"))?;
+    let configured = spec
+        .session_affinity_config
+        .as_ref()
+        .and_then(|config| config.client_ip.as_ref()?.timeout_seconds);
     Some(SimDuration::from_secs(
-        u64::try_from(configured.unwrap_or(AFFINITY_SECONDS)).expect("validation rejects negative timeouts"),
+        u64::try_from(configured.unwrap_or(AFFINITY_SECONDS))
+            .expect("validation rejects negative timeouts"),
     ))
 }
 
-fn port_of<'a>(service: &'a Service, number: u16, protocol: &str, by_node_port: bool) -> Option<&'a ServicePort> {
+fn port_of<'a>(
+    service: &'a Service,
+    number: u16,
+    protocol: &str,
+    by_node_port: bool,
+) -> Option<&'a ServicePort> {
     let ports = service.spec.as_ref()?.ports.as_deref()?;
     let number = i32::from(number);
-    let is_match =
-        |port: &&ServicePort| if by_node_port { port.node_port == Some(number) } else { port.port == number };
+    let is_match = |port: &&ServicePort| {
+        if by_node_port { port.node_port == Some(number) } else { port.port == number }
+    };
     ports.iter().filter(|port| port.protocol.as_deref().unwrap_or("TCP") == protocol).find(is_match)
 }
 
 /// The endpoints that are ready, or terminating but still serving, each with its target port.
-pub(super) fn usable_endpoints<'a>(version: &'a Version, port: &ServicePort) -> Vec<EndpointWithPort<'a>> {
+pub(super) fn usable_endpoints<'a>(
+    version: &'a Version,
+    port: &ServicePort,
+) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
     let with_port = |endpoint: &'a Endpoint| Some((endpoint, target_port(endpoint, port, name)?));
-    let is_usable = |endpoint: &&Endpoint| endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating);
+    let is_usable = |endpoint: &&Endpoint| {
+        endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating)
+    };
     version.endpoints.iter().filter(is_usable).filter_map(with_port).collect()
 }
 

@@ -27,7 +27,11 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     if let Some(parallelism) = spec.parallelism {
         text.field(0, "Parallelism", parallelism);
     }
-    text.field(0, "Completions", spec.completions.map_or_else(|| UNSET.into(), |count| count.to_string()));
+    text.field(
+        0,
+        "Completions",
+        spec.completions.map_or_else(|| UNSET.into(), |count| count.to_string()),
+    );
     text.optional(0, "Completion Mode", spec.completion_mode.as_deref());
     text.optional(0, "Suspend", spec.suspend.map(|suspend| suspend.to_string()).as_deref());
     text.optional(0, "Backoff Limit", spec.backoff_limit.map(|limit| limit.to_string()).as_deref());
@@ -39,7 +43,11 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     let ready = status.ready.map_or_else(String::new, |ready| format!(" ({ready} Ready)"));
     let (active, succeeded, failed) =
         (status.active.unwrap_or(0), status.succeeded.unwrap_or(0), status.failed.unwrap_or(0));
-    text.field(0, "Pods Statuses", format_args!("{active} Active{ready} / {succeeded} Succeeded / {failed} Failed"));
+    text.field(
+        0,
+        "Pods Statuses",
+        format_args!("{active} Active{ready} / {succeeded} Succeeded / {failed} Failed"),
+    );
     if spec.completion_mode.as_deref() == Some("Indexed") {
         let indexes = status.completed_indexes.unwrap_or_default();
         let capped = match indexes.get(..INDEXES_MAX) {
@@ -67,7 +75,8 @@ fn write_times(text: &mut DescribeWriter, status: &JobStatus) {
 
 pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     let (meta, spec) = (&job.metadata, &job.spec);
-    let number = |number: Option<i32>| number.map_or_else(|| UNSET.to_owned(), |number| number.to_string());
+    let number =
+        |number: Option<i32>| number.map_or_else(|| UNSET.to_owned(), |number| number.to_string());
     text.header(meta);
     text.field(0, "Schedule", &spec.schedule);
     text.field(0, "Concurrency Policy", spec.concurrency_policy.as_deref().unwrap_or_default());
@@ -80,10 +89,15 @@ pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     text.field(0, "Time Zone", spec.time_zone.as_deref().unwrap_or(UNSET));
     text.field(0, "Successful Job History Limit", number(spec.successful_jobs_history_limit));
     text.field(0, "Failed Job History Limit", number(spec.failed_jobs_history_limit));
-    let deadline = spec.starting_deadline_seconds.map_or_else(|| UNSET.into(), |seconds| format!("{seconds}s"));
+    let deadline = spec
+        .starting_deadline_seconds
+        .map_or_else(|| UNSET.into(), |seconds| format!("{seconds}s"));
     text.field(0, "Starting Deadline Seconds", deadline);
     let template = spec.job_template.spec.clone().unwrap_or_default();
-    let selector = template.selector.as_ref().map_or_else(|| UNSET.into(), |selector| format_typed(Some(selector)));
+    let selector = template
+        .selector
+        .as_ref()
+        .map_or_else(|| UNSET.into(), |selector| format_typed(Some(selector)));
     text.field(0, "Selector", selector);
     text.field(0, "Parallelism", number(template.parallelism));
     text.field(0, "Completions", number(template.completions));
@@ -91,8 +105,10 @@ pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     text.optional(0, "Active Deadline Seconds", deadline.as_deref());
     pod_template::describe(text, &template.template);
     let status = job.status.clone().unwrap_or_default();
-    let last = status.last_schedule_time.as_ref().map_or_else(|| UNSET.into(), |at| rfc1123(Some(at)));
+    let last =
+        status.last_schedule_time.as_ref().map_or_else(|| UNSET.into(), |at| rfc1123(Some(at)));
     text.field(0, "Last Schedule Time", last);
-    let active: Vec<String> = status.active.into_iter().flatten().filter_map(|job| job.name).collect();
+    let active: Vec<String> =
+        status.active.into_iter().flatten().filter_map(|job| job.name).collect();
     text.field(0, "Active Jobs", or_none(&active.join(", ")));
 }

@@ -4,7 +4,9 @@ use super::environment;
 use super::writer::{DescribeWriter, or_none, title_bool};
 use crate::date::rfc1123;
 use podlab_model::Pod;
-use podlab_model::core::{Container, ContainerPort, ContainerState, ContainerStatus, Probe, ResourceRequirements};
+use podlab_model::core::{
+    Container, ContainerPort, ContainerState, ContainerStatus, Probe, ResourceRequirements,
+};
 use podlab_model::metav1::IntOrString;
 
 /// A block of containers; `pod` is absent in templates, which indent the block by two blanks.
@@ -16,7 +18,10 @@ pub(super) fn describe(
     pod: Option<&Pod>,
 ) {
     let indent = if pod.is_none() { "  " } else { "" };
-    text.line(0, format_args!("{indent}{title}:{}", if containers.is_empty() { " <none>" } else { "" }));
+    text.line(
+        0,
+        format_args!("{indent}{title}:{}", if containers.is_empty() { " <none>" } else { "" }),
+    );
     for container in containers {
         let status = statuses.into_iter().flatten().find(|status| status.name == container.name);
         text.line(1, format_args!("{}{}:", if pod.is_none() { " " } else { "" }, container.name));
@@ -24,7 +29,8 @@ pub(super) fn describe(
         write_command(text, container);
         if let Some(status) = status {
             write_state(text, "State", &status.state.clone().unwrap_or_default());
-            if let Some(last) = status.last_state.as_ref().filter(|last| last.terminated.is_some()) {
+            if let Some(last) = status.last_state.as_ref().filter(|last| last.terminated.is_some())
+            {
                 write_state(text, "Last State", last);
             }
             text.field(2, "Ready", title_bool(status.ready));
@@ -48,7 +54,11 @@ pub(super) fn describe(
     }
 }
 
-fn write_basic_info(text: &mut DescribeWriter, container: &Container, status: Option<&ContainerStatus>) {
+fn write_basic_info(
+    text: &mut DescribeWriter,
+    container: &Container,
+    status: Option<&ContainerStatus>,
+) {
     if let Some(status) = status {
         text.field(2, "Container ID", status.container_id.as_deref().unwrap_or_default());
     }
@@ -59,7 +69,8 @@ fn write_basic_info(text: &mut DescribeWriter, container: &Container, status: Op
     let ports = container.ports.as_deref().unwrap_or_default();
     write_ports(text, "Port", &port_list(ports, |port| port.container_port));
     write_ports(text, "Host Port", &port_list(ports, |port| port.host_port.unwrap_or(0)));
-    let profile = container.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
+    let profile =
+        container.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     if let Some(profile) = profile {
         text.field(2, "SeccompProfile", &profile.type_);
         text.optional(3, "LocalhostProfile", profile.localhost_profile.as_deref());
@@ -109,15 +120,25 @@ fn write_state(text: &mut DescribeWriter, title: &str, state: &ContainerState) {
         text.field(3, "Finished", rfc1123(terminated.finished_at.as_ref()));
     } else {
         text.field(2, title, "Waiting");
-        text.optional(3, "Reason", state.waiting.as_ref().and_then(|waiting| waiting.reason.as_deref()));
+        text.optional(
+            3,
+            "Reason",
+            state.waiting.as_ref().and_then(|waiting| waiting.reason.as_deref()),
+        );
     }
 }
 
-pub(super) fn write_resources(text: &mut DescribeWriter, resources: &ResourceRequirements, level: usize) {
+pub(super) fn write_resources(
+    text: &mut DescribeWriter,
+    resources: &ResourceRequirements,
+    level: usize,
+) {
     for (title, amounts) in [("Limits", &resources.limits), ("Requests", &resources.requests)] {
         if let Some(amounts) = amounts.as_ref().filter(|amounts| !amounts.is_empty()) {
             text.line(level, format_args!("{title}:"));
-            amounts.iter().for_each(|(resource, amount)| text.field(level + 1, resource, &amount.0));
+            amounts
+                .iter()
+                .for_each(|(resource, amount)| text.field(level + 1, resource, &amount.0));
         }
     }
 }
@@ -139,14 +160,21 @@ fn probe_text(probe: &Probe) -> String {
         let scheme = get.scheme.as_deref().unwrap_or_default().to_lowercase();
         let scheme = if scheme.is_empty() { scheme } else { format!("{scheme}:") };
         let (host, port) = (get.host.as_deref().unwrap_or_default(), int_or_string(&get.port));
-        return format!("http-get {scheme}//{host}:{port}{} {timing}", get.path.as_deref().unwrap_or_default());
+        return format!(
+            "http-get {scheme}//{host}:{port}{} {timing}",
+            get.path.as_deref().unwrap_or_default()
+        );
     }
     if let Some(socket) = &probe.tcp_socket {
         let host = socket.host.as_deref().unwrap_or_default();
         return format!("tcp-socket {host}:{} {timing}", int_or_string(&socket.port));
     }
     if let Some(grpc) = &probe.grpc {
-        return format!("grpc <pod>:{} {} {timing}", grpc.port, grpc.service.as_deref().unwrap_or_default());
+        return format!(
+            "grpc <pod>:{} {} {timing}",
+            grpc.port,
+            grpc.service.as_deref().unwrap_or_default()
+        );
     }
     format!("unknown {timing}")
 }
@@ -171,6 +199,8 @@ fn write_mounts(text: &mut DescribeWriter, container: &Container) {
     let devices = container.volume_devices.as_deref().unwrap_or_default();
     if !devices.is_empty() {
         text.line(2, "Devices:");
-        devices.iter().for_each(|device| text.line(3, format_args!("{} from {}", device.device_path, device.name)));
+        devices.iter().for_each(|device| {
+            text.line(3, format_args!("{} from {}", device.device_path, device.name))
+        });
     }
 }

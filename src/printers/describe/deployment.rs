@@ -29,12 +29,19 @@ pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, relat
     text.field(0, "StrategyType", strategy.type_.unwrap_or_default());
     text.field(0, "MinReadySeconds", spec.min_ready_seconds.unwrap_or(0));
     if let Some(rolling) = strategy.rolling_update {
-        let amount = |value: Option<IntOrString>| value.as_ref().map_or_else(|| "<nil>".into(), int_or_string);
+        let amount = |value: Option<IntOrString>| {
+            value.as_ref().map_or_else(|| "<nil>".into(), int_or_string)
+        };
         let (unavailable, surge) = (amount(rolling.max_unavailable), amount(rolling.max_surge));
-        text.field(0, "RollingUpdateStrategy", format_args!("{unavailable} max unavailable, {surge} max surge"));
+        text.field(
+            0,
+            "RollingUpdateStrategy",
+            format_args!("{unavailable} max unavailable, {surge} max surge"),
+        );
     }
     pod_template::describe(text, &spec.template);
-    let conditions = deployment.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
+    let conditions =
+        deployment.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
         text.line(1, "Type\tStatus\tReason");
@@ -52,7 +59,8 @@ fn write_replicas(text: &mut DescribeWriter, deployment: &Deployment) {
     let status = deployment.status.clone().unwrap_or_default();
     let count = |value: Option<i32>| value.unwrap_or(0);
     let (updated, total) = (count(status.updated_replicas), count(status.replicas));
-    let (available, unavailable) = (count(status.available_replicas), count(status.unavailable_replicas));
+    let (available, unavailable) =
+        (count(status.available_replicas), count(status.unavailable_replicas));
     let counts = format!(
         "{desired} desired | {updated} updated | {total} total | {available} available | {unavailable} unavailable"
     );
@@ -61,7 +69,8 @@ fn write_replicas(text: &mut DescribeWriter, deployment: &Deployment) {
 
 fn write_replica_sets(text: &mut DescribeWriter, deployment: &Deployment, related: &Related<'_>) {
     let uid = deployment.metadata.uid();
-    let owned = |set: &&Arc<ReplicaSet>| set.metadata.controller().is_some_and(|owner| owner.uid == uid);
+    let owned =
+        |set: &&Arc<ReplicaSet>| set.metadata.controller().is_some_and(|owner| owner.uid == uid);
     let mut sets: Vec<&Arc<ReplicaSet>> = related.of_kind::<ReplicaSet>().filter(owned).collect();
     if sets.is_empty() {
         return;

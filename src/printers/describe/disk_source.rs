@@ -64,7 +64,8 @@ const SOURCES: [(&str, &str, &[Field]); 5] = [
 
 /// `volume` is a Pod volume or the spec of a PersistentVolume.
 pub(super) fn write(text: &mut DescribeWriter, volume: &Value) {
-    let Some((name, type_, fields)) = SOURCES.iter().find(|(name, ..)| volume.get(name).is_some()) else {
+    let Some((name, type_, fields)) = SOURCES.iter().find(|(name, ..)| volume.get(name).is_some())
+    else {
         return text.line(1, "<unknown>");
     };
     text.field(2, "Type", type_);
@@ -76,7 +77,9 @@ pub(super) fn write(text: &mut DescribeWriter, volume: &Value) {
 fn go_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
-        Value::Array(items) => format!("[{}]", items.iter().map(go_text).collect::<Vec<_>>().join(" ")),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(go_text).collect::<Vec<_>>().join(" "))
+        }
         Value::Object(_) => format!("&LocalObjectReference{{Name:{},}}", go_text(&value["name"])),
         other => other.to_string(),
     }

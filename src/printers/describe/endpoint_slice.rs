@@ -17,7 +17,10 @@ pub(super) fn describe(text: &mut DescribeWriter, slice: &EndpointSlice) {
             for port in ports {
                 let name = port.name.as_deref().filter(|name| !name.is_empty()).unwrap_or(UNSET);
                 let number = port.port.map_or_else(|| UNSET.into(), |number| number.to_string());
-                text.line(1, format_args!("{name}\t{number}\t{}", port.protocol.as_deref().unwrap_or("TCP")));
+                text.line(
+                    1,
+                    format_args!("{name}\t{number}\t{}", port.protocol.as_deref().unwrap_or("TCP")),
+                );
             }
         }
     }
@@ -37,7 +40,10 @@ fn describe_endpoint(text: &mut DescribeWriter, endpoint: &Endpoint) {
     text.field(3, "Ready", ready.map_or_else(|| UNSET.into(), |ready| ready.to_string()));
     text.field(2, "Hostname", endpoint.hostname.as_deref().unwrap_or(UNSET));
     if let Some(target) = &endpoint.target_ref {
-        let (kind, name) = (target.kind.as_deref().unwrap_or_default(), target.name.as_deref().unwrap_or_default());
+        let (kind, name) = (
+            target.kind.as_deref().unwrap_or_default(),
+            target.name.as_deref().unwrap_or_default(),
+        );
         text.field(2, "TargetRef", format_args!("{kind}/{name}"));
     }
     text.field(2, "NodeName", endpoint.node_name.as_deref().unwrap_or(UNSET));

@@ -1,4 +1,5 @@
-//! The `Environment` section of `kubectl describe`, with the values that kubectl can resolve client-side.
+//! The `Environment` section of `kubectl describe`, with the values that kubectl can resolve
+//! client-side.
 
 use super::writer::DescribeWriter;
 use podlab_model::core::{Container, EnvFromSource, EnvVar, EnvVarSource, ResourceFieldSelector};
@@ -47,13 +48,25 @@ fn write_value_from(
         let version = field.api_version.as_deref().unwrap_or_default();
         text.field(3, name, format_args!("{value} ({version}:{})", field.field_path));
     } else if let Some(field) = &source.resource_field_ref {
-        text.field(3, name, format_args!("{} ({})", resource_field(container, field), field.resource));
+        text.field(
+            3,
+            name,
+            format_args!("{} ({})", resource_field(container, field), field.resource),
+        );
     } else if let Some(secret) = &source.secret_key_ref {
         let (key, from, optional) = (&secret.key, &secret.name, secret.optional.unwrap_or(false));
-        text.field(3, name, format_args!("<set to the key '{key}' in secret '{from}'>\tOptional: {optional}"));
+        text.field(
+            3,
+            name,
+            format_args!("<set to the key '{key}' in secret '{from}'>\tOptional: {optional}"),
+        );
     } else if let Some(map) = &source.config_map_key_ref {
         let (key, from, optional) = (&map.key, &map.name, map.optional.unwrap_or(false));
-        text.field(3, name, format_args!("<set to the key '{key}' of config map '{from}'>\tOptional: {optional}"));
+        text.field(
+            3,
+            name,
+            format_args!("<set to the key '{key}' of config map '{from}'>\tOptional: {optional}"),
+        );
     }
 }
 
@@ -67,9 +80,13 @@ fn pod_field(pod: &Pod, path: &str) -> String {
         "metadata.labels" => format_map(meta.labels.as_ref()),
         "metadata.annotations" => format_map(meta.annotations.as_ref()),
         _ => {
-            let key = |prefix: &str| path.strip_prefix(prefix).and_then(|rest| rest.strip_suffix("']"));
+            let key =
+                |prefix: &str| path.strip_prefix(prefix).and_then(|rest| rest.strip_suffix("']"));
             let label = key("metadata.labels['").and_then(|key| meta.label(key));
-            label.or_else(|| meta.annotation(key("metadata.annotations['")?)).unwrap_or_default().to_owned()
+            label
+                .or_else(|| meta.annotation(key("metadata.annotations['")?))
+                .unwrap_or_default()
+                .to_owned()
         }
     }
 }
@@ -84,8 +101,14 @@ fn resource_field(container: &Container, field: &ResourceFieldSelector) -> Strin
     let resources = container.resources.clone().unwrap_or_default();
     let (side, resource) = field.resource.split_once('.').unwrap_or_default();
     let amounts = if side == "limits" { resources.limits } else { resources.requests };
-    let amount = amounts.and_then(|amounts| Quantity::try_from(amounts.get(resource)?).ok()).unwrap_or_default();
-    let divisor = field.divisor.as_ref().and_then(|divisor| Quantity::try_from(divisor).ok()).unwrap_or_default();
+    let amount = amounts
+        .and_then(|amounts| Quantity::try_from(amounts.get(resource)?).ok())
+        .unwrap_or_default();
+    let divisor = field
+        .divisor
+        .as_ref()
+        .and_then(|divisor| Quantity::try_from(divisor).ok())
+        .unwrap_or_default();
     let divisor = if divisor.is_zero() { Quantity::from_value(1) } else { divisor };
     let (amount, divisor) = match resource {
         "cpu" => (amount.milli_value(), divisor.milli_value()),

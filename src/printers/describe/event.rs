@@ -24,13 +24,16 @@ pub fn event_age(event: &Event, now: SimTime) -> String {
     }
 }
 
-/// The line of an event in a description: type, reason, age, source and message, with tabs between them.
+/// The line of an event in a description: type, reason, age, source and message, with tabs between
+/// them.
 #[must_use]
 pub fn event_line(event: &Event, now: SimTime) -> String {
     let age = event_age(event, now);
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let source = event.source.as_ref().and_then(|source| source.component.clone());
-    let source = source.filter(|source| !source.is_empty()).unwrap_or_else(|| text(&event.reporting_component));
+    let source = source
+        .filter(|source| !source.is_empty())
+        .unwrap_or_else(|| text(&event.reporting_component));
     let message = event.message.as_deref().unwrap_or_default().trim();
     let message = match event.involved_object.field_path.as_deref() {
         Some(path) if !path.is_empty() => format!("{path}: {message}"),

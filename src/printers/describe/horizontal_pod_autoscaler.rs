@@ -4,7 +4,8 @@ use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::autoscaling::{
-    HPAScalingRules, HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus,
+    HPAScalingRules, HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget,
+    MetricValueStatus,
 };
 use podlab_model::metav1::WireQuantity;
 
@@ -41,7 +42,8 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
         text.line(1, "Type\tStatus\tReason\tMessage");
         text.line(1, "----\t------\t------\t-------");
         for one in conditions {
-            let (reason, message) = (one.reason.unwrap_or_default(), one.message.unwrap_or_default());
+            let (reason, message) =
+                (one.reason.unwrap_or_default(), one.message.unwrap_or_default());
             text.line(1, format_args!("{}\t{}\t{reason}\t{message}", one.type_, one.status));
         }
     }
@@ -52,20 +54,29 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.resource.as_ref())
             .map(|current_metric| &current_metric.current);
-        return format_resource_metric(&format!("resource {} on pods", source.name), &source.target, current_metric);
+        return format_resource_metric(
+            &format!("resource {} on pods", source.name),
+            &source.target,
+            current_metric,
+        );
     }
     if let Some(source) = &spec.container_resource {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.container_resource.as_ref())
             .map(|current_metric| &current_metric.current);
-        let label = format!("resource {} of container \"{}\" on pods", source.name, source.container);
+        let label =
+            format!("resource {} of container \"{}\" on pods", source.name, source.container);
         return format_resource_metric(&label, &source.target, current_metric);
     }
     if let Some(source) = &spec.pods {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.pods.as_ref())
             .map(|current_metric| &current_metric.current);
-        return format!("{:?} on pods:\t{}", source.metric.name, format_average(&source.target, current_metric));
+        return format!(
+            "{:?} on pods:\t{}",
+            source.metric.name,
+            format_average(&source.target, current_metric)
+        );
     }
     if let Some(source) = &spec.object {
         let current_metric = current_metric
@@ -84,12 +95,20 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.external.as_ref())
             .map(|current_metric| &current_metric.current);
-        return format!("{:?} {}", source.metric.name, format_value_or_average(&source.target, current_metric));
+        return format!(
+            "{:?} {}",
+            source.metric.name,
+            format_value_or_average(&source.target, current_metric)
+        );
     }
     format!("<unknown metric type {:?}>", spec.type_)
 }
 
-fn format_resource_metric(label: &str, target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
+fn format_resource_metric(
+    label: &str,
+    target: &MetricTarget,
+    current_metric: Option<&MetricValueStatus>,
+) -> String {
     if target.average_value.is_some() {
         return format!("{label}:\t{}", format_average(target, current_metric));
     }
@@ -99,7 +118,8 @@ fn format_resource_metric(label: &str, target: &MetricTarget, current_metric: Op
         Some((Some(percent), Some(value))) => format!("{percent}% ({})", value.0),
         _ => UNKNOWN.into(),
     };
-    let desired = target.average_utilization.map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
+    let desired =
+        target.average_utilization.map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
     format!("{label}  (as a percentage of request):\t{actual} / {desired}")
 }
 
@@ -110,7 +130,10 @@ fn format_average(target: &MetricTarget, current_metric: Option<&MetricValueStat
     format!("{actual} / {}", quantity_or_zero(target.average_value.as_ref()))
 }
 
-fn format_value_or_average(target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
+fn format_value_or_average(
+    target: &MetricTarget,
+    current_metric: Option<&MetricValueStatus>,
+) -> String {
     if target.average_value.is_some() {
         return format!("(target average value):\t{}", format_average(target, current_metric));
     }
@@ -134,7 +157,10 @@ fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPA
     if policies.is_empty() {
         return;
     }
-    text.line(2, format_args!("Select Policy: {}", rules.select_policy.as_deref().unwrap_or("Max")));
+    text.line(
+        2,
+        format_args!("Select Policy: {}", rules.select_policy.as_deref().unwrap_or("Max")),
+    );
     text.line(2, "Policies:");
     for policy in policies {
         let (type_, value, period) = (&policy.type_, policy.value, policy.period_seconds);

@@ -17,12 +17,14 @@ pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &R
     text.field(0, "Namespace", meta.namespace());
     let balancer = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let addresses: Vec<&str> = points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
+    let addresses: Vec<&str> =
+        points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
     text.field(0, "Address", addresses.join(","));
     text.field(0, "Ingress Class", spec.ingress_class_name.as_deref().unwrap_or("<none>"));
     let namespace = meta.namespace();
     let default = spec.default_backend.as_ref();
-    let default = default.map_or_else(|| "<default>".into(), |backend| backend_line(backend, namespace, related));
+    let default = default
+        .map_or_else(|| "<default>".into(), |backend| backend_line(backend, namespace, related));
     text.field(0, "Default backend", &default);
     let tls = spec.tls.unwrap_or_default();
     if !tls.is_empty() {
@@ -45,7 +47,10 @@ pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &R
         text.line(1, format_args!("{host}\t"));
         for path in &http.paths {
             let backend = backend_line(&path.backend, namespace, related);
-            text.line(2, format_args!("\t{} \t{backend}", path.path.as_deref().unwrap_or_default()));
+            text.line(
+                2,
+                format_args!("\t{} \t{backend}", path.path.as_deref().unwrap_or_default()),
+            );
         }
     }
     if rules.iter().all(|rule| rule.http.is_none()) {
@@ -62,8 +67,11 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
     };
     let port = service_ref.port.clone().unwrap_or_default();
     let (number, name) = (port.number.unwrap_or(0), port.name.unwrap_or_default());
-    let label =
-        if number == 0 { format!("{}:{name}", service_ref.name) } else { format!("{}:{number}", service_ref.name) };
+    let label = if number == 0 {
+        format!("{}:{name}", service_ref.name)
+    } else {
+        format!("{}:{number}", service_ref.name)
+    };
     let is_backend = |service: &&Arc<Service>| {
         service.metadata.namespace() == namespace && service.metadata.name() == service_ref.name
     };
@@ -71,8 +79,9 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
         return format!("{label} (<error: services \"{}\" not found>)", service_ref.name);
     };
     let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
-    let mut matching = ports
-        .filter(|port| if number != 0 { port.port == number } else { port.name.as_deref() == Some(name.as_str()) });
+    let mut matching = ports.filter(|port| {
+        if number != 0 { port.port == number } else { port.name.as_deref() == Some(name.as_str()) }
+    });
     let port = matching.next_back().and_then(|port| port.name.clone()).unwrap_or_default();
     let belongs_to_service = |slice: &&Arc<EndpointSlice>| {
         slice.metadata.namespace() == namespace
@@ -99,8 +108,11 @@ pub(super) fn describe_endpoints(text: &mut DescribeWriter, endpoints: &Endpoint
     text.header(&endpoints.metadata);
     text.line(0, "Subsets:");
     for subset in endpoints.subsets.iter().flatten() {
-        for (title, list) in [("Addresses", &subset.addresses), ("NotReadyAddresses", &subset.not_ready_addresses)] {
-            let addresses: Vec<&str> = list.iter().flatten().map(|address| address.ip.as_str()).collect();
+        for (title, list) in
+            [("Addresses", &subset.addresses), ("NotReadyAddresses", &subset.not_ready_addresses)]
+        {
+            let addresses: Vec<&str> =
+                list.iter().flatten().map(|address| address.ip.as_str()).collect();
             text.field(1, title, or_none(&addresses.join(",")));
         }
         let ports = subset.ports.as_deref().unwrap_or_default();
@@ -111,7 +123,14 @@ pub(super) fn describe_endpoints(text: &mut DescribeWriter, endpoints: &Endpoint
         }
         for port in ports {
             let name = port.name.as_deref().filter(|name| !name.is_empty()).unwrap_or("<unset>");
-            text.line(2, format_args!("{name}\t{}\t{}", port.port, port.protocol.as_deref().unwrap_or_default()));
+            text.line(
+                2,
+                format_args!(
+                    "{name}\t{}\t{}",
+                    port.port,
+                    port.protocol.as_deref().unwrap_or_default()
+                ),
+            );
         }
         text.line(0, "");
     }

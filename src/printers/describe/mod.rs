@@ -1,7 +1,8 @@
 //! The output of `kubectl describe`, one file per kind.
 //!
-//! Source: `k8s.io/kubectl/pkg/describe/describe.go` of v0.36. [`related_queries`] lists the other objects that a description
-//! needs, such as events and Pods; the caller passes them in as [`Related`].
+//! Source: `k8s.io/kubectl/pkg/describe/describe.go` of v0.36. [`related_queries`] lists the other
+//! objects that a description needs, such as events and Pods; the caller passes them in as
+//! [`Related`].
 
 use podlab_model::{Kind, Object};
 
@@ -61,24 +62,46 @@ pub fn describe(object: &Object, related: &Related<'_>) -> String {
         Object::Event(object) => event::describe(&mut text, object),
         Object::ResourceQuota(object) => resource_quota::describe(&mut text, object),
         Object::PersistentVolume(object) => persistent_volume::describe(&mut text, object),
-        Object::PersistentVolumeClaim(object) => persistent_volume_claim::describe(&mut text, object, related),
+        Object::PersistentVolumeClaim(object) => {
+            persistent_volume_claim::describe(&mut text, object, related)
+        }
         Object::StorageClass(object) => storage_class::describe(&mut text, object),
         Object::PriorityClass(object) => priority_class::describe(&mut text, object),
-        Object::Role(object) => rbac::describe_role(&mut text, &object.metadata, object.rules.as_deref()),
-        Object::ClusterRole(object) => rbac::describe_role(&mut text, &object.metadata, object.rules.as_deref()),
+        Object::Role(object) => {
+            rbac::describe_role(&mut text, &object.metadata, object.rules.as_deref())
+        }
+        Object::ClusterRole(object) => {
+            rbac::describe_role(&mut text, &object.metadata, object.rules.as_deref())
+        }
         Object::RoleBinding(object) => {
-            rbac::describe_binding(&mut text, &object.metadata, &object.role_ref, object.subjects.as_deref());
+            rbac::describe_binding(
+                &mut text,
+                &object.metadata,
+                &object.role_ref,
+                object.subjects.as_deref(),
+            );
         }
         Object::ClusterRoleBinding(object) => {
-            rbac::describe_binding(&mut text, &object.metadata, &object.role_ref, object.subjects.as_deref());
+            rbac::describe_binding(
+                &mut text,
+                &object.metadata,
+                &object.role_ref,
+                object.subjects.as_deref(),
+            );
         }
-        Object::ReplicationController(object) => workloads::describe_replication_controller(&mut text, object, related),
+        Object::ReplicationController(object) => {
+            workloads::describe_replication_controller(&mut text, object, related)
+        }
         Object::StatefulSet(object) => workloads::describe_stateful_set(&mut text, object, related),
         Object::DaemonSet(object) => workloads::describe_daemon_set(&mut text, object, related),
         Object::Job(object) => batch::describe_job(&mut text, object),
         Object::CronJob(object) => batch::describe_cron_job(&mut text, object),
-        Object::HorizontalPodAutoscaler(object) => horizontal_pod_autoscaler::describe(&mut text, object),
-        Object::PodDisruptionBudget(object) => policies::describe_disruption_budget(&mut text, object),
+        Object::HorizontalPodAutoscaler(object) => {
+            horizontal_pod_autoscaler::describe(&mut text, object)
+        }
+        Object::PodDisruptionBudget(object) => {
+            policies::describe_disruption_budget(&mut text, object)
+        }
         Object::LimitRange(object) => policies::describe_limit_range(&mut text, object),
         Object::NetworkPolicy(object) => policies::describe_network_policy(&mut text, object),
         Object::Ingress(object) => ingress::describe(&mut text, object, related),

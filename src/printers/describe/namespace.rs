@@ -20,12 +20,21 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         text.line(1, "----\t------\t------------------\t------\t-------");
         for condition in conditions {
             let at = rfc1123(condition.last_transition_time.as_ref());
-            let (reason, message) = (condition.reason.unwrap_or_default(), condition.message.unwrap_or_default());
-            text.line(1, format_args!("{}\t{}\t{at}\t{reason}\t{message}", condition.type_, condition.status));
+            let (reason, message) =
+                (condition.reason.unwrap_or_default(), condition.message.unwrap_or_default());
+            text.line(
+                1,
+                format_args!(
+                    "{}\t{}\t{at}\t{reason}\t{message}",
+                    condition.type_, condition.status
+                ),
+            );
         }
     }
     text.line(0, "");
-    let in_namespace = |quota: &&std::sync::Arc<ResourceQuota>| quota.metadata.namespace() == namespace.metadata.name();
+    let in_namespace = |quota: &&std::sync::Arc<ResourceQuota>| {
+        quota.metadata.namespace() == namespace.metadata.name()
+    };
     let mut quotas: Vec<_> = related.of_kind::<ResourceQuota>().filter(in_namespace).collect();
     quotas.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     text.line(0, if quotas.is_empty() { "No resource quota." } else { "Resource Quotas" });
@@ -34,7 +43,9 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         write_usage(text, quota, 1, "---");
     }
     text.line(0, "");
-    let in_namespace = |range: &&std::sync::Arc<LimitRange>| range.metadata.namespace() == namespace.metadata.name();
+    let in_namespace = |range: &&std::sync::Arc<LimitRange>| {
+        range.metadata.namespace() == namespace.metadata.name()
+    };
     let mut ranges: Vec<_> = related.of_kind::<LimitRange>().filter(in_namespace).collect();
     ranges.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     match ranges.split_first() {

@@ -35,7 +35,8 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
     for address in status.addresses.iter().flatten() {
         text.field(1, &address.type_, &address.address);
     }
-    for (title, resources) in [("Capacity", &status.capacity), ("Allocatable", &status.allocatable)] {
+    for (title, resources) in [("Capacity", &status.capacity), ("Allocatable", &status.allocatable)]
+    {
         if let Some(resources) = resources.as_ref().filter(|resources| !resources.is_empty()) {
             text.line(0, format_args!("{title}:"));
             for (resource, amount) in resources {
@@ -48,7 +49,8 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
     text.optional(0, "PodCIDR", spec.pod_cidr.as_deref());
     text.optional(0, "PodCIDRs", spec.pod_cidrs.map(|all| all.join(",")).as_deref());
     text.optional(0, "ProviderID", spec.provider_id.as_deref());
-    let is_active_on_node = |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
+    let is_active_on_node =
+        |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
     let pods: Vec<_> = related.of_kind::<Pod>().filter(is_active_on_node).collect();
     node_resources::describe(text, &status, &pods);
 }
@@ -63,7 +65,10 @@ fn describe_lease(text: &mut DescribeWriter, lease: &Lease) {
 }
 
 fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
-    let Some(conditions) = status.conditions.as_ref().filter(|conditions| !conditions.is_empty()) else { return };
+    let Some(conditions) = status.conditions.as_ref().filter(|conditions| !conditions.is_empty())
+    else {
+        return;
+    };
     text.line(0, "Conditions:");
     text.line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
     text.line(1, "----\t------\t-----------------\t------------------\t------\t-------");
@@ -73,7 +78,12 @@ fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
         let reason = condition.reason.as_deref().unwrap_or_default();
         let message = condition.message.as_deref().unwrap_or_default();
         let (type_, condition_status) = (&condition.type_, &condition.status);
-        text.line(1, format_args!("{type_} \t{condition_status} \t{heartbeat} \t{transition} \t{reason} \t{message}"));
+        text.line(
+            1,
+            format_args!(
+                "{type_} \t{condition_status} \t{heartbeat} \t{transition} \t{reason} \t{message}"
+            ),
+        );
     }
 }
 

@@ -17,14 +17,22 @@ const REQUESTS: ResourceGetter = |resources| resources.requests.as_ref();
 const LIMITS: ResourceGetter = |resources| resources.limits.as_ref();
 
 pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&Arc<Pod>]) {
-    let allocatable = status.allocatable.as_ref().filter(|all| !all.is_empty()).or(status.capacity.as_ref());
+    let allocatable =
+        status.allocatable.as_ref().filter(|all| !all.is_empty()).or(status.capacity.as_ref());
     let allocatable = parse_resources(allocatable);
     text.field(0, "Non-terminated Pods", format_args!("({} in total)", pods.len()));
-    text.line(1, "Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge");
-    text.line(1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---");
+    text.line(
+        1,
+        "Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge",
+    );
+    text.line(
+        1,
+        "---------\t----\t\t------------\t----------\t---------------\t-------------\t---",
+    );
     let (mut requested, mut limited) = (ResourceList::new(), ResourceList::new());
     for pod in pods {
-        let (requests, limits) = (pod_resources(&pod.spec, REQUESTS), pod_resources(&pod.spec, LIMITS));
+        let (requests, limits) =
+            (pod_resources(&pod.spec, REQUESTS), pod_resources(&pod.spec, LIMITS));
         let cells = ["cpu", "memory"].map(|resource| {
             format!(
                 "{}\t{}",
@@ -42,7 +50,10 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
     text.line(1, "(Total limits may be over 100 percent, i.e., overcommitted.)");
     text.line(1, "Resource\tRequests\tLimits");
     text.line(1, "--------\t--------\t------");
-    let huge = allocatable.keys().map(String::as_str).filter(|resource| resource.starts_with("hugepages-"));
+    let huge = allocatable
+        .keys()
+        .map(String::as_str)
+        .filter(|resource| resource.starts_with("hugepages-"));
     for resource in ["cpu", "memory", "ephemeral-storage"].into_iter().chain(huge) {
         let (requests, limits) = (
             format_with_percent(&requested, &allocatable, resource),
@@ -57,16 +68,22 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
 }
 
 /// `250m (12%)`. The percentage is rounded down.
-fn format_with_percent(amounts: &ResourceList, allocatable: &ResourceList, resource: &str) -> String {
+fn format_with_percent(
+    amounts: &ResourceList,
+    allocatable: &ResourceList,
+    resource: &str,
+) -> String {
     let amount = amounts.get(resource).copied().unwrap_or_default();
     let allocatable = allocatable.get(resource).copied().unwrap_or_default();
-    let units = |quantity: Quantity| if resource == "cpu" { quantity.milli_value() } else { quantity.value() };
+    let units = |quantity: Quantity| {
+        if resource == "cpu" { quantity.milli_value() } else { quantity.value() }
+    };
     let percent = i128::from(units(amount)) * 100 / i128::from(units(allocatable)).max(1);
     format!("{amount} ({percent}%)")
 }
 
-/// The sum over containers and sidecars, or the largest init container if that is more. Pod-level resources override the result
-/// (`PodRequests` and `PodLimits` of component-helpers).
+/// The sum over containers and sidecars, or the largest init container if that is more. Pod-level
+/// resources override the result (`PodRequests` and `PodLimits` of component-helpers).
 fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
     let mut total = ResourceList::new();
     for container in &spec.containers {
@@ -97,7 +114,9 @@ fn container_resources(container: &Container, getter: ResourceGetter) -> Resourc
 }
 
 fn parse_resources(amounts: Option<&BTreeMap<String, WireQuantity>>) -> ResourceList {
-    let parse = |(name, amount): (&String, &WireQuantity)| Some((name.clone(), Quantity::try_from(amount).ok()?));
+    let parse = |(name, amount): (&String, &WireQuantity)| {
+        Some((name.clone(), Quantity::try_from(amount).ok()?))
+    };
     amounts.into_iter().flatten().filter_map(parse).collect()
 }
 

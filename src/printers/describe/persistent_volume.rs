@@ -16,7 +16,10 @@ pub(super) fn describe(text: &mut DescribeWriter, pv: &PersistentVolume) {
     text.field(0, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
     text.status(&pv.metadata, status.phase.as_deref().unwrap_or_default());
     let part = |text: &Option<String>| text.clone().unwrap_or_default();
-    let claim = spec.claim_ref.as_ref().map(|claim| format!("{}/{}", part(&claim.namespace), part(&claim.name)));
+    let claim = spec
+        .claim_ref
+        .as_ref()
+        .map(|claim| format!("{}/{}", part(&claim.namespace), part(&claim.name)));
     text.field(0, "Claim", claim.unwrap_or_default());
     text.field(0, "Reclaim Policy", part(&spec.persistent_volume_reclaim_policy));
     text.field(0, "Access Modes", access_modes(spec.access_modes.as_deref()));
@@ -41,7 +44,8 @@ fn write_node_affinity(text: &mut DescribeWriter, spec: &PersistentVolumeSpec) {
         let mut title = format!("Term {index}:");
         for expression in term.match_expressions.iter().flatten() {
             let values = expression.values.as_ref().filter(|values| !values.is_empty());
-            let values = values.map_or_else(String::new, |values| format!(" [{}]", values.join(", ")));
+            let values =
+                values.map_or_else(String::new, |values| format!(" [{}]", values.join(", ")));
             let operator = expression.operator.to_lowercase();
             text.line(2, format_args!("{title}\t{} {operator}{values}", expression.key));
             title.clear();
@@ -58,7 +62,11 @@ fn write_source(text: &mut DescribeWriter, spec: &PersistentVolumeSpec) {
     } else if let Some(share) = &spec.nfs {
         volume::write_nfs(text, share);
     } else if let Some(local) = &spec.local {
-        text.field(2, "Type", "LocalVolume (a persistent volume backed by local storage on a node)");
+        text.field(
+            2,
+            "Type",
+            "LocalVolume (a persistent volume backed by local storage on a node)",
+        );
         text.field(2, "Path", &local.path);
     } else if let Some(csi) = &spec.csi {
         text.field(2, "Type", "CSI (a Container Storage Interface (CSI) volume source)");

@@ -5,9 +5,15 @@ use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use crate::table::access_modes;
 use podlab_model::Meta;
-use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimStatus, PersistentVolumeClaimTemplate};
+use podlab_model::core::{
+    PersistentVolumeClaim, PersistentVolumeClaimStatus, PersistentVolumeClaimTemplate,
+};
 
-pub(super) fn describe(text: &mut DescribeWriter, claim: &PersistentVolumeClaim, related: &Related<'_>) {
+pub(super) fn describe(
+    text: &mut DescribeWriter,
+    claim: &PersistentVolumeClaim,
+    related: &Related<'_>,
+) {
     let spec = claim.spec.clone().unwrap_or_default();
     let status = claim.status.clone().unwrap_or_default();
     text.field(0, "Name", claim.metadata.name());
@@ -22,7 +28,9 @@ pub(super) fn describe(text: &mut DescribeWriter, claim: &PersistentVolumeClaim,
     let size = status.capacity.as_ref().and_then(|capacity| capacity.get("storage"));
     let (size, modes) = match volume {
         "" => ("", String::new()),
-        _ => (size.map_or("0", |size| size.0.as_str()), access_modes(status.access_modes.as_deref())),
+        _ => {
+            (size.map_or("0", |size| size.0.as_str()), access_modes(status.access_modes.as_deref()))
+        }
     };
     text.field(0, "Capacity", size);
     text.field(0, "Access Modes", modes);
@@ -33,7 +41,10 @@ pub(super) fn describe(text: &mut DescribeWriter, claim: &PersistentVolumeClaim,
         text.field(1, "Kind", &source.kind);
         text.field(1, "Name", &source.name);
     }
-    text.multiline("Used By", related.pods_using(claim).into_iter().map(|pod| pod.metadata.name().to_owned()));
+    text.multiline(
+        "Used By",
+        related.pods_using(claim).into_iter().map(|pod| pod.metadata.name().to_owned()),
+    );
     write_conditions(text, &status);
 }
 
@@ -51,11 +62,19 @@ fn write_conditions(text: &mut DescribeWriter, status: &PersistentVolumeClaimSta
         let reason = condition.reason.as_deref().unwrap_or_default();
         let message = condition.message.as_deref().unwrap_or_default();
         let (type_, condition_status) = (&condition.type_, &condition.status);
-        text.line(1, format_args!("{type_} \t{condition_status} \t{probed} \t{changed} \t{reason} \t{message}"));
+        text.line(
+            1,
+            format_args!(
+                "{type_} \t{condition_status} \t{probed} \t{changed} \t{reason} \t{message}"
+            ),
+        );
     }
 }
 
-pub(super) fn write_claim_template(text: &mut DescribeWriter, template: &PersistentVolumeClaimTemplate) {
+pub(super) fn write_claim_template(
+    text: &mut DescribeWriter,
+    template: &PersistentVolumeClaimTemplate,
+) {
     let spec = &template.spec;
     text.field(2, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
     text.field(2, "Volume", spec.volume_name.as_deref().unwrap_or_default());

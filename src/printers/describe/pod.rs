@@ -16,11 +16,27 @@ pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
         container::write_resources(text, resources, 1);
     }
     let status = &pod.status;
-    if let Some(containers) = spec.init_containers.as_deref().filter(|containers| !containers.is_empty()) {
-        container::describe(text, "Init Containers", containers, status.init_container_statuses.as_deref(), Some(pod));
+    if let Some(containers) =
+        spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
+    {
+        container::describe(
+            text,
+            "Init Containers",
+            containers,
+            status.init_container_statuses.as_deref(),
+            Some(pod),
+        );
     }
-    container::describe(text, "Containers", &spec.containers, status.container_statuses.as_deref(), Some(pod));
-    if let Some(containers) = spec.ephemeral_containers.as_deref().filter(|containers| !containers.is_empty()) {
+    container::describe(
+        text,
+        "Containers",
+        &spec.containers,
+        status.container_statuses.as_deref(),
+        Some(pod),
+    );
+    if let Some(containers) =
+        spec.ephemeral_containers.as_deref().filter(|containers| !containers.is_empty())
+    {
         let containers: Vec<Container> = containers.iter().map(to_container).collect();
         let statuses = status.ephemeral_container_statuses.as_deref();
         container::describe(text, "Ephemeral Containers", &containers, statuses, Some(pod));
@@ -45,7 +61,11 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
     text.optional(0, "Service Account", spec.service_account_name.as_deref());
     match pod.node_name() {
         "" => text.field(0, "Node", "<none>"),
-        node => text.field(0, "Node", format_args!("{node}/{}", pod.status.host_ip.as_deref().unwrap_or_default())),
+        node => text.field(
+            0,
+            "Node",
+            format_args!("{node}/{}", pod.status.host_ip.as_deref().unwrap_or_default()),
+        ),
     }
     if let Some(at) = &pod.status.start_time {
         text.field(0, "Start Time", rfc1123(Some(at)));
@@ -66,7 +86,8 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     }
     text.optional(0, "Reason", pod.status.reason.as_deref());
     text.optional(0, "Message", pod.status.message.as_deref());
-    let profile = pod.spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
+    let profile =
+        pod.spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     if let Some(profile) = profile {
         text.field(0, "SeccompProfile", &profile.type_);
         text.optional(0, "LocalhostProfile", profile.localhost_profile.as_deref());
@@ -95,7 +116,9 @@ fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
         text.line(0, "Readiness Gates:");
         text.line(1, "Type\tStatus");
         for gate in gates {
-            let status = pod.condition(&gate.condition_type).map_or("", |condition| condition.status.as_str());
+            let status = pod
+                .condition(&gate.condition_type)
+                .map_or("", |condition| condition.status.as_str());
             text.line(1, format_args!("{} \t{} ", gate.condition_type, or_none(status)));
         }
     }
@@ -116,12 +139,17 @@ pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, i
     }
     constraints.sort_by_key(|constraint| &constraint.topology_key);
     let line = |constraint: &podlab_model::core::TopologySpreadConstraint| {
-        let (key, action, skew) = (&constraint.topology_key, &constraint.when_unsatisfiable, constraint.max_skew);
+        let (key, action, skew) =
+            (&constraint.topology_key, &constraint.when_unsatisfiable, constraint.max_skew);
         let selector = constraint.label_selector.as_ref();
-        let selector = selector.map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
+        let selector = selector
+            .map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
         format!("{key}:{action} when max skew {skew} is exceeded{selector}")
     };
-    text.multiline(&format!("{indent}Topology Spread Constraints"), constraints.into_iter().map(line));
+    text.multiline(
+        &format!("{indent}Topology Spread Constraints"),
+        constraints.into_iter().map(line),
+    );
 }
 
 /// An ephemeral container has the fields of an ordinary one and is described like one.

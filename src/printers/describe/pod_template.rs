@@ -14,7 +14,9 @@ pub(super) fn describe(text: &mut DescribeWriter, template: &PodTemplateSpec) {
         text.annotations("  Annotations", meta.annotations.as_ref());
     }
     text.optional(1, "Service Account", spec.service_account_name.as_deref());
-    if let Some(containers) = spec.init_containers.as_deref().filter(|containers| !containers.is_empty()) {
+    if let Some(containers) =
+        spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
+    {
         container::describe(text, "Init Containers", containers, None, None);
     }
     container::describe(text, "Containers", &spec.containers, None, None);

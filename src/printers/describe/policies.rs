@@ -21,7 +21,10 @@ pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &Pod
         (None, Some(max)) => text.field(0, "Max unavailable", int_or_string(max)),
         (None, None) => {}
     }
-    let selector = spec.selector.as_ref().map_or_else(|| "<unset>".into(), |selector| format_typed(Some(selector)));
+    let selector = spec
+        .selector
+        .as_ref()
+        .map_or_else(|| "<unset>".into(), |selector| format_typed(Some(selector)));
     text.field(0, "Selector", selector);
     text.line(0, "Status:");
     text.field(2, "Allowed disruptions", status.disruptions_allowed.unwrap_or(0));
@@ -38,7 +41,8 @@ pub(super) fn describe_limit_range(text: &mut DescribeWriter, range: &LimitRange
 
 /// The table of limits, also as part of a Namespace.
 pub(super) fn write_limits(text: &mut DescribeWriter, range: &LimitRange, indent: &str) {
-    let titles = "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio";
+    let titles =
+        "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio";
     text.line(0, format_args!("{indent}{titles}"));
     let ruler = "----\t--------\t---\t---\t---------------\t-------------\t-----------------------";
     text.line(0, format_args!("{indent}{ruler}"));
@@ -52,7 +56,8 @@ pub(super) fn write_limit_rows(text: &mut DescribeWriter, range: &LimitRange, in
 }
 
 fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &str) {
-    let columns = [&item.min, &item.max, &item.default_request, &item.default, &item.max_limit_request_ratio];
+    let columns =
+        [&item.min, &item.max, &item.default_request, &item.default, &item.max_limit_request_ratio];
     let resources: BTreeSet<&String> =
         columns.iter().flat_map(|amounts| amounts.iter().flatten()).map(|(key, _)| key).collect();
     for resource in resources {
@@ -68,7 +73,10 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     let (meta, spec) = (&policy.metadata, policy.spec.clone().unwrap_or_default());
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
-    let created = meta.creation_timestamp.as_ref().map(|at| at.0.strftime("%Y-%m-%d %H:%M:%S +0000 UTC").to_string());
+    let created = meta
+        .creation_timestamp
+        .as_ref()
+        .map(|at| at.0.strftime("%Y-%m-%d %H:%M:%S +0000 UTC").to_string());
     text.field(0, "Created on", created.unwrap_or_default());
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
@@ -81,14 +89,16 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     let has = |type_: &str| types.iter().any(|one| one == type_);
     if has("Ingress") {
         text.line(1, "Allowing ingress traffic:");
-        let rules = spec.ingress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.from.as_deref()));
+        let rules =
+            spec.ingress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.from.as_deref()));
         write_rules(text, &rules.collect::<Vec<_>>(), &INGRESS);
     } else {
         text.line(1, "Not affecting ingress traffic");
     }
     if has("Egress") {
         text.line(1, "Allowing egress traffic:");
-        let rules = spec.egress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.to.as_deref()));
+        let rules =
+            spec.egress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.to.as_deref()));
         write_rules(text, &rules.collect::<Vec<_>>(), &EGRESS);
     } else {
         text.line(1, "Not affecting egress traffic");
@@ -115,7 +125,10 @@ type Rule<'r> = (Option<&'r [NetworkPolicyPort]>, Option<&'r [NetworkPolicyPeer]
 
 fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direction) {
     if rules.is_empty() {
-        return text.line(2, format_args!("<none> (Selected pods are isolated for {} connectivity)", direction.name));
+        return text.line(
+            2,
+            format_args!("<none> (Selected pods are isolated for {} connectivity)", direction.name),
+        );
     }
     for (index, (ports, peers)) in rules.iter().enumerate() {
         if index > 0 {
@@ -137,7 +150,10 @@ fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direct
         if peers.is_empty() {
             text.line(
                 2,
-                format_args!("{}: <any> (traffic not restricted by {})", direction.peer_label, direction.peer_role),
+                format_args!(
+                    "{}: <any> (traffic not restricted by {})",
+                    direction.peer_label, direction.peer_role
+                ),
             );
         }
         for one in peers {
@@ -157,6 +173,9 @@ fn write_peer(text: &mut DescribeWriter, peer: &NetworkPolicyPeer) {
     if let Some(block) = &peer.ip_block {
         text.line(3, "IPBlock:");
         text.line(4, format_args!("CIDR: {}", block.cidr));
-        text.line(4, format_args!("Except: {}", block.except.clone().unwrap_or_default().join(", ")));
+        text.line(
+            4,
+            format_args!("Except: {}", block.except.clone().unwrap_or_default().join(", ")),
+        );
     }
 }

@@ -1,17 +1,22 @@
-//! `kubectl describe` for roles and role bindings. Source: `roleDescriber`, `DescribePolicyRules`, `roleBindingDescriber`,
-//! `rbac/helpers.go`.
+//! `kubectl describe` for roles and role bindings. Source: `roleDescriber`, `DescribePolicyRules`,
+//! `roleBindingDescriber`, `rbac/helpers.go`.
 
 use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject};
 
-pub(super) fn describe_role(text: &mut DescribeWriter, meta: &ObjectMeta, rules: Option<&[PolicyRule]>) {
+pub(super) fn describe_role(
+    text: &mut DescribeWriter,
+    meta: &ObjectMeta,
+    rules: Option<&[PolicyRule]>,
+) {
     write_header(text, meta);
     text.line(0, "PolicyRule:");
     text.line(1, "Resources\tNon-Resource URLs\tResource Names\tVerbs");
     text.line(1, "---------\t-----------------\t--------------\t-----");
-    let mut rules: Vec<PolicyRule> = compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
+    let mut rules: Vec<PolicyRule> =
+        compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
     rules.sort_by_key(sort_key);
     for rule in &rules {
         let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default().join(" ");
@@ -93,7 +98,11 @@ fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
         };
         match compacted.iter_mut().find(same) {
             Some(known) => {
-                let new = rule.verbs.into_iter().filter(|verb| !known.verbs.contains(verb)).collect::<Vec<_>>();
+                let new = rule
+                    .verbs
+                    .into_iter()
+                    .filter(|verb| !known.verbs.contains(verb))
+                    .collect::<Vec<_>>();
                 known.verbs.extend(new);
             }
             None => compacted.push(rule),
@@ -117,7 +126,8 @@ fn sort_key(rule: &PolicyRule) -> String {
 
 /// `deployments.apps`, `deployments.apps/scale`.
 fn format_resource(rule: &PolicyRule) -> String {
-    let first = |texts: &Option<Vec<String>>| texts.iter().flatten().next().cloned().unwrap_or_default();
+    let first =
+        |texts: &Option<Vec<String>>| texts.iter().flatten().next().cloned().unwrap_or_default();
     let (group, resource) = (first(&rule.api_groups), first(&rule.resources));
     if group.is_empty() {
         return resource;

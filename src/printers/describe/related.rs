@@ -1,4 +1,5 @@
-//! The related objects (events, Pods, EndpointSlices, …) that `kubectl describe` shows with an object.
+//! The related objects (events, Pods, EndpointSlices, …) that `kubectl describe` shows with an
+//! object.
 
 use std::sync::Arc;
 
@@ -39,15 +40,20 @@ impl<'o> Related<'o> {
     /// The events about `object`, oldest first.
     #[must_use]
     pub fn events_of(&self, object: &Object) -> Vec<&'o Arc<Event>> {
-        let mut events: Vec<_> = self.of_kind::<Event>().filter(|event| is_about(event, object)).collect();
+        let mut events: Vec<_> =
+            self.of_kind::<Event>().filter(|event| is_about(event, object)).collect();
         events.sort_by_key(|event| event.last_timestamp.as_ref().map(|at| at.0));
         events
     }
 
     /// The Pods that `owner` manages.
-    pub(super) fn pods_of(&self, owner: &ObjectMeta) -> impl Iterator<Item = &'o Arc<Pod>> + use<'o> {
+    pub(super) fn pods_of(
+        &self,
+        owner: &ObjectMeta,
+    ) -> impl Iterator<Item = &'o Arc<Pod>> + use<'o> {
         let uid = owner.uid().to_owned();
-        self.of_kind::<Pod>().filter(move |pod| pod.metadata.controller().is_some_and(|owner| owner.uid == uid))
+        self.of_kind::<Pod>()
+            .filter(move |pod| pod.metadata.controller().is_some_and(|owner| owner.uid == uid))
     }
 
     /// Sorted by name.
@@ -55,8 +61,12 @@ impl<'o> Related<'o> {
         let name = claim.metadata.name();
         let uses = |pod: &&Arc<Pod>| {
             let mut volumes = pod.spec.volumes.iter().flatten();
-            let mounted = volumes
-                .any(|volume| volume.persistent_volume_claim.as_ref().is_some_and(|source| source.claim_name == name));
+            let mounted = volumes.any(|volume| {
+                volume
+                    .persistent_volume_claim
+                    .as_ref()
+                    .is_some_and(|source| source.claim_name == name)
+            });
             mounted || claim.metadata.owners().iter().any(|owner| owner.uid == pod.metadata.uid())
         };
         let in_namespace = |pod: &&Arc<Pod>| pod.metadata.namespace() == claim.metadata.namespace();
@@ -70,7 +80,9 @@ fn is_about(event: &Event, object: &Object) -> bool {
     let involved = &event.involved_object;
     let uid = involved.uid.as_deref().unwrap_or_default();
     // The kubelet reports about its node under the node's name, not its UID.
-    let same_uid = uid.is_empty() || uid == object.uid() || object.kind() == Kind::Node && uid == object.name();
+    let same_uid = uid.is_empty()
+        || uid == object.uid()
+        || object.kind() == Kind::Node && uid == object.name();
     involved.kind.as_deref() == Some(object.kind().name())
         && involved.name.as_deref().unwrap_or_default() == object.name()
         && involved.namespace.as_deref().unwrap_or_default() == object.namespace()
@@ -88,7 +100,8 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         label_selector: labels,
         field_selector: fields,
     };
-    let matching = |selector: Option<&_>| Selector::from_typed(selector).map(|found| found.to_string());
+    let matching =
+        |selector: Option<&_>| Selector::from_typed(selector).map(|found| found.to_string());
     let mut queries = match object {
         Object::Namespace(_) => vec![
             list(Kind::ResourceQuota, object.name(), String::new(), String::new()),
@@ -96,8 +109,12 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         ],
         Object::Node(_) => {
             let name = object.name().to_owned();
-            let running = format!("spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded");
-            let lease = RelatedQuery { name, ..list(Kind::Lease, NODE_LEASE_NAMESPACE, String::new(), String::new()) };
+            let running =
+                format!("spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded");
+            let lease = RelatedQuery {
+                name,
+                ..list(Kind::Lease, NODE_LEASE_NAMESPACE, String::new(), String::new())
+            };
             vec![list(Kind::Pod, "", String::new(), running), lease]
         }
         Object::ReplicaSet(set) => {
@@ -105,7 +122,8 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
             vec![list(Kind::Pod, &namespace, labels, String::new())]
         }
         Object::Deployment(deployment) => {
-            let labels = matching(deployment.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
+            let labels =
+                matching(deployment.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
             vec![list(Kind::ReplicaSet, &namespace, labels, String::new())]
         }
         Object::Service(_) => {
@@ -121,14 +139,22 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
             vec![list(Kind::Pod, &namespace, labels, String::new())]
         }
         Object::ReplicationController(controller) => {
-            let labels = controller.spec.as_ref().and_then(|spec| spec.selector.clone()).unwrap_or_default();
-            vec![list(Kind::Pod, &namespace, Selector::from_labels(&labels).to_string(), String::new())]
+            let labels =
+                controller.spec.as_ref().and_then(|spec| spec.selector.clone()).unwrap_or_default();
+            vec![list(
+                Kind::Pod,
+                &namespace,
+                Selector::from_labels(&labels).to_string(),
+                String::new(),
+            )]
         }
         Object::Ingress(_) => vec![
             list(Kind::Service, &namespace, String::new(), String::new()),
             list(Kind::EndpointSlice, &namespace, String::new(), String::new()),
         ],
-        Object::PersistentVolumeClaim(_) => vec![list(Kind::Pod, &namespace, String::new(), String::new())],
+        Object::PersistentVolumeClaim(_) => {
+            vec![list(Kind::Pod, &namespace, String::new(), String::new())]
+        }
         _ => Vec::new(),
     };
     if super::has_events(object.kind()) {

@@ -18,11 +18,17 @@ pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Re
     text.labels("Labels", set.metadata.labels.as_ref());
     text.annotations("Annotations", set.metadata.annotations.as_ref());
     write_controlled_by(text, &set.metadata);
-    text.field(0, "Replicas", format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)));
-    let count = |phase: &str| related.pods_of(&set.metadata).filter(|pod| pod.phase() == phase).count();
+    text.field(
+        0,
+        "Replicas",
+        format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)),
+    );
+    let count =
+        |phase: &str| related.pods_of(&set.metadata).filter(|pod| pod.phase() == phase).count();
     let (running, waiting) = (count("Running"), count("Pending"));
     let (succeeded, failed) = (count("Succeeded"), count("Failed"));
-    let pods = format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
+    let pods =
+        format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
     text.field(0, "Pods Status", pods);
     pod_template::describe(text, spec.template.as_ref().unwrap_or(&PodTemplateSpec::default()));
     let conditions = status.conditions.unwrap_or_default();

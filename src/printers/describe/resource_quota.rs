@@ -11,15 +11,22 @@ pub(super) fn describe(text: &mut DescribeWriter, quota: &ResourceQuota) {
     write_usage(text, quota, 0, "----");
 }
 
-/// Writes the scopes and the usage table. `ruler` underlines the headers; it is shorter in a Namespace's description.
-pub(super) fn write_usage(text: &mut DescribeWriter, quota: &ResourceQuota, level: usize, ruler: &str) {
+/// Writes the scopes and the usage table. `ruler` underlines the headers; it is shorter in a
+/// Namespace's description.
+pub(super) fn write_usage(
+    text: &mut DescribeWriter,
+    quota: &ResourceQuota,
+    level: usize,
+    ruler: &str,
+) {
     write_scopes(text, quota, level);
     text.line(level, "Resource\tUsed\tHard");
     text.line(level, format_args!("--------\t{ruler}\t{ruler}"));
     let status = quota.status.clone().unwrap_or_default();
     let used = status.used.unwrap_or_default();
     for (resource, hard) in status.hard.iter().flatten() {
-        let used = used.get(resource).map_or_else(|| "0".to_owned(), |used| in_format_of(used, hard));
+        let used =
+            used.get(resource).map_or_else(|| "0".to_owned(), |used| in_format_of(used, hard));
         text.line(level, format_args!("{resource}\t{used}\t{}", hard.0));
     }
 }

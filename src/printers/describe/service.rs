@@ -50,11 +50,12 @@ fn write_addresses(text: &mut DescribeWriter, service: &Service, spec: &ServiceS
     text.optional(0, "External Name", spec.external_name.as_deref());
     let balancer = service.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let ingress = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let address = |one: &podlab_model::core::LoadBalancerIngress| match (one.ip.as_deref(), &one.ip_mode) {
-        (Some(ip), Some(mode)) if !ip.is_empty() => format!("{ip} ({mode})"),
-        (Some(ip), None) if !ip.is_empty() => ip.to_owned(),
-        _ => one.hostname.clone().unwrap_or_default(),
-    };
+    let address =
+        |one: &podlab_model::core::LoadBalancerIngress| match (one.ip.as_deref(), &one.ip_mode) {
+            (Some(ip), Some(mode)) if !ip.is_empty() => format!("{ip} ({mode})"),
+            (Some(ip), None) if !ip.is_empty() => ip.to_owned(),
+            _ => one.hostname.clone().unwrap_or_default(),
+        };
     let list: Vec<String> = ingress.iter().map(address).collect();
     text.optional(0, "LoadBalancer Ingress", Some(&list.join(", ")));
 }
@@ -84,11 +85,13 @@ pub(super) fn endpoints(slices: &[&Arc<EndpointSlice>], port: &str) -> String {
             endpoint.conditions.as_ref().and_then(|conditions| conditions.ready).unwrap_or(true)
         };
         let ready = slice.endpoints.iter().flatten().filter(is_ready);
-        let addresses: Vec<&String> = ready.filter_map(|endpoint| endpoint.addresses.first()).collect();
+        let addresses: Vec<&String> =
+            ready.filter_map(|endpoint| endpoint.addresses.first()).collect();
         match slice.ports.as_deref().filter(|ports| !ports.is_empty()) {
             None => list.extend(addresses.into_iter().cloned()),
             Some(ports) => {
-                let named = ports.iter().filter(|known| known.name.as_deref().unwrap_or_default() == port);
+                let named =
+                    ports.iter().filter(|known| known.name.as_deref().unwrap_or_default() == port);
                 for number in named.filter_map(|known| known.port) {
                     list.extend(addresses.iter().map(|address| format!("{address}:{number}")));
                 }

@@ -15,7 +15,11 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
     text.field(0, "Annotations", map(&class.metadata.annotations));
     text.field(0, "Provisioner", &class.provisioner);
     text.field(0, "Parameters", map(&class.parameters));
-    text.field(0, "AllowVolumeExpansion", class.allow_volume_expansion.map_or("<unset>", title_bool));
+    text.field(
+        0,
+        "AllowVolumeExpansion",
+        class.allow_volume_expansion.map_or("<unset>", title_bool),
+    );
     match class.mount_options.as_deref().filter(|options| !options.is_empty()) {
         None => text.field(0, "MountOptions", "<none>"),
         Some(options) => {

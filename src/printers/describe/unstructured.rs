@@ -1,4 +1,5 @@
-//! The generic describer, for kinds without one of their own: prints all fields in alphabetical order.
+//! The generic describer, for kinds without one of their own: prints all fields in alphabetical
+//! order.
 //!
 //! Source: `genericDescriber` and `printUnstructuredContent` of `describe.go`, `fatih/camelcase`.
 
@@ -9,8 +10,13 @@ use podlab_model::Object;
 use podlab_model::patch::go_print;
 
 /// Fields that are hidden or already in the header.
-const SKIPPED: [&str; 5] =
-    [".metadata.managedFields", ".metadata.name", ".metadata.namespace", ".metadata.labels", ".metadata.annotations"];
+const SKIPPED: [&str; 5] = [
+    ".metadata.managedFields",
+    ".metadata.name",
+    ".metadata.namespace",
+    ".metadata.labels",
+    ".metadata.annotations",
+];
 /// Written in capitals inside a label.
 const ACRONYMS: [&str; 5] = ["API", "URL", "UID", "OSB", "GUID"];
 
@@ -26,7 +32,9 @@ fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Va
     names.sort();
     for name in names {
         let path = format!("{path}.{name}");
-        let Some(value) = fields.get(name).filter(|_| !SKIPPED.contains(&path.as_str())) else { continue };
+        let Some(value) = fields.get(name).filter(|_| !SKIPPED.contains(&path.as_str())) else {
+            continue;
+        };
         match value {
             Value::Object(inner) => {
                 text.line(level, format_args!("{}:", label(name)));
@@ -46,7 +54,8 @@ fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Va
     }
 }
 
-/// `creationTimestamp` as `Creation Timestamp`; names with anything but letters and dashes stay as they are.
+/// `creationTimestamp` as `Creation Timestamp`; names with anything but letters and dashes stay as
+/// they are.
 fn label(field: &str) -> String {
     if field.chars().any(|letter| !letter.is_alphabetic() && letter != '-') {
         return field.to_owned();
@@ -99,8 +108,16 @@ mod tests {
 
     #[test]
     fn labels_are_split_as_upstream_does() {
-        let all =
-            ["creationTimestamp", "apiVersion", "uid", "holderIdentity", "clusterIPs", "x-y", "a.b", "APIService"];
+        let all = [
+            "creationTimestamp",
+            "apiVersion",
+            "uid",
+            "holderIdentity",
+            "clusterIPs",
+            "x-y",
+            "a.b",
+            "APIService",
+        ];
         let labels = all.map(label);
         assert_eq!(
             labels,

@@ -1,10 +1,11 @@
-//! The `Volumes` section of `kubectl describe`, and the volume sources shared with PersistentVolumes.
+//! The `Volumes` section of `kubectl describe`, and the volume sources shared with
+//! PersistentVolumes.
 
 use super::persistent_volume_claim::write_claim_template;
 use super::writer::DescribeWriter;
 use podlab_model::core::{
-    CSIVolumeSource, DownwardAPIVolumeSource, EmptyDirVolumeSource, HostPathVolumeSource, NFSVolumeSource,
-    ProjectedVolumeSource, Volume,
+    CSIVolumeSource, DownwardAPIVolumeSource, EmptyDirVolumeSource, HostPathVolumeSource,
+    NFSVolumeSource, ProjectedVolumeSource, Volume,
 };
 use podlab_model::quantity::Quantity;
 
@@ -40,7 +41,8 @@ fn write_source(text: &mut DescribeWriter, volume: &Volume) {
     } else if let Some(share) = &volume.nfs {
         write_nfs(text, share);
     } else if let Some(claim) = &volume.persistent_volume_claim {
-        let type_ = "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
+        let type_ =
+            "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
         text.field(2, "Type", type_);
         text.field(2, "ClaimName", &claim.claim_name);
         text.field(2, "ReadOnly", claim.read_only.unwrap_or(false));
@@ -72,7 +74,10 @@ pub(super) fn write_host_path(text: &mut DescribeWriter, path: &HostPathVolumeSo
 }
 
 fn write_empty_dir(text: &mut DescribeWriter, dir: &EmptyDirVolumeSource) {
-    let limit = dir.size_limit.as_ref().filter(|limit| Quantity::try_from(*limit).is_ok_and(|limit| limit.sign() > 0));
+    let limit = dir
+        .size_limit
+        .as_ref()
+        .filter(|limit| Quantity::try_from(*limit).is_ok_and(|limit| limit.sign() > 0));
     text.field(2, "Type", "EmptyDir (a temporary directory that shares a pod's lifetime)");
     text.field(2, "Medium", dir.medium.as_deref().unwrap_or_default());
     text.field(2, "SizeLimit", limit.map_or("<unset>", |limit| limit.0.as_str()));

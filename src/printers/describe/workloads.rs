@@ -23,7 +23,11 @@ pub(super) fn describe_replication_controller(
     text.field(0, "Selector", format_labels(&spec.selector.unwrap_or_default()));
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
-    text.field(0, "Replicas", format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)));
+    text.field(
+        0,
+        "Replicas",
+        format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)),
+    );
     write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template.unwrap_or_default());
     let conditions = status.conditions.unwrap_or_default();
@@ -38,7 +42,11 @@ pub(super) fn describe_replication_controller(
     }
 }
 
-pub(super) fn describe_stateful_set(text: &mut DescribeWriter, set: &StatefulSet, related: &Related<'_>) {
+pub(super) fn describe_stateful_set(
+    text: &mut DescribeWriter,
+    set: &StatefulSet,
+    related: &Related<'_>,
+) {
     let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -48,7 +56,11 @@ pub(super) fn describe_stateful_set(text: &mut DescribeWriter, set: &StatefulSet
     text.annotations("Annotations", meta.annotations.as_ref());
     write_controlled_by(text, meta);
     let total = set.status.as_ref().map_or(0, |status| status.replicas);
-    text.field(0, "Replicas", format_args!("{} desired | {total} total", spec.replicas.unwrap_or(0)));
+    text.field(
+        0,
+        "Replicas",
+        format_args!("{} desired | {total} total", spec.replicas.unwrap_or(0)),
+    );
     let strategy = spec.update_strategy.unwrap_or_default();
     text.field(0, "Update Strategy", strategy.type_.as_deref().unwrap_or_default());
     if let Some(partition) = strategy.rolling_update.and_then(|rolling| rolling.partition) {
@@ -73,14 +85,23 @@ fn write_claim_templates(text: &mut DescribeWriter, claims: &[PersistentVolumeCl
         let requests = spec.resources.and_then(|resources| resources.requests).unwrap_or_default();
         let capacity = requests.get("storage").map_or("<default>", |capacity| capacity.0.as_str());
         text.field(1, "Capacity", capacity);
-        text.field(1, "Access Modes", format_args!("[{}]", spec.access_modes.unwrap_or_default().join(" ")));
+        text.field(
+            1,
+            "Access Modes",
+            format_args!("[{}]", spec.access_modes.unwrap_or_default().join(" ")),
+        );
     }
 }
 
-pub(super) fn describe_daemon_set(text: &mut DescribeWriter, set: &DaemonSet, related: &Related<'_>) {
+pub(super) fn describe_daemon_set(
+    text: &mut DescribeWriter,
+    set: &DaemonSet,
+    related: &Related<'_>,
+) {
     let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
     let status = set.status.clone().unwrap_or_default();
-    let nodes = spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
+    let nodes =
+        spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
@@ -92,7 +113,10 @@ pub(super) fn describe_daemon_set(text: &mut DescribeWriter, set: &DaemonSet, re
     let mut count = |what: &str, count: i32| text.line(0, format_args!("{what}: {count}"));
     count("Desired Number of Nodes Scheduled", status.desired_number_scheduled);
     count("Current Number of Nodes Scheduled", status.current_number_scheduled);
-    count("Number of Nodes Scheduled with Up-to-date Pods", status.updated_number_scheduled.unwrap_or(0));
+    count(
+        "Number of Nodes Scheduled with Up-to-date Pods",
+        status.updated_number_scheduled.unwrap_or(0),
+    );
     count("Number of Nodes Scheduled with Available Pods", status.number_available.unwrap_or(0));
     count("Number of Nodes Misscheduled", status.number_misscheduled);
     write_pods_status(text, meta, related);
@@ -104,6 +128,7 @@ fn write_pods_status(text: &mut DescribeWriter, owner: &ObjectMeta, related: &Re
     let count = |phase: &str| related.pods_of(owner).filter(|pod| pod.phase() == phase).count();
     let (running, waiting) = (count("Running"), count("Pending"));
     let (succeeded, failed) = (count("Succeeded"), count("Failed"));
-    let pods = format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
+    let pods =
+        format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
     text.field(0, "Pods Status", pods);
 }

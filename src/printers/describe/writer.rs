@@ -67,16 +67,29 @@ impl DescribeWriter {
     }
 
     pub(super) fn labels(&mut self, title: &str, labels: Option<&BTreeMap<String, String>>) {
-        self.multiline(title, labels.into_iter().flatten().map(|(key, value)| format!("{key}={value}")));
+        self.multiline(
+            title,
+            labels.into_iter().flatten().map(|(key, value)| format!("{key}={value}")),
+        );
     }
 
-    pub(super) fn annotations(&mut self, title: &str, annotations: Option<&BTreeMap<String, String>>) {
+    pub(super) fn annotations(
+        &mut self,
+        title: &str,
+        annotations: Option<&BTreeMap<String, String>>,
+    ) {
         let mut lines = Vec::new();
-        for (key, value) in annotations.into_iter().flatten().filter(|(key, _)| *key != LAST_APPLIED) {
+        for (key, value) in
+            annotations.into_iter().flatten().filter(|(key, _)| *key != LAST_APPLIED)
+        {
             let value = value.strip_suffix('\n').unwrap_or(value);
             if value.len() + key.len() + 2 > ANNOTATION_LENGTH_MAX || value.contains('\n') {
                 lines.push(format!("{key}:"));
-                lines.extend(value.split('\n').map(|line| format!("  {}", shorten(line, ANNOTATION_LENGTH_MAX - 2))));
+                lines.extend(
+                    value
+                        .split('\n')
+                        .map(|line| format!("  {}", shorten(line, ANNOTATION_LENGTH_MAX - 2))),
+                );
             } else {
                 lines.push(format!("{key}: {value}"));
             }
@@ -143,7 +156,8 @@ impl DescribeWriter {
 
 fn toleration_line(toleration: &Toleration) -> String {
     let text = |field: &Option<String>| field.clone().unwrap_or_default();
-    let (key, value, effect) = (text(&toleration.key), text(&toleration.value), text(&toleration.effect));
+    let (key, value, effect) =
+        (text(&toleration.key), text(&toleration.value), text(&toleration.effect));
     let mut line = key;
     if !value.is_empty() {
         line = format!("{line}={value}");

@@ -30,11 +30,16 @@ impl PodSummary {
         Self::of_running(pod).unwrap_or_else(|| Self::of_any(pod))
     }
 
-    /// Most Pods of a large cluster simply run. Their row needs only the compact form of the status.
+    /// Most Pods of a large cluster simply run. Their row needs only the compact form of the
+    /// status.
     fn of_running(pod: &Pod) -> Option<Self> {
-        let compact = pod.status.compact().filter(|compact| compact.extras.is_none() && pod.status.has_no_exits())?;
-        let runs =
-            |one: &CompactContainer| one.list == ContainerList::App && matches!(one.state, State::Running { .. });
+        let compact = pod
+            .status
+            .compact()
+            .filter(|compact| compact.extras.is_none() && pod.status.has_no_exits())?;
+        let runs = |one: &CompactContainer| {
+            one.list == ContainerList::App && matches!(one.state, State::Running { .. })
+        };
         let is_plain = compact.containers.iter().all(runs) && pod.spec.init_containers.is_none();
         (is_plain && !pod.metadata.is_terminating()).then(|| Self {
             status: pod.phase().to_owned(),
@@ -52,7 +57,9 @@ impl PodSummary {
         let status = base_status(pod);
         let mut summary = Self { status, ready: 0, containers, restarts: 0, last_restart: None };
         let is_initializing = summary.read_init_containers(pod);
-        if !is_initializing || pod.condition("Initialized").is_some_and(|condition| condition.status == "True") {
+        if !is_initializing
+            || pod.condition("Initialized").is_some_and(|condition| condition.status == "True")
+        {
             summary.read_containers(pod);
         }
         if pod.metadata.is_terminating() {
@@ -69,7 +76,9 @@ impl PodSummary {
     #[must_use]
     pub fn restarts_text(&self, now: SimTime) -> String {
         match &self.last_restart {
-            Some(at) if self.restarts != 0 => format!("{} ({} ago)", self.restarts, date::since(Some(at), now)),
+            Some(at) if self.restarts != 0 => {
+                format!("{} ({} ago)", self.restarts, date::since(Some(at), now))
+            }
             _ => self.restarts.to_string(),
         }
     }
@@ -80,7 +89,9 @@ impl PodSummary {
         let statuses = pod.status.init_container_statuses.as_deref().unwrap_or_default();
         for (index, status) in statuses.iter().enumerate() {
             self.count_restarts(status);
-            let sidecar = specs.iter().any(|container| container.name == status.name && is_sidecar(container));
+            let sidecar = specs
+                .iter()
+                .any(|container| container.name == status.name && is_sidecar(container));
             let state = status.state.as_ref();
             let terminated = state.and_then(|state| state.terminated.as_ref());
             if terminated.is_some_and(|terminated| terminated.exit_code == 0) {
@@ -93,7 +104,9 @@ impl PodSummary {
             let waiting = state.and_then(|state| state.waiting.as_ref()?.reason.as_deref());
             self.status = match (terminated, waiting) {
                 (Some(terminated), _) => format!("Init:{}", termination_reason(terminated)),
-                (None, Some(reason)) if !reason.is_empty() && reason != "PodInitializing" => format!("Init:{reason}"),
+                (None, Some(reason)) if !reason.is_empty() && reason != "PodInitializing" => {
+                    format!("Init:{reason}")
+                }
                 _ => format!("Init:{index}/{}", specs.len()),
             };
             return true;
@@ -106,7 +119,8 @@ impl PodSummary {
         (self.restarts, self.last_restart) = (0, None);
         let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
         for status in pod.status.init_container_statuses.iter().flatten() {
-            if specs.iter().any(|container| container.name == status.name && is_sidecar(container)) {
+            if specs.iter().any(|container| container.name == status.name && is_sidecar(container))
+            {
                 self.count_restarts(status);
             }
         }
@@ -115,7 +129,10 @@ impl PodSummary {
         for status in pod.container_statuses().iter().rev() {
             self.count_restarts(status);
             let state = status.state.clone().unwrap_or_default();
-            let waiting = state.waiting.and_then(|waiting| waiting.reason).filter(|reason| !reason.is_empty());
+            let waiting = state
+                .waiting
+                .and_then(|waiting| waiting.reason)
+                .filter(|reason| !reason.is_empty());
             match (waiting, &state.terminated) {
                 (Some(reason), _) => self.status = reason,
                 (None, Some(terminated)) => {
@@ -143,8 +160,12 @@ impl PodSummary {
 
     fn count_restarts(&mut self, status: &ContainerStatus) {
         self.restarts = self.restarts.wrapping_add(status.restart_count);
-        let ended = status.last_state.as_ref().and_then(|state| state.terminated.as_ref()?.finished_at.clone());
-        let is_later = |ended: &Time| self.last_restart.as_ref().is_none_or(|last| last.0 < ended.0);
+        let ended = status
+            .last_state
+            .as_ref()
+            .and_then(|state| state.terminated.as_ref()?.finished_at.clone());
+        let is_later =
+            |ended: &Time| self.last_restart.as_ref().is_none_or(|last| last.0 < ended.0);
         if let Some(ended) = ended.filter(is_later) {
             self.last_restart = Some(ended);
         }

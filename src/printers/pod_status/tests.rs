@@ -6,15 +6,26 @@ use super::PodSummary;
 use podlab_model::Pod;
 
 fn summary(spec: Value, status: Value, meta: Value) -> (String, String, i32) {
-    let pod: Pod = podlab_model::from_value(json!({"metadata": meta, "spec": spec, "status": status})).unwrap();
+    let pod: Pod =
+        podlab_model::from_value(json!({"metadata": meta, "spec": spec, "status": status}))
+            .unwrap();
     let summary = PodSummary::of(&pod);
     (summary.status, format!("{}/{}", summary.ready, summary.containers), summary.restarts)
 }
 
 fn status_of(containers: Value, phase: &str) -> String {
-    let names: Vec<Value> =
-        containers.as_array().unwrap().iter().map(|status| json!({"name": status["name"]})).collect();
-    summary(json!({"containers": names}), json!({"phase": phase, "containerStatuses": containers}), json!({})).0
+    let names: Vec<Value> = containers
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|status| json!({"name": status["name"]}))
+        .collect();
+    summary(
+        json!({"containers": names}),
+        json!({"phase": phase, "containerStatuses": containers}),
+        json!({}),
+    )
+    .0
 }
 
 fn container(name: &str, ready: bool, state: Value) -> Value {
@@ -25,9 +36,14 @@ fn container(name: &str, ready: bool, state: Value) -> Value {
 fn the_first_failing_container_sets_the_status() {
     let running = json!({"running": {}});
     let waiting = |reason: &str| json!({"waiting": {"reason": reason}});
-    let ended = |reason: &str, code: i32| json!({"terminated": {"reason": reason, "exitCode": code}});
-    let two = |one: Value, other: Value| json!([container("a", true, one), container("b", true, other)]);
-    assert_eq!(status_of(two(waiting("ErrImagePull"), waiting("CrashLoopBackOff")), "Pending"), "ErrImagePull");
+    let ended =
+        |reason: &str, code: i32| json!({"terminated": {"reason": reason, "exitCode": code}});
+    let two =
+        |one: Value, other: Value| json!([container("a", true, one), container("b", true, other)]);
+    assert_eq!(
+        status_of(two(waiting("ErrImagePull"), waiting("CrashLoopBackOff")), "Pending"),
+        "ErrImagePull"
+    );
     assert_eq!(status_of(two(running.clone(), ended("Error", 1)), "Running"), "Error");
     assert_eq!(status_of(two(ended("Completed", 0), running.clone()), "Running"), "NotReady");
     assert_eq!(status_of(two(ended("Completed", 0), ended("Error", 2)), "Failed"), "Error");
@@ -44,7 +60,8 @@ fn init_containers_come_first() {
     let summarize = |init: Value| summary(spec.clone(), status(init), json!({}));
     let running = json!([container("i", false, json!({"running": {}}))]);
     assert_eq!(summarize(running), ("Init:0/2".into(), "0/2".into(), 0));
-    let failed = json!([container("i", false, json!({"terminated": {"exitCode": 1, "reason": "Error"}}))]);
+    let failed =
+        json!([container("i", false, json!({"terminated": {"exitCode": 1, "reason": "Error"}}))]);
     assert_eq!(summarize(failed).0, "Init:Error");
     let mut sidecar = container("s", true, json!({"running": {}}));
     sidecar["started"] = json!(true);
@@ -58,9 +75,15 @@ fn deletion_and_scheduling_gates_set_the_status() {
     let spec = json!({"containers": [{"name": "a"}]});
     let summarize = |status: Value, meta: Value| summary(spec.clone(), status, meta).0;
     assert_eq!(summarize(json!({"phase": "Running"}), terminating.clone()), "Terminating");
-    assert_eq!(summarize(json!({"phase": "Running", "reason": "NodeLost"}), terminating.clone()), "Unknown");
+    assert_eq!(
+        summarize(json!({"phase": "Running", "reason": "NodeLost"}), terminating.clone()),
+        "Unknown"
+    );
     assert_eq!(summarize(json!({"phase": "Succeeded"}), terminating), "Succeeded");
     assert_eq!(summarize(json!({"phase": "Failed", "reason": "Evicted"}), json!({})), "Evicted");
     let gated = json!([{"type": "PodScheduled", "status": "False", "reason": "SchedulingGated"}]);
-    assert_eq!(summarize(json!({"phase": "Pending", "conditions": gated}), json!({})), "SchedulingGated");
+    assert_eq!(
+        summarize(json!({"phase": "Pending", "conditions": gated}), json!({})),
+        "SchedulingGated"
+    );
 }

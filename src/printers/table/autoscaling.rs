@@ -2,7 +2,9 @@
 
 use super::{Column, NONE, UNSET, age, column, name};
 use podlab_engine::SimTime;
-use podlab_model::autoscaling::{HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus};
+use podlab_model::autoscaling::{
+    HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus,
+};
 use podlab_model::metav1::IntOrString;
 use podlab_model::policy::PodDisruptionBudget;
 
@@ -41,7 +43,8 @@ fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
     if specs.is_empty() {
         return NONE.into();
     }
-    let all: Vec<String> = specs.iter().enumerate().map(|(index, spec)| format_target(spec, now.get(index))).collect();
+    let all: Vec<String> =
+        specs.iter().enumerate().map(|(index, spec)| format_target(spec, now.get(index))).collect();
     let shown = all[..all.len().min(TARGETS_MAX)].join(", ");
     match all.len().saturating_sub(TARGETS_MAX) {
         0 => shown,
@@ -50,16 +53,21 @@ fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
 }
 
 fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
-    let resource = |name: &str, target: &MetricTarget, now: Option<&MetricValueStatus>| match &target.average_value {
-        Some(desired) => format!("{name}: {}/{}", average_value(now), desired.0),
-        None => {
-            let actual = now
-                .and_then(|now| now.average_utilization)
-                .map_or_else(|| UNKNOWN.into(), |actual| format!("{actual}%"));
-            let desired = target.average_utilization.map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
-            format!("{name}: {actual}/{desired}")
-        }
-    };
+    let resource =
+        |name: &str, target: &MetricTarget, now: Option<&MetricValueStatus>| match &target
+            .average_value
+        {
+            Some(desired) => format!("{name}: {}/{}", average_value(now), desired.0),
+            None => {
+                let actual = now
+                    .and_then(|now| now.average_utilization)
+                    .map_or_else(|| UNKNOWN.into(), |actual| format!("{actual}%"));
+                let desired = target
+                    .average_utilization
+                    .map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
+                format!("{name}: {actual}/{desired}")
+            }
+        };
     if let Some(source) = &spec.resource {
         let now = now.and_then(|now| now.resource.as_ref()).map(|now| &now.current);
         return resource(&source.name, &source.target, now);
@@ -70,7 +78,11 @@ fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
     }
     if let Some(source) = &spec.pods {
         let now = now.and_then(|now| now.pods.as_ref()).map(|now| &now.current);
-        return format!("{}/{}", average_value(now), quantity_or_zero(source.target.average_value.as_ref()));
+        return format!(
+            "{}/{}",
+            average_value(now),
+            quantity_or_zero(source.target.average_value.as_ref())
+        );
     }
     let of_external = now.and_then(|now| now.external.as_ref()).map(|now| &now.current);
     let of_object = now.and_then(|now| now.object.as_ref()).map(|now| &now.current);
@@ -82,22 +94,29 @@ fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
     match &target.average_value {
         Some(desired) => format!("{}/{} (avg)", average_value(now), desired.0),
         None => {
-            let actual = now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
+            let actual =
+                now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
             format!("{actual}/{}", quantity_or_zero(target.value.as_ref()))
         }
     }
 }
 
 fn average_value(now: Option<&MetricValueStatus>) -> String {
-    now.and_then(|now| now.average_value.as_ref()).map_or_else(|| UNKNOWN.into(), |value| value.0.clone())
+    now.and_then(|now| now.average_value.as_ref())
+        .map_or_else(|| UNKNOWN.into(), |value| value.0.clone())
 }
 
 fn quantity_or_zero(amount: Option<&podlab_model::metav1::WireQuantity>) -> String {
     amount.map_or_else(|| "0".into(), |amount| amount.0.clone())
 }
 
-pub(super) const BUDGET_COLUMNS: &[Column] =
-    &[column("Name"), column("Min Available"), column("Max Unavailable"), column("Allowed Disruptions"), column("Age")];
+pub(super) const BUDGET_COLUMNS: &[Column] = &[
+    column("Name"),
+    column("Min Available"),
+    column("Max Unavailable"),
+    column("Allowed Disruptions"),
+    column("Age"),
+];
 
 pub(super) fn budget_cells(budget: &PodDisruptionBudget, now: SimTime) -> Vec<String> {
     let spec = budget.spec.clone().unwrap_or_default();

@@ -34,8 +34,10 @@ pub(super) fn job_cells(job: &Job, now: SimTime) -> Vec<String> {
 }
 
 fn job_status(job: &Job) -> &'static str {
-    let conditions = job.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
-    let has_condition = |type_: &str| conditions.iter().any(|one| one.type_ == type_ && one.status == "True");
+    let conditions =
+        job.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
+    let has_condition =
+        |type_: &str| conditions.iter().any(|one| one.type_ == type_ && one.status == "True");
     match () {
         () if has_condition("Complete") => "Complete",
         () if has_condition("Failed") => "Failed",

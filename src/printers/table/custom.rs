@@ -1,7 +1,7 @@
 //! Rows of custom resources, from the `additionalPrinterColumns` of their CRD.
 //!
-//! Source: `apiextensions-apiserver/pkg/registry/customresource/tableconvertor`; for PodMetrics, which are summed up over their
-//! containers, `pkg/api` of metrics-server.
+//! Source: `apiextensions-apiserver/pkg/registry/customresource/tableconvertor`; for PodMetrics,
+//! which are summed up over their containers, `pkg/api` of metrics-server.
 
 use serde_json::Value;
 
@@ -21,7 +21,9 @@ pub(super) fn cells(object: &CustomObject, now: SimTime) -> Vec<String> {
     }
     let value = object.to_value();
     let sources = &object.kind.definition().cells;
-    std::iter::once(name(&object.metadata)).chain(sources.iter().map(|source| cell(source, &value, now))).collect()
+    std::iter::once(name(&object.metadata))
+        .chain(sources.iter().map(|source| cell(source, &value, now)))
+        .collect()
 }
 
 /// A cell without a value, or with one of the wrong type, is empty.
@@ -31,9 +33,10 @@ fn cell(source: &CellSource, object: &Value, now: SimTime) -> String {
     let Some(value) = found.filter(|value| !value.is_null()) else { return String::new() };
     match (source.type_.as_str(), &value) {
         ("string", _) => format_value(&value),
-        ("integer", Value::Number(number)) => number
-            .as_i64()
-            .map_or_else(|| format!("{:.0}", number.as_f64().unwrap_or(0.0).trunc()), |it| it.to_string()),
+        ("integer", Value::Number(number)) => number.as_i64().map_or_else(
+            || format!("{:.0}", number.as_f64().unwrap_or(0.0).trunc()),
+            |it| it.to_string(),
+        ),
         ("number", Value::Number(_)) | ("boolean", Value::Bool(_)) => value.to_string(),
         ("date", Value::String(text)) => match text.parse() {
             Ok(at) => date::since(Some(&Time(at)), now),

@@ -14,7 +14,8 @@ pub(super) fn cells(slice: &EndpointSlice, now: SimTime) -> Vec<String> {
     };
     let ports: Vec<String> = slice.ports.iter().flatten().map(port).collect();
     let endpoints = slice.endpoints.iter().flatten();
-    let addresses: Vec<String> = endpoints.flat_map(|endpoint| endpoint.addresses.iter().cloned()).collect();
+    let addresses: Vec<String> =
+        endpoints.flat_map(|endpoint| endpoint.addresses.iter().cloned()).collect();
     vec![
         name(&slice.metadata),
         slice.address_type.clone(),

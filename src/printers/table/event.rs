@@ -23,9 +23,12 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
         Some(at) => since(Some(at), now),
         None => since_micro(event.event_time.as_ref(), now),
     };
-    let last = event.last_timestamp.as_ref().map_or_else(|| first.clone(), |at| since(Some(at), now));
+    let last =
+        event.last_timestamp.as_ref().map_or_else(|| first.clone(), |at| since(Some(at), now));
     let (last, count) = match &event.series {
-        Some(series) => (since_micro(series.last_observed_time.as_ref(), now), series.count.unwrap_or(0)),
+        Some(series) => {
+            (since_micro(series.last_observed_time.as_ref(), now), series.count.unwrap_or(0))
+        }
         // The newer API does not count a single occurrence.
         None => (last, event.count.filter(|&count| count != 0).unwrap_or(1)),
     };

@@ -3,8 +3,9 @@
 use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
-    MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingWebhookConfiguration, ParamKind, ParamRef,
-    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, ValidatingWebhookConfiguration,
+    MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingWebhookConfiguration,
+    ParamKind, ParamRef, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
+    ValidatingWebhookConfiguration,
 };
 use podlab_model::apiregistration::APIService;
 use podlab_model::metav1::ObjectMeta;
@@ -12,11 +13,17 @@ use podlab_model::selector::format_typed;
 
 pub(super) const WEBHOOK_COLUMNS: &[Column] = &[column("Name"), column("Webhooks"), column("Age")];
 
-pub(super) fn mutating_webhook_cells(webhooks: &MutatingWebhookConfiguration, now: SimTime) -> Vec<String> {
+pub(super) fn mutating_webhook_cells(
+    webhooks: &MutatingWebhookConfiguration,
+    now: SimTime,
+) -> Vec<String> {
     webhook_cells(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
 }
 
-pub(super) fn validating_webhook_cells(webhooks: &ValidatingWebhookConfiguration, now: SimTime) -> Vec<String> {
+pub(super) fn validating_webhook_cells(
+    webhooks: &ValidatingWebhookConfiguration,
+    now: SimTime,
+) -> Vec<String> {
     webhook_cells(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
 }
 
@@ -29,16 +36,29 @@ pub(super) const VALIDATING_POLICY_COLUMNS: &[Column] =
 pub(super) const MUTATING_POLICY_COLUMNS: &[Column] =
     &[column("Name"), column("Mutations"), column("ParamKind"), column("Age")];
 
-pub(super) fn validating_policy_cells(policy: &ValidatingAdmissionPolicy, now: SimTime) -> Vec<String> {
+pub(super) fn validating_policy_cells(
+    policy: &ValidatingAdmissionPolicy,
+    now: SimTime,
+) -> Vec<String> {
     let spec = policy.spec.clone().unwrap_or_default();
     let count = spec.validations.map_or(0, |all| all.len()).to_string();
-    vec![name(&policy.metadata), count, param_kind(spec.param_kind.as_ref()), age(&policy.metadata, now)]
+    vec![
+        name(&policy.metadata),
+        count,
+        param_kind(spec.param_kind.as_ref()),
+        age(&policy.metadata, now),
+    ]
 }
 
 pub(super) fn mutating_policy_cells(policy: &MutatingAdmissionPolicy, now: SimTime) -> Vec<String> {
     let spec = policy.spec.clone().unwrap_or_default();
     let count = spec.mutations.map_or(0, |all| all.len()).to_string();
-    vec![name(&policy.metadata), count, param_kind(spec.param_kind.as_ref()), age(&policy.metadata, now)]
+    vec![
+        name(&policy.metadata),
+        count,
+        param_kind(spec.param_kind.as_ref()),
+        age(&policy.metadata, now),
+    ]
 }
 
 fn param_kind(kind: Option<&ParamKind>) -> String {
@@ -54,16 +74,27 @@ fn param_kind(kind: Option<&ParamKind>) -> String {
 pub(super) const POLICY_BINDING_COLUMNS: &[Column] =
     &[column("Name"), column("PolicyName"), column("ParamRef"), column("Age")];
 
-pub(super) fn validating_binding_cells(binding: &ValidatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
+pub(super) fn validating_binding_cells(
+    binding: &ValidatingAdmissionPolicyBinding,
+    now: SimTime,
+) -> Vec<String> {
     let spec = &binding.spec;
     let reference = param_ref(spec.param_ref.as_ref());
     vec![name(&binding.metadata), spec.policy_name.clone(), reference, age(&binding.metadata, now)]
 }
 
-pub(super) fn mutating_binding_cells(binding: &MutatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
+pub(super) fn mutating_binding_cells(
+    binding: &MutatingAdmissionPolicyBinding,
+    now: SimTime,
+) -> Vec<String> {
     let spec = binding.spec.clone().unwrap_or_default();
     let reference = param_ref(spec.param_ref.as_ref());
-    vec![name(&binding.metadata), spec.policy_name.unwrap_or_default(), reference, age(&binding.metadata, now)]
+    vec![
+        name(&binding.metadata),
+        spec.policy_name.unwrap_or_default(),
+        reference,
+        age(&binding.metadata, now),
+    ]
 }
 
 fn param_ref(reference: Option<&ParamRef>) -> String {
@@ -82,9 +113,16 @@ pub(super) fn api_service_cells(service: &APIService, now: SimTime) -> Vec<Strin
     let spec = service.spec.clone().unwrap_or_default();
     let backend = spec.service.map_or_else(
         || "Local".into(),
-        |service| format!("{}/{}", service.namespace.unwrap_or_default(), service.name.unwrap_or_default()),
+        |service| {
+            format!(
+                "{}/{}",
+                service.namespace.unwrap_or_default(),
+                service.name.unwrap_or_default()
+            )
+        },
     );
-    let conditions = service.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
+    let conditions =
+        service.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
     let available = conditions.iter().find(|one| one.type_ == "Available");
     let available = available.map_or_else(
         || "Unknown".into(),
@@ -100,5 +138,8 @@ pub(super) const CREATED_COLUMNS: &[Column] = &[column("Name"), column("Created 
 
 /// For kinds that show the creation time instead of an age.
 pub(super) fn created_at_cells(meta: &ObjectMeta) -> Vec<String> {
-    vec![name(meta), meta.creation_timestamp.as_ref().map(|at| at.0.to_string()).unwrap_or_default()]
+    vec![
+        name(meta),
+        meta.creation_timestamp.as_ref().map(|at| at.0.to_string()).unwrap_or_default(),
+    ]
 }

@@ -1,6 +1,7 @@
 //! The columns of `kubectl get`, one file per kind.
 //!
-//! Source: `pkg/printers/internalversion/printers.go` of v1.36. Columns marked wide appear only with `-o wide`.
+//! Source: `pkg/printers/internalversion/printers.go` of v1.36. Columns marked wide appear only
+//! with `-o wide`.
 
 use podlab_engine::SimTime;
 pub use podlab_model::Column;
@@ -146,7 +147,9 @@ pub fn cells(object: &Object, now: SimTime) -> Vec<String> {
         Object::ClusterRoleBinding(object) => {
             rbac::binding_cells(&object.metadata, &object.role_ref, object.subjects.as_deref(), now)
         }
-        Object::ReplicationController(object) => workloads::replication_controller_cells(object, now),
+        Object::ReplicationController(object) => {
+            workloads::replication_controller_cells(object, now)
+        }
         Object::StatefulSet(object) => workloads::stateful_set_cells(object, now),
         Object::DaemonSet(object) => workloads::daemon_set_cells(object, now),
         Object::ControllerRevision(object) => workloads::revision_cells(object, now),
@@ -167,12 +170,22 @@ pub fn cells(object: &Object, now: SimTime) -> Vec<String> {
         Object::CSIDriver(object) => storage::csi_driver_cells(object, now),
         Object::CSIStorageCapacity(object) => storage::capacity_cells(object),
         Object::RuntimeClass(object) => storage::runtime_class_cells(object, now),
-        Object::MutatingWebhookConfiguration(object) => extension::mutating_webhook_cells(object, now),
-        Object::ValidatingWebhookConfiguration(object) => extension::validating_webhook_cells(object, now),
-        Object::ValidatingAdmissionPolicy(object) => extension::validating_policy_cells(object, now),
+        Object::MutatingWebhookConfiguration(object) => {
+            extension::mutating_webhook_cells(object, now)
+        }
+        Object::ValidatingWebhookConfiguration(object) => {
+            extension::validating_webhook_cells(object, now)
+        }
+        Object::ValidatingAdmissionPolicy(object) => {
+            extension::validating_policy_cells(object, now)
+        }
         Object::MutatingAdmissionPolicy(object) => extension::mutating_policy_cells(object, now),
-        Object::ValidatingAdmissionPolicyBinding(object) => extension::validating_binding_cells(object, now),
-        Object::MutatingAdmissionPolicyBinding(object) => extension::mutating_binding_cells(object, now),
+        Object::ValidatingAdmissionPolicyBinding(object) => {
+            extension::validating_binding_cells(object, now)
+        }
+        Object::MutatingAdmissionPolicyBinding(object) => {
+            extension::mutating_binding_cells(object, now)
+        }
         Object::APIService(object) => extension::api_service_cells(object, now),
         Object::CertificateSigningRequest(object) => requests::csr_cells(object, now),
         Object::FlowSchema(object) => requests::flow_schema_cells(object, now),
@@ -206,7 +219,8 @@ fn containers_and_images(template: Option<&core::PodTemplateSpec>) -> [String; 2
     let spec = template.and_then(|template| template.spec.as_ref());
     let containers = spec.map(|spec| spec.containers.as_slice()).unwrap_or_default();
     let names: Vec<&str> = containers.iter().map(|container| container.name.as_str()).collect();
-    let images: Vec<&str> = containers.iter().map(|container| container.image.as_deref().unwrap_or_default()).collect();
+    let images: Vec<&str> =
+        containers.iter().map(|container| container.image.as_deref().unwrap_or_default()).collect();
     [names.join(","), images.join(",")]
 }
 

@@ -6,13 +6,23 @@ use podlab_model::core::Endpoints;
 use podlab_model::networking::{IPAddress, Ingress, IngressClass, NetworkPolicy, ServiceCIDR};
 use podlab_model::selector::format_typed;
 
-pub(super) const INGRESS_COLUMNS: &[Column] =
-    &[column("Name"), column("Class"), column("Hosts"), column("Address"), column("Ports"), column("Age")];
+pub(super) const INGRESS_COLUMNS: &[Column] = &[
+    column("Name"),
+    column("Class"),
+    column("Hosts"),
+    column("Address"),
+    column("Ports"),
+    column("Age"),
+];
 
 pub(super) fn ingress_cells(ingress: &Ingress, now: SimTime) -> Vec<String> {
     let spec = ingress.spec.clone().unwrap_or_default();
-    let hosts: Vec<String> =
-        spec.rules.iter().flatten().filter_map(|rule| rule.host.clone().filter(|host| !host.is_empty())).collect();
+    let hosts: Vec<String> = spec
+        .rules
+        .iter()
+        .flatten()
+        .filter_map(|rule| rule.host.clone().filter(|host| !host.is_empty()))
+        .collect();
     let has_tls = spec.tls.as_ref().is_some_and(|tls| !tls.is_empty());
     vec![
         name(&ingress.metadata),
@@ -27,7 +37,8 @@ pub(super) fn ingress_cells(ingress: &Ingress, now: SimTime) -> Vec<String> {
 fn load_balancer_addresses(ingress: &Ingress) -> String {
     let status = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = status.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let list: Vec<&str> = points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
+    let list: Vec<&str> =
+        points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
     list.join(",")
 }
 
@@ -48,14 +59,16 @@ pub(super) fn ingress_class_cells(class: &IngressClass, now: SimTime) -> Vec<Str
     ]
 }
 
-pub(super) const POLICY_COLUMNS: &[Column] = &[column("Name"), column("Pod-Selector"), column("Age")];
+pub(super) const POLICY_COLUMNS: &[Column] =
+    &[column("Name"), column("Pod-Selector"), column("Age")];
 
 pub(super) fn network_policy_cells(policy: &NetworkPolicy, now: SimTime) -> Vec<String> {
     let selector = policy.spec.as_ref().and_then(|spec| spec.pod_selector.as_ref());
     vec![name(&policy.metadata), format_typed(selector), age(&policy.metadata, now)]
 }
 
-pub(super) const ENDPOINTS_COLUMNS: &[Column] = &[column("Name"), column("Endpoints"), column("Age")];
+pub(super) const ENDPOINTS_COLUMNS: &[Column] =
+    &[column("Name"), column("Endpoints"), column("Age")];
 
 pub(super) fn endpoints_cells(endpoints: &Endpoints, now: SimTime) -> Vec<String> {
     let mut list = Vec::new();
@@ -76,17 +89,20 @@ pub(super) fn endpoints_cells(endpoints: &Endpoints, now: SimTime) -> Vec<String
     vec![name(&endpoints.metadata), join_truncated(&list, NONE), age(&endpoints.metadata, now)]
 }
 
-pub(super) const IP_ADDRESS_COLUMNS: &[Column] = &[column("Name"), column("ParentRef"), column("Age")];
+pub(super) const IP_ADDRESS_COLUMNS: &[Column] =
+    &[column("Name"), column("ParentRef"), column("Age")];
 
 pub(super) fn ip_address_cells(address: &IPAddress, now: SimTime) -> Vec<String> {
     let parent = &address.spec.parent_ref;
     let parts = [parent.group.as_deref().unwrap_or_default(), &parent.resource];
-    let parts = parts.into_iter().chain([parent.namespace.as_deref().unwrap_or_default(), &parent.name]);
+    let parts =
+        parts.into_iter().chain([parent.namespace.as_deref().unwrap_or_default(), &parent.name]);
     let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
     vec![name(&address.metadata), parts.join("/"), age(&address.metadata, now)]
 }
 
-pub(super) const SERVICE_CIDR_COLUMNS: &[Column] = &[column("Name"), column("CIDRs"), column("Age")];
+pub(super) const SERVICE_CIDR_COLUMNS: &[Column] =
+    &[column("Name"), column("CIDRs"), column("Age")];
 
 pub(super) fn service_cidr_cells(range: &ServiceCIDR, now: SimTime) -> Vec<String> {
     let cidrs = range.spec.as_ref().and_then(|spec| spec.cidrs.clone()).unwrap_or_default();

@@ -30,7 +30,9 @@ const UNKNOWN: &str = "<unknown>";
 
 pub(super) fn cells(node: &Node, now: SimTime) -> Vec<String> {
     let info = node.status.as_ref().and_then(|status| status.node_info.as_ref());
-    let text = |field: fn(&podlab_model::core::NodeSystemInfo) -> &String| info.map(|info| field(info).as_str());
+    let text = |field: fn(&podlab_model::core::NodeSystemInfo) -> &String| {
+        info.map(|info| field(info).as_str())
+    };
     let kernel = match (text(|info| &info.kernel_version), text(|info| &info.architecture)) {
         (Some(kernel), Some(architecture)) if !kernel.is_empty() && !architecture.is_empty() => {
             format!("{kernel} ({architecture})")

@@ -20,12 +20,17 @@ pub(super) const COLUMNS: &[Column] = &[
 pub(super) fn cells(claim: &PersistentVolumeClaim, now: SimTime) -> Vec<String> {
     let spec = claim.spec.clone().unwrap_or_default();
     let status = claim.status.clone().unwrap_or_default();
-    let phase = if claim.metadata.is_terminating() { "Terminating".into() } else { status.phase.unwrap_or_default() };
+    let phase = if claim.metadata.is_terminating() {
+        "Terminating".into()
+    } else {
+        status.phase.unwrap_or_default()
+    };
     let volume = spec.volume_name.unwrap_or_default();
     let (capacity, modes) = if volume.is_empty() {
         (String::new(), String::new())
     } else {
-        let size = status.capacity.and_then(|capacity| capacity.get("storage").map(|size| size.0.clone()));
+        let size =
+            status.capacity.and_then(|capacity| capacity.get("storage").map(|size| size.0.clone()));
         (size.unwrap_or_else(|| "0".into()), access_modes(status.access_modes.as_deref()))
     };
     vec![

@@ -4,8 +4,13 @@ use super::{Column, age, column, name, text_or};
 use podlab_engine::SimTime;
 use podlab_model::scheduling::PriorityClass;
 
-pub(super) const COLUMNS: &[Column] =
-    &[column("Name"), column("Value"), column("Global-Default"), column("Age"), column("PreemptionPolicy")];
+pub(super) const COLUMNS: &[Column] = &[
+    column("Name"),
+    column("Value"),
+    column("Global-Default"),
+    column("Age"),
+    column("PreemptionPolicy"),
+];
 
 pub(super) fn cells(class: &PriorityClass, now: SimTime) -> Vec<String> {
     vec![

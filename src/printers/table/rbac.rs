@@ -7,8 +7,14 @@ use podlab_model::rbac::{RoleRef, Subject};
 
 pub(super) const ROLE_COLUMNS: &[Column] = &[column("Name"), column("Created At")];
 
-pub(super) const BINDING_COLUMNS: &[Column] =
-    &[column("Name"), column("Role"), column("Age"), wide("Users"), wide("Groups"), wide("ServiceAccounts")];
+pub(super) const BINDING_COLUMNS: &[Column] = &[
+    column("Name"),
+    column("Role"),
+    column("Age"),
+    wide("Users"),
+    wide("Groups"),
+    wide("ServiceAccounts"),
+];
 
 pub(super) fn role_cells(meta: &ObjectMeta) -> Vec<String> {
     let created = meta.creation_timestamp.as_ref().map(|at| at.0.to_string()).unwrap_or_default();

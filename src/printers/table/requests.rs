@@ -1,4 +1,5 @@
-//! Rows of CertificateSigningRequests, FlowSchemas, PriorityLevelConfigurations, ResourceClaims and ResourceSlices.
+//! Rows of CertificateSigningRequests, FlowSchemas, PriorityLevelConfigurations, ResourceClaims and
+//! ResourceSlices.
 
 use super::{Column, NONE, age, column, name, text_or};
 use podlab_engine::SimTime;
@@ -62,7 +63,8 @@ pub(super) const FLOW_SCHEMA_COLUMNS: &[Column] = &[
 
 pub(super) fn flow_schema_cells(schema: &FlowSchema, now: SimTime) -> Vec<String> {
     let spec = schema.spec.clone().unwrap_or_default();
-    let conditions = schema.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
+    let conditions =
+        schema.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
     let dangling = conditions.iter().find(|one| one.type_.as_deref() == Some("Dangling"));
     vec![
         name(&schema.metadata),
@@ -84,9 +86,13 @@ pub(super) const PRIORITY_LEVEL_COLUMNS: &[Column] = &[
     column("Age"),
 ];
 
-pub(super) fn priority_level_cells(level: &PriorityLevelConfiguration, now: SimTime) -> Vec<String> {
+pub(super) fn priority_level_cells(
+    level: &PriorityLevelConfiguration,
+    now: SimTime,
+) -> Vec<String> {
     let spec = level.spec.clone().unwrap_or_default();
-    let number = |number: Option<i32>| number.map_or_else(|| NONE.into(), |number| number.to_string());
+    let number =
+        |number: Option<i32>| number.map_or_else(|| NONE.into(), |number| number.to_string());
     let limited = spec.limited.unwrap_or_default();
     let queuing = limited.limit_response.and_then(|response| response.queuing).unwrap_or_default();
     let shares = limited.nominal_concurrency_shares;
@@ -109,7 +115,8 @@ pub(super) fn resource_claim_cells(claim: &ResourceClaim, now: SimTime) -> Vec<S
     if claim.metadata.is_terminating() {
         states.push("deleted");
     }
-    match (&status.allocation, status.reserved_for.as_ref().is_some_and(|users| !users.is_empty())) {
+    match (&status.allocation, status.reserved_for.as_ref().is_some_and(|users| !users.is_empty()))
+    {
         (None, _) if states.is_empty() => states.push("pending"),
         (None, _) => {}
         (Some(_), false) => states.push("allocated"),

@@ -4,7 +4,8 @@ use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::core::ResourceQuota;
 
-pub(super) const COLUMNS: &[Column] = &[column("Name"), column("Request"), column("Limit"), column("Age")];
+pub(super) const COLUMNS: &[Column] =
+    &[column("Name"), column("Request"), column("Limit"), column("Age")];
 
 pub(super) fn cells(quota: &ResourceQuota, now: SimTime) -> Vec<String> {
     let status = quota.status.clone().unwrap_or_default();

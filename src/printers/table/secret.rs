@@ -4,7 +4,8 @@ use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::core::Secret;
 
-pub(super) const COLUMNS: &[Column] = &[column("Name"), column("Type"), column("Data"), column("Age")];
+pub(super) const COLUMNS: &[Column] =
+    &[column("Name"), column("Type"), column("Data"), column("Age")];
 
 pub(super) fn cells(secret: &Secret, now: SimTime) -> Vec<String> {
     let keys = secret.data.as_ref().map_or(0, std::collections::BTreeMap::len);

@@ -49,7 +49,8 @@ fn external_ip(service: &Service, spec: &ServiceSpec) -> String {
 fn balancer_addresses(service: &Service) -> String {
     let balancer = service.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let ingress = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let addresses: Vec<&str> = ingress.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
+    let addresses: Vec<&str> =
+        ingress.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
     addresses.join(",")
 }
 

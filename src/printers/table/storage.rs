@@ -1,12 +1,21 @@
-//! Rows of VolumeAttachments, VolumeAttributesClasses, CSINodes, CSIDrivers, CSIStorageCapacities and RuntimeClasses.
+//! Rows of VolumeAttachments, VolumeAttributesClasses, CSINodes, CSIDrivers, CSIStorageCapacities
+//! and RuntimeClasses.
 
 use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::node_api::RuntimeClass;
-use podlab_model::storage::{CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass};
+use podlab_model::storage::{
+    CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass,
+};
 
-pub(super) const ATTACHMENT_COLUMNS: &[Column] =
-    &[column("Name"), column("Attacher"), column("PV"), column("Node"), column("Attached"), column("Age")];
+pub(super) const ATTACHMENT_COLUMNS: &[Column] = &[
+    column("Name"),
+    column("Attacher"),
+    column("PV"),
+    column("Node"),
+    column("Attached"),
+    column("Age"),
+];
 
 pub(super) fn attachment_cells(attachment: &VolumeAttachment, now: SimTime) -> Vec<String> {
     let spec = &attachment.spec;
@@ -21,7 +30,8 @@ pub(super) fn attachment_cells(attachment: &VolumeAttachment, now: SimTime) -> V
     ]
 }
 
-pub(super) const ATTRIBUTES_COLUMNS: &[Column] = &[column("Name"), column("DriverName"), column("Age")];
+pub(super) const ATTRIBUTES_COLUMNS: &[Column] =
+    &[column("Name"), column("DriverName"), column("Age")];
 
 pub(super) fn attributes_class_cells(class: &VolumeAttributesClass, now: SimTime) -> Vec<String> {
     vec![name(&class.metadata), class.driver_name.clone(), age(&class.metadata, now)]
@@ -46,10 +56,9 @@ pub(super) const DRIVER_COLUMNS: &[Column] = &[
 
 pub(super) fn csi_driver_cells(driver: &CSIDriver, now: SimTime) -> Vec<String> {
     let spec = &driver.spec;
-    let audiences = spec
-        .token_requests
-        .as_ref()
-        .map(|requests| requests.iter().map(|request| request.audience.as_str()).collect::<Vec<_>>().join(","));
+    let audiences = spec.token_requests.as_ref().map(|requests| {
+        requests.iter().map(|request| request.audience.as_str()).collect::<Vec<_>>().join(",")
+    });
     let modes = spec.volume_lifecycle_modes.as_ref().map(|modes| modes.join(","));
     vec![
         name(&driver.metadata),
@@ -63,7 +72,8 @@ pub(super) fn csi_driver_cells(driver: &CSIDriver, now: SimTime) -> Vec<String> 
     ]
 }
 
-pub(super) const CAPACITY_COLUMNS: &[Column] = &[column("Name"), column("StorageClassName"), column("Capacity")];
+pub(super) const CAPACITY_COLUMNS: &[Column] =
+    &[column("Name"), column("StorageClassName"), column("Capacity")];
 
 pub(super) fn capacity_cells(capacity: &CSIStorageCapacity) -> Vec<String> {
     let amount = capacity.capacity.as_ref().map_or(UNSET, |amount| amount.0.as_str());

@@ -18,7 +18,10 @@ pub(super) const REPLICATION_CONTROLLER_COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-pub(super) fn replication_controller_cells(object: &ReplicationController, now: SimTime) -> Vec<String> {
+pub(super) fn replication_controller_cells(
+    object: &ReplicationController,
+    now: SimTime,
+) -> Vec<String> {
     let spec = object.spec.clone().unwrap_or_default();
     let status = object.status.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(spec.template.as_ref());
@@ -68,7 +71,8 @@ pub(super) fn daemon_set_cells(set: &DaemonSet, now: SimTime) -> Vec<String> {
     let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(Some(&spec.template));
-    let nodes = spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
+    let nodes =
+        spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
     vec![
         name(&set.metadata),
         status.desired_number_scheduled.to_string(),

@@ -1,6 +1,7 @@
 //! A goal split into its parts, each with its value: why the goal is not reached.
 //!
-//! The text is split, not the syntax tree, in which macros are expanded and the author's spelling is lost.
+//! The text is split, not the syntax tree, in which macros are expanded and the author's spelling
+//! is lost.
 
 use std::fmt;
 
@@ -12,7 +13,8 @@ use crate::lesson::Lesson;
 use crate::spec::Goal;
 
 /// The binary operators of CEL, the weakest first.
-const OPERATORS: [&[&str]; 4] = [&["?", ":"], &["||"], &["&&"], &["==", "!=", "<=", ">=", "<", ">", " in "]];
+const OPERATORS: [&[&str]; 4] =
+    [&["?", ":"], &["||"], &["&&"], &["==", "!=", "<=", ">=", "<", ">", " in "]];
 /// Of a log or a file, so many characters at the end are shown.
 const TEXT_SHOWN: usize = 30;
 
@@ -26,7 +28,8 @@ struct Probe {
     depth: usize,
     source: String,
     value: Expression,
-    /// For a condition on the elements of a list, where `value` counts the matches: the length of the list.
+    /// For a condition on the elements of a list, where `value` counts the matches: the length of
+    /// the list.
     total: Option<Expression>,
 }
 
@@ -64,7 +67,8 @@ impl Breakdown {
     pub(crate) fn of_expressions<'s>(sources: impl IntoIterator<Item = &'s String>) -> Self {
         let mut breakdown = Self::default();
         for source in sources {
-            let source = source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
+            let source =
+                source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
             conjuncts(&source).into_iter().for_each(|part| breakdown.add(part, 0));
         }
         breakdown
@@ -73,10 +77,16 @@ impl Breakdown {
     /// `lesson` has to be of the goal's scenario.
     #[must_use]
     pub fn evaluate(&self, cluster: &Cluster, lesson: &Lesson) -> Vec<Part<'_>> {
-        let world = Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
+        let world =
+            Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
         let parts = self.probes.iter().map(|probe| {
-            let value = match (probe.value.value(&world), probe.total.as_ref().map(|total| total.value(&world))) {
-                (PartValue::Number(matching), Some(PartValue::Number(total))) => PartValue::Share { matching, total },
+            let value = match (
+                probe.value.value(&world),
+                probe.total.as_ref().map(|total| total.value(&world)),
+            ) {
+                (PartValue::Number(matching), Some(PartValue::Number(total))) => {
+                    PartValue::Share { matching, total }
+                }
                 (value, _) => value,
             };
             Part { depth: probe.depth, source: &probe.source, value }
@@ -96,7 +106,9 @@ impl Breakdown {
     }
 
     fn add_operands(&mut self, source: &str, depth: usize) {
-        if let Some(operands) = OPERATORS.iter().map(|level| split(source, level)).find(|operands| operands.len() > 1) {
+        if let Some(operands) =
+            OPERATORS.iter().map(|level| split(source, level)).find(|operands| operands.len() > 1)
+        {
             return operands.into_iter().for_each(|operand| self.add(operand, depth));
         }
         if let Some(negated) = source.strip_prefix('!') {
@@ -104,14 +116,23 @@ impl Breakdown {
         }
         let Some((receiver, method, arguments)) = last_call(source) else { return };
         match (method, arguments.split_once(',')) {
-            ("size", _) => self.add_operands(if receiver.is_empty() { arguments } else { receiver }, depth),
+            ("size", _) => {
+                self.add_operands(if receiver.is_empty() { arguments } else { receiver }, depth)
+            }
             ("contains" | "startsWith" | "endsWith", _) => self.add(receiver, depth),
             ("all" | "exists" | "exists_one" | "filter", Some((variable, condition))) => {
                 let Ok(total) = Expression::compile(&format!("{receiver}.size()")) else { return };
                 self.add_operands(receiver, depth);
                 for part in conjuncts(condition) {
-                    if let Ok(value) = Expression::compile(&format!("{receiver}.filter({variable}, {part}).size()")) {
-                        self.probes.push(Probe { depth, source: part.to_owned(), value, total: Some(total.clone()) });
+                    if let Ok(value) = Expression::compile(&format!(
+                        "{receiver}.filter({variable}, {part}).size()"
+                    )) {
+                        self.probes.push(Probe {
+                            depth,
+                            source: part.to_owned(),
+                            value,
+                            total: Some(total.clone()),
+                        });
                     }
                 }
             }
@@ -137,7 +158,8 @@ impl fmt::Display for PartValue {
     }
 }
 
-/// The offsets of the characters outside quotes and brackets, and of the outermost opening brackets.
+/// The offsets of the characters outside quotes and brackets, and of the outermost opening
+/// brackets.
 fn top_level(source: &str) -> impl Iterator<Item = usize> {
     let (mut depth, mut quote, mut is_escaped) = (0_usize, None, false);
     source.char_indices().filter_map(move |(offset, letter)| {
@@ -159,7 +181,8 @@ fn split<'s>(source: &'s str, operators: &[&str]) -> Vec<&'s str> {
     let (mut parts, mut start) = (Vec::new(), 0);
     for offset in top_level(source) {
         if offset >= start
-            && let Some(operator) = operators.iter().find(|operator| source[offset..].starts_with(**operator))
+            && let Some(operator) =
+                operators.iter().find(|operator| source[offset..].starts_with(**operator))
         {
             parts.push(source[start..offset].trim());
             start = offset + operator.len();
@@ -178,7 +201,8 @@ fn without_parentheses(source: &str) -> &str {
     inner.filter(|_| top_level(source).count() == 1).map_or(source, str::trim)
 }
 
-/// The receiver (empty for a function), the name and the arguments of the call that `source` ends with.
+/// The receiver (empty for a function), the name and the arguments of the call that `source` ends
+/// with.
 fn last_call(source: &str) -> Option<(&str, &str, &str)> {
     let (callee, arguments) = source.split_at(top_level(source).last()?);
     let (receiver, name) = callee.rsplit_once('.').unwrap_or(("", callee));

@@ -10,7 +10,8 @@ use super::expression::{Expression, Verdict};
 use super::observed_objects::ObservedObjects;
 use super::resolver::Resolver;
 
-/// Among more objects than this something changes all the time, and an expression is evaluated at most once a second.
+/// Among more objects than this something changes all the time, and an expression is evaluated at
+/// most once a second.
 const MANY_OBJECTS: usize = 2_000;
 
 /// An expression with its last value.
@@ -35,17 +36,24 @@ impl CachedExpression {
     }
 
     /// The present value; evaluated anew only if something that it depends on may have changed.
-    pub(crate) fn evaluate(&mut self, cluster: &Cluster, observed: &ObservedObjects, arrived_at: SimTime) -> &Verdict {
+    pub(crate) fn evaluate(
+        &mut self,
+        cluster: &Cluster,
+        observed: &ObservedObjects,
+        arrived_at: SimTime,
+    ) -> &Verdict {
         let dependencies = &self.expression.dependencies;
         let changed = observed.changed(&dependencies.kinds, dependencies.exits);
         let key = CacheKey { changed, second: dependencies.clock.then(|| cluster.now().as_secs()) };
         let is_recent = self.evaluated_at.as_secs() == cluster.now().as_secs();
-        self.last
-            .take_if(|(last, _)| *last != key && !(is_recent && observed.count(&dependencies.kinds) > MANY_OBJECTS));
+        self.last.take_if(|(last, _)| {
+            *last != key && !(is_recent && observed.count(&dependencies.kinds) > MANY_OBJECTS)
+        });
         if self.last.is_none() {
             self.evaluated_at = cluster.now();
         }
-        let evaluate = || (key, self.expression.evaluate(&Resolver { cluster, observed, arrived_at }));
+        let evaluate =
+            || (key, self.expression.evaluate(&Resolver { cluster, observed, arrived_at }));
         &self.last.get_or_insert_with(evaluate).1
     }
 

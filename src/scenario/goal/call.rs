@@ -1,5 +1,5 @@
-//! The functions that goals may call, and how their arguments are parsed. The type check, the evaluation and the documentation
-//! use the same table.
+//! The functions that goals may call, and how their arguments are parsed. The type check, the
+//! evaluation and the documentation use the same table.
 
 use std::collections::BTreeMap;
 
@@ -20,16 +20,27 @@ pub struct Function {
     pub arity: (usize, usize),
 }
 
-const fn function(name: &'static str, arity: (usize, usize), usage: &'static str, about: &'static str) -> Function {
+const fn function(
+    name: &'static str,
+    arity: (usize, usize),
+    usage: &'static str,
+    about: &'static str,
+) -> Function {
     Function { name, usage, about, is_method: false, arity }
 }
 
-const fn method(name: &'static str, arity: (usize, usize), usage: &'static str, about: &'static str) -> Function {
+const fn method(
+    name: &'static str,
+    arity: (usize, usize),
+    usage: &'static str,
+    about: &'static str,
+) -> Function {
     Function { name, usage, about, is_method: true, arity }
 }
 
-/// The functions of goals. Not listed: those of CEL itself, and the plurals of the kinds, such as `pods('default')`,
-/// `pods('default','app=web')`, `nodes()`, `nodes('zone=a')`, `resourcequotas('team')`.
+/// The functions of goals. Not listed: those of CEL itself, and the plurals of the kinds, such as
+/// `pods('default')`, `pods('default','app=web')`, `nodes()`, `nodes('zone=a')`,
+/// `resourcequotas('team')`.
 pub const FUNCTIONS: &[Function] = &[
     function(
         "get",
@@ -45,16 +56,36 @@ pub const FUNCTIONS: &[Function] = &[
         "events('default', 'FailedScheduling')",
         "the events of a namespace, possibly of one reason only",
     ),
-    function("quota", (2, 2), "quota('team', 'limits')", "a ResourceQuota with `used` and `hard` in thousandths"),
+    function(
+        "quota",
+        (2, 2),
+        "quota('team', 'limits')",
+        "a ResourceQuota with `used` and `hard` in thousandths",
+    ),
     function(
         "load",
         (1, 1),
         "load('shop')",
         "what became of a client's requests: total, ok, lost, refused, reset, timedOut, denied, untrusted, wrong, noName",
     ),
-    method("lostSince", (1, 1), "load('shop').lostSince(30)", "requests lost among those of the last so many seconds"),
-    method("totalSince", (1, 1), "load('shop').totalSince(30)", "requests of the last so many seconds"),
-    function("components", (0, 1), "components('kube-scheduler')", "the components: component, node, up, leads"),
+    method(
+        "lostSince",
+        (1, 1),
+        "load('shop').lostSince(30)",
+        "requests lost among those of the last so many seconds",
+    ),
+    method(
+        "totalSince",
+        (1, 1),
+        "load('shop').totalSince(30)",
+        "requests of the last so many seconds",
+    ),
+    function(
+        "components",
+        (0, 1),
+        "components('kube-scheduler')",
+        "the components: component, node, up, leads",
+    ),
     function(
         "leader",
         (1, 1),
@@ -79,8 +110,18 @@ pub const FUNCTIONS: &[Function] = &[
         "racks()",
         "the racks of the hall: number, row, pdu, powered, cooled, celsius, load, loss",
     ),
-    function("servers", (0, 0), "servers()", "the servers of the hall: name, rack, state, kernel, load"),
-    function("problems", (0, 0), "problems()", "what is wrong with the control plane: kind, component, node"),
+    function(
+        "servers",
+        (0, 0),
+        "servers()",
+        "the servers of the hall: name, rack, state, kernel, load",
+    ),
+    function(
+        "problems",
+        (0, 0),
+        "problems()",
+        "what is wrong with the control plane: kind, component, node",
+    ),
     function(
         "exits",
         (1, 2),
@@ -105,9 +146,19 @@ pub const FUNCTIONS: &[Function] = &[
         "whoami('dana')",
         "whom the API server takes a context for, by default the current one; empty for 401",
     ),
-    function("listed", (1, 1), "listed('dana')", "how many objects the last list of a user read, under flow control"),
+    function(
+        "listed",
+        (1, 1),
+        "listed('dana')",
+        "how many objects the last list of a user read, under flow control",
+    ),
     function("logs", (2, 3), "logs('default', 'web-1')", "what a container has written so far"),
-    function("file", (4, 4), "file('default', 'web-1', 'web', '/data/a')", "what is in a file of a running container"),
+    function(
+        "file",
+        (4, 4),
+        "file('default', 'web-1', 'web', '/data/a')",
+        "what is in a file of a running container",
+    ),
     function(
         "written",
         (4, 4),
@@ -115,7 +166,12 @@ pub const FUNCTIONS: &[Function] = &[
         "when a file of a running container was last written, in seconds since the cluster was born, as `created` of objects",
     ),
     function("now", (0, 0), "now()", "seconds since the cluster was born"),
-    function("step_began", (0, 0), "step_began()", "when the present step began, to compare with `created` of objects"),
+    function(
+        "step_began",
+        (0, 0),
+        "step_began()",
+        "when the present step began, to compare with `created` of objects",
+    ),
     function("since_arrival", (0, 0), "since_arrival()", "seconds since the learner arrived"),
     function("milli", (1, 1), "milli('500m')", "a quantity in thousandths"),
     function("amount", (1, 1), "amount('1Gi')", "a quantity as a whole number"),
@@ -195,7 +251,9 @@ pub(super) enum Argument {
 
 /// The arity of a function: one of [`FUNCTIONS`] or the plural of a kind.
 pub(super) fn find(name: &str, is_method: bool) -> Option<(usize, usize)> {
-    if let Some(known) = FUNCTIONS.iter().find(|known| known.name == name && known.is_method == is_method) {
+    if let Some(known) =
+        FUNCTIONS.iter().find(|known| known.name == name && known.is_method == is_method)
+    {
         return Some(known.arity);
     }
     Kind::all().any(|kind| kind.plural() == name && !is_method).then_some((0, 2))
@@ -203,13 +261,14 @@ pub(super) fn find(name: &str, is_method: bool) -> Option<(usize, usize)> {
 
 /// The names of all functions, those of CEL included.
 pub(super) fn names(is_method: bool) -> impl Iterator<Item = &'static str> {
-    let own = FUNCTIONS.iter().filter(move |known| known.is_method == is_method).map(|known| known.name);
+    let own =
+        FUNCTIONS.iter().filter(move |known| known.is_method == is_method).map(|known| known.name);
     let plurals = Kind::all().map(Kind::plural).filter(move |_| !is_method);
     own.chain(plurals).chain(STANDARD.iter().copied())
 }
 
-/// A call as the name of a variable: CEL functions get their result by asking the [`Resolver`](super::resolver::Resolver) for
-/// that variable.
+/// A call as the name of a variable: CEL functions get their result by asking the
+/// [`Resolver`](super::resolver::Resolver) for that variable.
 pub(super) fn encode(name: &str, arguments: &[Argument]) -> String {
     let mut key = name.to_owned();
     key.push(SEPARATOR);
@@ -252,12 +311,24 @@ impl Call {
                 let (kind, namespace, name) = reader.object()?;
                 Self::Exists { kind, namespace, name }
             }
-            "quota" => Self::Get { kind: Kind::ResourceQuota, namespace: reader.text(0)?, name: reader.text(1)? },
+            "quota" => Self::Get {
+                kind: Kind::ResourceQuota,
+                namespace: reader.text(0)?,
+                name: reader.text(1)?,
+            },
             "events" => Self::Events { namespace: reader.text(0)?, reason: reader.text(1).ok() },
             "alerts" => Self::Alerts(reader.text(0).ok()),
             "load" => Self::Load(reader.text(0)?),
-            "lostSince" => Self::LoadSince { load: reader.text(0)?, seconds: reader.seconds(1)?, lost_only: true },
-            "totalSince" => Self::LoadSince { load: reader.text(0)?, seconds: reader.seconds(1)?, lost_only: false },
+            "lostSince" => Self::LoadSince {
+                load: reader.text(0)?,
+                seconds: reader.seconds(1)?,
+                lost_only: true,
+            },
+            "totalSince" => Self::LoadSince {
+                load: reader.text(0)?,
+                seconds: reader.seconds(1)?,
+                lost_only: false,
+            },
             "components" => Self::Components(reader.component(0, true)?),
             "leader" => Self::Leader(reader.component(0, false)?.unwrap_or_default()),
             "etcd" => Self::Etcd,
@@ -274,7 +345,11 @@ impl Call {
             },
             "whoami" => Self::WhoAmI(reader.text(0).ok()),
             "listed" => Self::Listed(reader.text(0)?),
-            "logs" => Self::Logs { namespace: reader.text(0)?, pod: reader.text(1)?, container: reader.text(2).ok() },
+            "logs" => Self::Logs {
+                namespace: reader.text(0)?,
+                pod: reader.text(1)?,
+                container: reader.text(2).ok(),
+            },
             "file" => Self::File {
                 namespace: reader.text(0)?,
                 pod: reader.text(1)?,
@@ -307,7 +382,9 @@ impl ArgumentReader<'_> {
     fn text(&self, index: usize) -> Result<String, String> {
         match self.arguments.get(index) {
             Some(Argument::Text(text)) => Ok(text.clone()),
-            Some(Argument::Number(number)) => Err(format!("{}(): write '{number}' in quotes", self.name)),
+            Some(Argument::Number(number)) => {
+                Err(format!("{}(): write '{number}' in quotes", self.name))
+            }
             None => Err(format!("{}() lacks an argument: {}", self.name, usage(self.name))),
         }
     }
@@ -342,7 +419,8 @@ impl ArgumentReader<'_> {
         let (namespace, selector) = if kind.is_namespaced() {
             (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default())
         } else {
-            let words = (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default());
+            let words =
+                (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default());
             (String::new(), if words.1.is_empty() { words.0 } else { words.1 })
         };
         Ok(Call::List { kind, namespace, selector: self.selector(&selector)? })
@@ -355,7 +433,9 @@ impl ArgumentReader<'_> {
     fn pods(&self, index: usize) -> Result<PodFilter, String> {
         Ok(match self.text(index) {
             Err(_) => PodFilter::All,
-            Ok(text) if text.contains(['=', '!', ' ', ',']) => PodFilter::Labelled(self.selector(&text)?),
+            Ok(text) if text.contains(['=', '!', ' ', ',']) => {
+                PodFilter::Labelled(self.selector(&text)?)
+            }
             Ok(name) => PodFilter::Named(name),
         })
     }
@@ -376,11 +456,16 @@ impl ArgumentReader<'_> {
 
     fn quantity(&self) -> Result<podlab_model::Quantity, String> {
         let text = self.text(0)?;
-        text.parse().map_err(|_| format!("{}(): '{text}' is no quantity; write it like 500m, 4, 8Gi", self.name))
+        text.parse().map_err(|_| {
+            format!("{}(): '{text}' is no quantity; write it like 500m, 4, 8Gi", self.name)
+        })
     }
 }
 
 pub(super) fn usage(name: &str) -> String {
     let known = FUNCTIONS.iter().find(|known| known.name == name);
-    known.map_or_else(|| format!("{name}('namespace', 'label=value')"), |known| known.usage.to_owned())
+    known.map_or_else(
+        || format!("{name}('namespace', 'label=value')"),
+        |known| known.usage.to_owned(),
+    )
 }

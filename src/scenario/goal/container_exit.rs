@@ -1,4 +1,5 @@
-//! How containers exited. etcd forgets a Pod that is gone, but goals about a graceful shutdown need its exit code.
+//! How containers exited. etcd forgets a Pod that is gone, but goals about a graceful shutdown need
+//! its exit code.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -43,7 +44,8 @@ impl ContainerExit {
     }
 
     pub(super) fn matches(&self, namespace: &str, pods: &PodFilter) -> bool {
-        pods.matches(&self.pod, &self.labels) && (namespace.is_empty() || *self.namespace == *namespace)
+        pods.matches(&self.pod, &self.labels)
+            && (namespace.is_empty() || *self.namespace == *namespace)
     }
 
     pub(super) fn to_value(&self, arrived_at: SimTime) -> Any {
@@ -93,7 +95,8 @@ impl ContainerExits {
 
     fn add(&mut self, pod: &Pod, container: &str, attempt: i32, ended: &ContainerStateTerminated) {
         let meta = &pod.metadata;
-        // The first report counts: an exit before the deletion of the Pod is not due to the deletion.
+        // The first report counts: an exit before the deletion of the Pod is not due to the
+        // deletion.
         if !self.known.insert((Arc::from(meta.uid()), Arc::from(container), attempt)) {
             return;
         }
@@ -120,6 +123,7 @@ fn terminated(state: Option<&ContainerState>) -> Option<&ContainerStateTerminate
 /// `deletionTimestamp` is the end of the grace period, so the request was that much earlier.
 fn deletion_requested_at(pod: &Pod) -> Option<SimTime> {
     let deletion = time::sim_time(pod.metadata.common().deletion_timestamp.as_ref()?.0);
-    let grace = u64::try_from(pod.metadata.common().deletion_grace_period_seconds.unwrap_or(0)).unwrap_or(0);
+    let grace = u64::try_from(pod.metadata.common().deletion_grace_period_seconds.unwrap_or(0))
+        .unwrap_or(0);
     Some(deletion.saturating_sub(SimDuration::from_secs(grace)))
 }

@@ -97,7 +97,8 @@ impl Expression {
         let meta = &pod.metadata;
         self.dependencies.pods.iter().any(|(namespace, pods)| {
             let is_in_namespace = namespace.is_empty() || *namespace == meta.namespace();
-            is_in_namespace && pods.matches(meta.name(), meta.labels.as_ref().unwrap_or(&BTreeMap::new()))
+            is_in_namespace
+                && pods.matches(meta.name(), meta.labels.as_ref().unwrap_or(&BTreeMap::new()))
         })
     }
 
@@ -124,15 +125,19 @@ impl Expression {
                 (_, Some(Argument::Text(text))) => PartValue::Text(text),
                 _ => PartValue::Other,
             },
-            Err(ExecutionError::NoSuchKey(_) | ExecutionError::IndexOutOfBounds(_)) => PartValue::Missing,
+            Err(ExecutionError::NoSuchKey(_) | ExecutionError::IndexOutOfBounds(_)) => {
+                PartValue::Missing
+            }
             Err(error) => PartValue::Broken(error.to_string()),
         }
     }
 }
 
-/// The parser's own messages name its tokens, so the message is made from what stands at the place of the error.
+/// The parser's own messages name its tokens, so the message is made from what stands at the place
+/// of the error.
 fn syntax_error(source: &str, line: usize, column: usize) -> (String, Option<&'static str>) {
-    let rest: String = source.lines().nth(line - 1).unwrap_or_default().chars().skip(column - 1).collect();
+    let rest: String =
+        source.lines().nth(line - 1).unwrap_or_default().chars().skip(column - 1).collect();
     let word: String = rest.chars().take_while(char::is_ascii_alphanumeric).collect();
     let token = if word.is_empty() { rest.chars().take(1).collect() } else { word };
     let hint = match token.to_lowercase().as_str() {
@@ -145,17 +150,33 @@ fn syntax_error(source: &str, line: usize, column: usize) -> (String, Option<&'s
         "m" | "ki" | "mi" | "gi" => Some("write quantities like milli('500m') or amount('1Gi')"),
         "s" => Some("times are numbers of seconds, without a unit"),
         _ if source.split([' ', '(']).any(|word| word == "not") => Some("write `!` for not"),
-        _ if source.matches('(').count() != source.matches(')').count() => Some("the parentheses do not match"),
+        _ if source.matches('(').count() != source.matches(')').count() => {
+            Some("the parentheses do not match")
+        }
         _ => None,
     };
-    (if token.is_empty() { "the expression is incomplete".to_owned() } else { format!("unexpected `{token}`") }, hint)
+    (
+        if token.is_empty() {
+            "the expression is incomplete".to_owned()
+        } else {
+            format!("unexpected `{token}`")
+        },
+        hint,
+    )
 }
 
-type Answer =
-    Box<dyn for<'c, 'v> Fn(&mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError> + Send + Sync>;
+type Answer = Box<
+    dyn for<'c, 'v> Fn(&mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError>
+        + Send
+        + Sync,
+>;
 
-/// Registers the functions that are called. Each asks the [`Resolver`] for a variable whose name encodes the call.
-fn register_functions(context: &mut Context<'_, '_>, called: &BTreeSet<String>) -> Result<(), String> {
+/// Registers the functions that are called. Each asks the [`Resolver`] for a variable whose name
+/// encodes the call.
+fn register_functions(
+    context: &mut Context<'_, '_>,
+    called: &BTreeSet<String>,
+) -> Result<(), String> {
     let own = call::FUNCTIONS.iter().map(|known| known.name);
     let all = own.chain(Kind::all().filter(|kind| *kind != Kind::Event).map(Kind::plural));
     for name in all.filter(|name| called.contains(*name)) {
@@ -165,12 +186,16 @@ fn register_functions(context: &mut Context<'_, '_>, called: &BTreeSet<String>) 
     Ok(())
 }
 
-fn answer_call<'c, 'v>(name: &str, asked: &mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError> {
+fn answer_call<'c, 'v>(
+    name: &str,
+    asked: &mut FunctionContext<'c, 'v>,
+) -> Result<CowVal<'c, 'v>, ExecutionError> {
     let mut arguments = Vec::with_capacity(asked.args.len() + 1);
     if let Some(this) = &asked.this {
         // The only methods are those of `load('name')`.
-        let name =
-            this.as_indexer().ok_or_else(|| ExecutionError::function_error(name, "it belongs to load('name')"))?;
+        let name = this
+            .as_indexer()
+            .ok_or_else(|| ExecutionError::function_error(name, "it belongs to load('name')"))?;
         let own = name.get(&CelString::from("name"))?;
         arguments.extend(argument(&*own));
     }
@@ -184,7 +209,8 @@ fn answer_call<'c, 'v>(name: &str, asked: &mut FunctionContext<'c, 'v>) -> Resul
 }
 
 fn argument(value: &dyn Val) -> Option<Argument> {
-    let text = value.downcast_ref::<CelString<'_>>().map(|text| Argument::Text(text.inner().to_owned()));
+    let text =
+        value.downcast_ref::<CelString<'_>>().map(|text| Argument::Text(text.inner().to_owned()));
     text.or_else(|| value.downcast_ref::<CelInt>().map(|number| Argument::Number(*number.inner())))
 }
 
@@ -200,7 +226,8 @@ fn collect_dependencies(expression: &IdedExpr, dependencies: &mut Dependencies) 
 /// The namespace and the name or selector, unless the objects belong to Kubernetes itself.
 fn object_names(call: &Call) -> Option<[String; 2]> {
     let (namespace, name) = match call {
-        Call::List { namespace, selector, .. } | Call::Exits { namespace, pods: PodFilter::Labelled(selector) } => {
+        Call::List { namespace, selector, .. }
+        | Call::Exits { namespace, pods: PodFilter::Labelled(selector) } => {
             (namespace, selector.to_string())
         }
         Call::Get { namespace, name, .. }

@@ -9,11 +9,14 @@ use super::resolver::map;
 
 pub(super) const HALL_FIELDS: &[&str] =
     &["failed", "off", "down", "broken", "repaired", "autoRepair", "boards", "disks"];
-pub(super) const RACK_FIELDS: &[&str] = &["number", "row", "pdu", "powered", "cooled", "celsius", "load", "loss"];
+pub(super) const RACK_FIELDS: &[&str] =
+    &["number", "row", "pdu", "powered", "cooled", "celsius", "load", "loss"];
 pub(super) const SERVER_FIELDS: &[&str] = &["name", "rack", "state", "kernel", "load"];
 
 pub(super) fn hall(hall: &Hall) -> Any {
-    let names = |units: &BTreeSet<Unit>| -> Any { Box::new(List::new(units.iter().map(|it| text(it.to_string())))) };
+    let names = |units: &BTreeSet<Unit>| -> Any {
+        Box::new(List::new(units.iter().map(|it| text(it.to_string()))))
+    };
     let down = hall.servers.iter().filter(|server| !server.state.is_up());
     map([
         ("failed", names(&hall.failed)),

@@ -1,14 +1,14 @@
 //! Goals: CEL expressions over the state and the past of the cluster.
 //!
-//! `pods('default','app=web').all(p, p.ready)` is true or false at every instant. Objects appear as their JSON with helper fields
-//! (`p.ready`, `p.node`, `d.readyReplicas`); [`call::FUNCTIONS`] lists the functions. What does not exist yet makes an expression
-//! false, never an error.
+//! `pods('default','app=web').all(p, p.ready)` is true or false at every instant. Objects appear as
+//! their JSON with helper fields (`p.ready`, `p.node`, `d.readyReplicas`); [`call::FUNCTIONS`]
+//! lists the functions. What does not exist yet makes an expression false, never an error.
 //!
-//! **Invariants.** Evaluating a goal changes nothing. An expression is evaluated again only when something that it names has
-//! changed.
+//! **Invariants.** Evaluating a goal changes nothing. An expression is evaluated again only when
+//! something that it names has changed.
 //!
-//! Reading order: [`expression`], [`call`], `type_check`, [`observed_objects`], `object_value`, [`container_exit`], `resolver`,
-//! [`cached_expression`], [`breakdown`].
+//! Reading order: [`expression`], [`call`], `type_check`, [`observed_objects`], `object_value`,
+//! [`container_exit`], `resolver`, [`cached_expression`], [`breakdown`].
 
 pub mod breakdown;
 pub mod cached_expression;

@@ -1,4 +1,5 @@
-//! Objects as CEL values: their JSON, and helper fields such as `p.ready`, `p.node`, `d.availableReplicas`.
+//! Objects as CEL values: their JSON, and helper fields such as `p.ready`, `p.node`,
+//! `d.availableReplicas`.
 
 use podlab_model::core::{Event, Node, PersistentVolumeClaim, ResourceQuota, Service};
 use podlab_model::metav1::WireQuantity;
@@ -9,14 +10,26 @@ use podlab_printers::pod_status::PodSummary;
 use podlab_model::cel::value::{Any, Map, MapSource, count, entries_of, flag, number, text};
 
 /// Fields that every object has in goals, in addition to its JSON.
-const COMMON: &[&str] =
-    &["apiVersion", "kind", "metadata", "name", "namespace", "uid", "labels", "annotations", "deleting", "created"];
+const COMMON: &[&str] = &[
+    "apiVersion",
+    "kind",
+    "metadata",
+    "name",
+    "namespace",
+    "uid",
+    "labels",
+    "annotations",
+    "deleting",
+    "created",
+];
 
 /// Top-level fields of a kind in goals, in addition to [`COMMON`] and its JSON.
 pub(super) fn extra_fields(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Pod => &["ready", "phase", "reason", "node", "ip", "restarts", "requests"],
-        Kind::Deployment | Kind::ReplicaSet => &["replicas", "readyReplicas", "availableReplicas", "updatedReplicas"],
+        Kind::Deployment | Kind::ReplicaSet => {
+            &["replicas", "readyReplicas", "availableReplicas", "updatedReplicas"]
+        }
         Kind::Node => &["ready", "schedulable", "allocatable"],
         Kind::Service => &["ip"],
         Kind::ResourceQuota => &["used", "hard"],
@@ -28,7 +41,9 @@ pub(super) fn extra_fields(kind: Kind) -> &'static [&'static str] {
 
 /// [`COMMON`] and [`extra_fields`], by the name of the kind.
 pub(crate) fn short_fields() -> impl Iterator<Item = (&'static str, &'static [&'static str])> {
-    let kinds = Kind::all().map(|kind| (kind.name(), extra_fields(kind))).filter(|(_, fields)| !fields.is_empty());
+    let kinds = Kind::all()
+        .map(|kind| (kind.name(), extra_fields(kind)))
+        .filter(|(_, fields)| !fields.is_empty());
     std::iter::once(("every object", COMMON)).chain(kinds)
 }
 
@@ -55,7 +70,8 @@ pub(super) fn object_value(object: &Object) -> Map {
     Map::lazy(ObjectFields(object.clone()))
 }
 
-/// The JSON of an object takes some 30 KB as CEL values. A goal over thousands of objects reads only helper fields.
+/// The JSON of an object takes some 30 KB as CEL values. A goal over thousands of objects reads
+/// only helper fields.
 #[derive(Debug)]
 struct ObjectFields(Object);
 
@@ -81,10 +97,12 @@ impl MapSource for ObjectFields {
             (Object::Pod(pod), "node") => text(pod.node_name()),
             (Object::Pod(pod), "ip") => text(pod.ip()),
             (Object::Pod(pod), "restarts") if pod.status.has_no_exits() => number(0),
-            (Object::Pod(pod), "restarts") => {
-                number(pod.container_statuses().iter().map(|status| i64::from(status.restart_count)).sum())
+            (Object::Pod(pod), "restarts") => number(
+                pod.container_statuses().iter().map(|status| i64::from(status.restart_count)).sum(),
+            ),
+            (Object::Node(node), "ready") => {
+                flag(node.condition("Ready").is_some_and(|ready| ready.status == "True"))
             }
-            (Object::Node(node), "ready") => flag(node.condition("Ready").is_some_and(|ready| ready.status == "True")),
             (Object::Node(node), "schedulable") => {
                 flag(node.spec.as_ref().and_then(|spec| spec.unschedulable) != Some(true))
             }
@@ -127,7 +145,11 @@ fn other_entries(object: &Object) -> Vec<(String, Any)> {
 }
 
 fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
-    let requests = pod.spec.containers.iter().filter_map(|container| container.resources.as_ref()?.requests.as_ref());
+    let requests = pod
+        .spec
+        .containers
+        .iter()
+        .filter_map(|container| container.resources.as_ref()?.requests.as_ref());
     let mut sums = std::collections::BTreeMap::<String, i64>::new();
     for (name, amount) in requests.flatten() {
         *sums.entry(name.clone()).or_default() += milli(amount);
@@ -146,7 +168,9 @@ fn add_node(node: &Node, add: &mut impl FnMut(&str, Any)) {
 
 fn add_deployment(deployment: &apps::Deployment, add: &mut impl FnMut(&str, Any)) {
     let status = deployment.status.as_ref();
-    let of = |pick: fn(&apps::DeploymentStatus) -> Option<i32>| number(i64::from(status.and_then(pick).unwrap_or(0)));
+    let of = |pick: fn(&apps::DeploymentStatus) -> Option<i32>| {
+        number(i64::from(status.and_then(pick).unwrap_or(0)))
+    };
     let wanted = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
     add("replicas", number(i64::from(wanted)));
     add("readyReplicas", of(|status| status.ready_replicas));
@@ -158,13 +182,22 @@ fn add_replica_set(set: &apps::ReplicaSet, add: &mut impl FnMut(&str, Any)) {
     let status = set.status.as_ref();
     let wanted = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
     add("replicas", number(i64::from(wanted)));
-    add("readyReplicas", number(i64::from(status.and_then(|status| status.ready_replicas).unwrap_or(0))));
-    add("availableReplicas", number(i64::from(status.and_then(|status| status.available_replicas).unwrap_or(0))));
+    add(
+        "readyReplicas",
+        number(i64::from(status.and_then(|status| status.ready_replicas).unwrap_or(0))),
+    );
+    add(
+        "availableReplicas",
+        number(i64::from(status.and_then(|status| status.available_replicas).unwrap_or(0))),
+    );
     add("updatedReplicas", number(i64::from(status.map_or(0, |status| status.replicas))));
 }
 
 fn add_service(service: &Service, add: &mut impl FnMut(&str, Any)) {
-    add("ip", text(service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default()));
+    add(
+        "ip",
+        text(service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default()),
+    );
 }
 
 fn add_quota(quota: &ResourceQuota, add: &mut impl FnMut(&str, Any)) {
@@ -175,8 +208,14 @@ fn add_quota(quota: &ResourceQuota, add: &mut impl FnMut(&str, Any)) {
 }
 
 fn add_claim(claim: &PersistentVolumeClaim, add: &mut impl FnMut(&str, Any)) {
-    add("phase", text(claim.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default()));
-    add("volume", text(claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default()));
+    add(
+        "phase",
+        text(claim.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default()),
+    );
+    add(
+        "volume",
+        text(claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default()),
+    );
 }
 
 fn add_event(event: &Event, add: &mut impl FnMut(&str, Any)) {
@@ -191,7 +230,8 @@ fn add_event(event: &Event, add: &mut impl FnMut(&str, Any)) {
 }
 
 fn amounts(amounts: Option<&std::collections::BTreeMap<String, WireQuantity>>) -> Any {
-    let entries = amounts.into_iter().flatten().map(|(name, amount)| (name.clone(), number(milli(amount))));
+    let entries =
+        amounts.into_iter().flatten().map(|(name, amount)| (name.clone(), number(milli(amount))));
     Box::new(Map::new(entries))
 }
 

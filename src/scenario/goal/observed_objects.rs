@@ -1,4 +1,5 @@
-//! Follows etcd as a watch does, and keeps what goals need: the objects of the kinds that they name, and how containers exited.
+//! Follows etcd as a watch does, and keeps what goals need: the objects of the kinds that they
+//! name, and how containers exited.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -58,7 +59,8 @@ impl ObservedObjects {
         }
         let everything = KeyRange::prefix("/registry/");
         // After a restore or a compaction the events are incomplete, so everything is read again.
-        let starts_anew = self.last_revision == Revision::NONE || store.revision() < self.last_revision;
+        let starts_anew =
+            self.last_revision == Revision::NONE || store.revision() < self.last_revision;
         match store.events(&everything, self.last_revision.next()) {
             Ok(events) if !starts_anew => events.for_each(|event| self.apply_event(event)),
             _ => self.reload(store),
@@ -84,7 +86,9 @@ impl ObservedObjects {
 
     fn apply_event(&mut self, event: &Event<Stored>) {
         let kind = event.current.iter().chain(&event.previous).find_map(|entry| entry.value.kind());
-        let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else { return };
+        let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else {
+            return;
+        };
         let current = event.current.as_deref().and_then(Stored::read);
         if let Some(object) = &current {
             self.record_exits(object, event.revision);
@@ -116,10 +120,16 @@ impl ObservedObjects {
     }
 
     /// The objects of a kind, in one namespace or (when it is empty) in all.
-    pub(super) fn list(&self, kind: Kind, namespace: &str) -> impl Iterator<Item = &ObservedObject> {
+    pub(super) fn list(
+        &self,
+        kind: Kind,
+        namespace: &str,
+    ) -> impl Iterator<Item = &ObservedObject> {
         let first = (Arc::from(namespace), Arc::default());
-        let all = self.objects.get(&kind).map(|objects| objects.range(first..)).into_iter().flatten();
-        all.take_while(move |((own, _), _)| namespace.is_empty() || **own == *namespace).map(|(_, observed)| observed)
+        let all =
+            self.objects.get(&kind).map(|objects| objects.range(first..)).into_iter().flatten();
+        all.take_while(move |((own, _), _)| namespace.is_empty() || **own == *namespace)
+            .map(|(_, observed)| observed)
     }
 
     pub(super) fn count(&self, kinds: &BTreeSet<Kind>) -> usize {

@@ -39,8 +39,12 @@ impl Resolver<'_> {
                 let all = self.observed.list(*kind, namespace);
                 list(all.filter(|observed| selector.matches(observed.object.label_map())))
             }
-            Call::Get { kind, namespace, name } => boxed(self.observed.get(*kind, namespace, name)?.value()),
-            Call::Exists { kind, namespace, name } => flag(self.observed.get(*kind, namespace, name).is_some()),
+            Call::Get { kind, namespace, name } => {
+                boxed(self.observed.get(*kind, namespace, name)?.value())
+            }
+            Call::Exists { kind, namespace, name } => {
+                flag(self.observed.get(*kind, namespace, name).is_some())
+            }
             Call::Events { namespace, reason } => {
                 let is_meant = |observed: &&ObservedObject| match &observed.object {
                     Object::Event(event) => reason.is_none() || event.reason == *reason,
@@ -62,15 +66,22 @@ impl Resolver<'_> {
             Call::Servers => hall_value::servers(self.cluster.hall()?),
             Call::Problems => self.problems(),
             Call::Exits { namespace, pods } => {
-                let exits = self.observed.exits().iter().filter(|exit| exit.matches(namespace, pods));
+                let exits =
+                    self.observed.exits().iter().filter(|exit| exit.matches(namespace, pods));
                 Box::new(List::new(exits.map(|exit| exit.to_value(self.arrived_at))))
             }
             Call::Alerts(name) => self.alerts(name.as_deref()),
-            Call::Can { who, verb, kind, namespace } => self.can(who, Permission { verb, kind: *kind, namespace })?,
+            Call::Can { who, verb, kind, namespace } => {
+                self.can(who, Permission { verb, kind: *kind, namespace })?
+            }
             Call::WhoAmI(context) => self.whoami(context.as_deref()),
             Call::Listed(user) => count(self.listed(user)?),
-            Call::Logs { namespace, pod, container } => text(self.logs(namespace, pod, container.as_deref())?),
-            Call::File { namespace, pod, container, path } => text(self.file(namespace, pod, container, path)?),
+            Call::Logs { namespace, pod, container } => {
+                text(self.logs(namespace, pod, container.as_deref())?)
+            }
+            Call::File { namespace, pod, container, path } => {
+                text(self.file(namespace, pod, container, path)?)
+            }
             Call::Written { namespace, pod, container, path } => {
                 count(self.written(namespace, pod, container, path)?.as_secs())
             }
@@ -83,12 +94,15 @@ impl Resolver<'_> {
 
     /// Neither true nor false while no API server runs.
     fn can(&self, who: &str, permission: Permission<'_>) -> Option<Any> {
-        let is_allowed = self.cluster.check_permission(&self.cluster.credentials_of(who), permission).is_ok();
+        let is_allowed =
+            self.cluster.check_permission(&self.cluster.credentials_of(who), permission).is_ok();
         self.cluster.deciding_server().is_server_running().then(|| flag(is_allowed))
     }
 
     fn whoami(&self, context: Option<&str>) -> Any {
-        let credentials = self.cluster.credentials_of(context.unwrap_or(self.cluster.kubeconfig().current_name()));
+        let credentials = self
+            .cluster
+            .credentials_of(context.unwrap_or(self.cluster.kubeconfig().current_name()));
         text(&*self.cluster.identify(&credentials).unwrap_or_default().name)
     }
 
@@ -103,7 +117,8 @@ impl Resolver<'_> {
 
     fn components(&self, name: Option<&str>) -> Any {
         let states = self.cluster.components().into_iter();
-        let states = states.filter(|state| name.is_none_or(|name| name == state.component.as_str()));
+        let states =
+            states.filter(|state| name.is_none_or(|name| name == state.component.as_str()));
         let value = |state: podlab_cluster::view::ComponentState| -> Any {
             map([
                 ("component", text(state.component.as_str())),
@@ -116,7 +131,9 @@ impl Resolver<'_> {
     }
 
     fn alerts(&self, name: Option<&str>) -> Any {
-        let at = |at: Option<SimTime>| number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1));
+        let at = |at: Option<SimTime>| {
+            number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1))
+        };
         let value = |alert: &podlab_machine::program::prometheus::AlertInstance| -> Any {
             map([
                 ("name", text(&*alert.name)),
@@ -127,16 +144,24 @@ impl Resolver<'_> {
                 ("ended", at(alert.ended_at)),
             ])
         };
-        let pages = self.cluster.pages().iter().filter(|alert| name.is_none_or(|name| *alert.name == *name));
+        let pages = self
+            .cluster
+            .pages()
+            .iter()
+            .filter(|alert| name.is_none_or(|name| *alert.name == *name));
         Box::new(List::new(pages.map(value)))
     }
 
     fn leader(&self, component: &str) -> String {
-        let leads =
-            |state: &podlab_cluster::view::ComponentState| state.is_leader && state.component.as_str() == component;
-        let node = self.cluster.components().into_iter().find(leads).map(|state| state.node.to_string());
-        // A leader of etcd without a majority still reports itself as leader until its next heartbeat.
-        let lacks_quorum = component == ComponentName::Etcd.as_str() && !self.cluster.etcd_summary().has_quorum();
+        let leads = |state: &podlab_cluster::view::ComponentState| {
+            state.is_leader && state.component.as_str() == component
+        };
+        let node =
+            self.cluster.components().into_iter().find(leads).map(|state| state.node.to_string());
+        // A leader of etcd without a majority still reports itself as leader until its next
+        // heartbeat.
+        let lacks_quorum =
+            component == ComponentName::Etcd.as_str() && !self.cluster.etcd_summary().has_quorum();
         node.filter(|_| !lacks_quorum).unwrap_or_default()
     }
 
@@ -144,7 +169,8 @@ impl Resolver<'_> {
         let summary = self.cluster.etcd_summary();
         let control_planes = self.cluster.control_plane_nodes();
         let member = |control_plane: &podlab_cluster::ControlPlaneNode| -> Any {
-            let podlab_etcd::Status { raft, db_size, db_in_use, quota, .. } = control_plane.etcd.status();
+            let podlab_etcd::Status { raft, db_size, db_in_use, quota, .. } =
+                control_plane.etcd.status();
             map([
                 ("name", text(&*control_plane.name)),
                 ("up", flag(control_plane.is_etcd_running())),
@@ -167,7 +193,11 @@ impl Resolver<'_> {
     }
 
     fn running_members(&self) -> usize {
-        self.cluster.control_plane_nodes().iter().filter(|control_plane| control_plane.is_etcd_running()).count()
+        self.cluster
+            .control_plane_nodes()
+            .iter()
+            .filter(|control_plane| control_plane.is_etcd_running())
+            .count()
     }
 
     fn problems(&self) -> Any {
@@ -182,7 +212,8 @@ impl Resolver<'_> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;
         let is_meant = |name: &str| container.is_none_or(|container| container == name);
-        let containers = node.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
+        let containers =
+            node.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
         let mut written = String::new();
         for line in containers.flat_map(|container| container.log.lines()) {
             written.push_str(&line.text);
@@ -193,7 +224,8 @@ impl Resolver<'_> {
 
     fn file(&self, namespace: &str, pod: &str, container: &str, path: &str) -> Option<String> {
         let (machine, id) = self.running(namespace, pod, container)?;
-        // Reading advances the machine to the present. A goal must not change anything, so it reads from a copy.
+        // Reading advances the machine to the present. A goal must not change anything, so it reads
+        // from a copy.
         let bytes = machine.clone().read_file(self.cluster.now(), id, path).ok()?;
         Some(String::from_utf8_lossy(&bytes).into_owned())
     }
@@ -205,22 +237,37 @@ impl Resolver<'_> {
 
     /// A node that is powered off may still have the sandbox of an earlier Pod of the same name.
     fn node_of(&self, namespace: &str, pod: &str) -> Option<&podlab_cluster::ClusterNode> {
-        let nodes = self.cluster.nodes().iter().filter(|node| sandbox_of(&node.machine, namespace, pod).is_some());
+        let nodes = self
+            .cluster
+            .nodes()
+            .iter()
+            .filter(|node| sandbox_of(&node.machine, namespace, pod).is_some());
         nodes.min_by_key(|node| !node.is_on).map(|node| &**node)
     }
 
-    fn running(&self, namespace: &str, pod: &str, container: &str) -> Option<(&Machine, ContainerId)> {
+    fn running(
+        &self,
+        namespace: &str,
+        pod: &str,
+        container: &str,
+    ) -> Option<(&Machine, ContainerId)> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;
         let is_meant = |c: &&podlab_machine::kernel::Container| {
-            c.sandbox == sandbox && *c.config.name == *container && c.state == ContainerState::Running
+            c.sandbox == sandbox
+                && *c.config.name == *container
+                && c.state == ContainerState::Running
         };
         Some((&node.machine, node.machine.containers().find(is_meant)?.id))
     }
 }
 
 /// The newest sandbox of a Pod.
-fn sandbox_of(machine: &podlab_machine::Machine, namespace: &str, pod: &str) -> Option<podlab_machine::cri::SandboxId> {
+fn sandbox_of(
+    machine: &podlab_machine::Machine,
+    namespace: &str,
+    pod: &str,
+) -> Option<podlab_machine::cri::SandboxId> {
     let is_meant = |sandbox: &&podlab_machine::kernel::Sandbox| {
         *sandbox.config.namespace == *namespace && *sandbox.config.name == *pod
     };
@@ -230,7 +277,9 @@ fn sandbox_of(machine: &podlab_machine::Machine, namespace: &str, pod: &str) -> 
 fn load_value(load: &Load) -> Any {
     let stats = load.total();
     let of = |outcome| count(LoadStats::of(&stats, outcome));
-    let millis = |percent| count(load.percentile(percent).map_or(0, |span| span.as_micros().div_ceil(1_000)));
+    let millis = |percent| {
+        count(load.percentile(percent).map_or(0, |span| span.as_micros().div_ceil(1_000)))
+    };
     map([
         ("name", text(&*load.spec.name)),
         ("total", count(stats.total())),

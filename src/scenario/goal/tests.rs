@@ -48,7 +48,8 @@ fn a_goal_knows_whom_it_asks_about() {
         pod
     };
     let about = |source: &str, pod: &Pod| Expression::compile(source).unwrap().is_about(pod);
-    let goal = "pods('default', 'app=api').all(p, p.ready) && logs('default', 'one-0').contains('up')";
+    let goal =
+        "pods('default', 'app=api').all(p, p.ready) && logs('default', 'one-0').contains('up')";
     assert!(about(goal, &pod("api-1", "api")));
     assert!(about(goal, &pod("one-0", "one")));
     assert!(!about(goal, &pod("web-1", "web")));

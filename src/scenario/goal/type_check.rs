@@ -1,10 +1,12 @@
-//! Checks a compiled expression before there is a cluster: whether its functions exist, take such arguments, and objects have
-//! such fields.
+//! Checks a compiled expression before there is a cluster: whether its functions exist, take such
+//! arguments, and objects have such fields.
 
 use std::collections::BTreeMap;
 
 use cel::Program;
-use cel::common::ast::{CallExpr, ComprehensionExpr, EntryExpr, Expr, IdedExpr, LiteralValue, SelectExpr};
+use cel::common::ast::{
+    CallExpr, ComprehensionExpr, EntryExpr, Expr, IdedExpr, LiteralValue, SelectExpr,
+};
 use serde_json::{Value, json};
 
 use crate::field_suggestion;
@@ -16,7 +18,8 @@ use super::hall_value;
 use super::{container_exit, object_value, resolver};
 
 /// Names of CEL types; they may be used as values.
-const TYPES: &[&str] = &["int", "uint", "double", "bool", "string", "bytes", "list", "map", "null_type", "type"];
+const TYPES: &[&str] =
+    &["int", "uint", "double", "bool", "string", "bytes", "list", "map", "null_type", "type"];
 
 /// The static type of a value, as far as it is known.
 #[derive(Clone, Debug)]
@@ -42,7 +45,8 @@ impl<'p> TypeCheck<'p> {
     }
 
     fn error(&self, at: &IdedExpr, message: String, hint: Option<String>) -> ExpressionError {
-        let offset = self.program.source_info().offset_for(at.id).map_or(0, |(start, _)| start as usize);
+        let offset =
+            self.program.source_info().offset_for(at.id).map_or(0, |(start, _)| start as usize);
         let before = self.source.get(..offset).unwrap_or_default();
         // The parser gives the position of the parenthesis; the error is shown at the name.
         let before = match &at.expr {
@@ -104,16 +108,26 @@ impl<'p> TypeCheck<'p> {
             }
             Shape::Object(kind, path) => {
                 if path.is_empty() && object_value::has_field(kind, field) {
-                    let shape =
-                        if field == "metadata" { Shape::Object(kind, vec![field.to_owned()]) } else { Shape::Unknown };
+                    let shape = if field == "metadata" {
+                        Shape::Object(kind, vec![field.to_owned()])
+                    } else {
+                        Shape::Unknown
+                    };
                     return Ok(shape);
                 }
                 let path: Vec<String> = path.into_iter().chain([field.to_owned()]).collect();
                 if is_unknown(kind, &path) {
-                    let own = suggest::closest(field, object_value::fields(kind)).filter(|_| path.len() == 1);
-                    let close = own.map(str::to_owned).or_else(|| field_suggestion::suggest(kind, &path));
+                    let own = suggest::closest(field, object_value::fields(kind))
+                        .filter(|_| path.len() == 1);
+                    let close =
+                        own.map(str::to_owned).or_else(|| field_suggestion::suggest(kind, &path));
                     let hint = close.map_or_else(
-                        || format!("`podlab kubectl -- explain {}` shows what there is", kind.info().singular),
+                        || {
+                            format!(
+                                "`podlab kubectl -- explain {}` shows what there is",
+                                kind.info().singular
+                            )
+                        },
                         |close| format!("did you mean `{close}`?"),
                     );
                     let message = format!("a {} has no field `{}`", kind.name(), path.join("."));
@@ -149,15 +163,24 @@ impl<'p> TypeCheck<'p> {
             return Err(self.unknown_function(at, name, target.is_some()));
         };
         if called.args.len() < least || called.args.len() > most {
-            let message = format!("{name}() takes {}, here are {}", count_text(least, most), called.args.len());
-            return Err(self.error(at, message, Some(format!("for example {}", call::usage(name)))));
+            let message = format!(
+                "{name}() takes {}, here are {}",
+                count_text(least, most),
+                called.args.len()
+            );
+            return Err(self.error(
+                at,
+                message,
+                Some(format!("for example {}", call::usage(name))),
+            ));
         }
         self.arguments(at, called)?;
         Ok(result_shape(called))
     }
 
     fn unknown_function(&self, at: &IdedExpr, name: &str, is_method: bool) -> ExpressionError {
-        let close = suggest::closest(name, call::names(is_method)).map(|close| format!("did you mean `{close}()`?"));
+        let close = suggest::closest(name, call::names(is_method))
+            .map(|close| format!("did you mean `{close}()`?"));
         let other = call::find(name, !is_method).map(|_| format!("write {}", call::usage(name)));
         self.error(
             at,
@@ -168,27 +191,37 @@ impl<'p> TypeCheck<'p> {
 
     /// Literal arguments can be parsed before there is a cluster.
     fn arguments(&self, at: &IdedExpr, called: &CallExpr) -> Result<(), ExpressionError> {
-        let Some(mut arguments) = called.args.iter().map(literal).collect::<Option<Vec<Argument>>>() else {
+        let Some(mut arguments) =
+            called.args.iter().map(literal).collect::<Option<Vec<Argument>>>()
+        else {
             return Ok(());
         };
         if called.target.is_some() {
             arguments.insert(0, Argument::Text(String::new()));
         }
-        Call::new(&called.func_name, &arguments).map(|_| ()).map_err(|message| self.error(at, message, None))
+        Call::new(&called.func_name, &arguments)
+            .map(|_| ())
+            .map_err(|message| self.error(at, message, None))
     }
 
     fn comprehension(&mut self, loops: &ComprehensionExpr) -> Result<Shape, ExpressionError> {
         let range = self.shape(&loops.iter_range)?;
         let element = match &range {
             Shape::List(element) => (**element).clone(),
-            Shape::Object(kind, path) => Shape::Object(*kind, path.iter().cloned().chain(["*".to_owned()]).collect()),
+            Shape::Object(kind, path) => {
+                Shape::Object(*kind, path.iter().cloned().chain(["*".to_owned()]).collect())
+            }
             _ => Shape::Unknown,
         };
         self.shape(&loops.accu_init)?;
-        let names = [Some(loops.iter_var.clone()), loops.iter_var2.clone(), Some(loops.accu_var.clone())];
+        let names =
+            [Some(loops.iter_var.clone()), loops.iter_var2.clone(), Some(loops.accu_var.clone())];
         let shapes = [element, Shape::Unknown, Shape::Unknown];
-        let bound: Vec<(String, Shape)> =
-            names.into_iter().zip(shapes).filter_map(|(name, shape)| Some((name?, shape))).collect();
+        let bound: Vec<(String, Shape)> = names
+            .into_iter()
+            .zip(shapes)
+            .filter_map(|(name, shape)| Some((name?, shape)))
+            .collect();
         for (name, shape) in &bound {
             self.variables.entry(name.clone()).or_default().push(shape.clone());
         }
@@ -203,7 +236,8 @@ impl<'p> TypeCheck<'p> {
                 }
             }
         }
-        // `filter` keeps the type of its elements. It is the only macro with a conditional loop step.
+        // `filter` keeps the type of its elements. It is the only macro with a conditional loop
+        // step.
         let keeps = matches!(&loops.loop_step.expr, Expr::Call(step) if step.func_name == "_?_:_" && is_list(&loops.accu_init.expr));
         Ok(if keeps { range } else { Shape::Unknown })
     }
@@ -249,14 +283,16 @@ fn result_shape(called: &CallExpr) -> Shape {
     }
 }
 
-/// Whether objects of this kind lack a field. Found out by decoding an object that has nothing but the field in question.
+/// Whether objects of this kind lack a field. Found out by decoding an object that has nothing but
+/// the field in question.
 fn is_unknown(kind: Kind, path: &[String]) -> bool {
     let inner = path.iter().rev().fold(Value::Null, |inner, step| match step.as_str() {
         "*" => json!([inner]),
         field => json!({ field: inner }),
     });
     let mut unknown = Vec::new();
-    // A decoding error means that the field has a type, so it exists, or that a field before it is no object.
+    // A decoding error means that the field has a type, so it exists, or that a field before it is
+    // no object.
     let decoded = Object::from_value(kind, inner, &mut unknown);
     decoded.is_ok() && !unknown.is_empty()
 }
@@ -273,12 +309,22 @@ pub(super) fn subexpressions(expression: &Expr) -> Vec<&IdedExpr> {
     match expression {
         Expr::Call(call) => call.target.as_deref().into_iter().chain(&call.args).collect(),
         Expr::Comprehension(loops) => {
-            vec![&loops.iter_range, &loops.accu_init, &loops.loop_cond, &loops.loop_step, &loops.result]
+            vec![
+                &loops.iter_range,
+                &loops.accu_init,
+                &loops.loop_cond,
+                &loops.loop_step,
+                &loops.result,
+            ]
         }
         Expr::List(list) => list.elements.iter().collect(),
         Expr::Select(select) => vec![&select.operand],
-        Expr::Map(map) => map.entries.iter().flat_map(|entry| entry_subexpressions(&entry.expr)).collect(),
-        Expr::Struct(fields) => fields.entries.iter().flat_map(|entry| entry_subexpressions(&entry.expr)).collect(),
+        Expr::Map(map) => {
+            map.entries.iter().flat_map(|entry| entry_subexpressions(&entry.expr)).collect()
+        }
+        Expr::Struct(fields) => {
+            fields.entries.iter().flat_map(|entry| entry_subexpressions(&entry.expr)).collect()
+        }
         Expr::Unspecified | Expr::Ident(_) | Expr::Literal(_) => Vec::new(),
     }
 }

@@ -1,4 +1,5 @@
-//! Checks the commands of solutions, wrong answers and the timeline: their syntax, and the names of nodes.
+//! Checks the commands of solutions, wrong answers and the timeline: their syntax, and the names of
+//! nodes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -29,11 +30,20 @@ impl Lint<'_> {
             for (number, line) in entry.run.iter().enumerate() {
                 if matches!(Command::parse(line), Ok(Command::Wait(_) | Command::Fault(_))) {
                     let hint = "add another entry with its own `at:` or `fault:`".to_owned();
-                    self.error(&format!("{at}/run/{number}"), "a timeline runs only kubectl commands", hint);
+                    self.error(
+                        &format!("{at}/run/{number}"),
+                        "a timeline runs only kubectl commands",
+                        hint,
+                    );
                     continue;
                 }
                 let line = line.trim().strip_prefix("kubectl ").unwrap_or(line);
-                self.kubectl(&format!("{at}/run/{number}"), line, scenario.files(), &mut Defaults::admin().kubeconfig);
+                self.kubectl(
+                    &format!("{at}/run/{number}"),
+                    line,
+                    scenario.files(),
+                    &mut Defaults::admin().kubeconfig,
+                );
             }
         }
     }
@@ -61,11 +71,20 @@ impl Lint<'_> {
         }
     }
 
-    /// Parses a kubectl line without a cluster: it is wrong if kubectl exits before its first request.
-    fn kubectl(&mut self, at: &str, line: &str, files: &BTreeMap<String, String>, kubeconfig: &mut Arc<Kubeconfig>) {
-        let files = files.iter().map(|(name, text)| (name.clone(), Arc::from(text.as_str()))).collect();
+    /// Parses a kubectl line without a cluster: it is wrong if kubectl exits before its first
+    /// request.
+    fn kubectl(
+        &mut self,
+        at: &str,
+        line: &str,
+        files: &BTreeMap<String, String>,
+        kubeconfig: &mut Arc<Kubeconfig>,
+    ) {
+        let files =
+            files.iter().map(|(name, text)| (name.clone(), Arc::from(text.as_str()))).collect();
         let defaults = Defaults { kubeconfig: Arc::clone(kubeconfig), ..Defaults::admin() };
-        let mut invocation = Invocation::new(line, Workspace { files, ..Workspace::default() }, defaults);
+        let mut invocation =
+            Invocation::new(line, Workspace { files, ..Workspace::default() }, defaults);
         let steps = invocation.start(SimTime::ZERO);
         if let Some(Step::Kubeconfig(changed)) = steps.first() {
             *kubeconfig = Arc::clone(changed);
@@ -85,7 +104,8 @@ impl Lint<'_> {
         let machines = self.machines();
         for name in fault.machines().iter().filter(|name| !name.starts_with(Fault::NODE_OF_POD)) {
             if !machines.contains(name) {
-                let hint = finding::suggestion(name, &machines) + " (`pod/NAME` is the node of a Pod)";
+                let hint =
+                    finding::suggestion(name, &machines) + " (`pod/NAME` is the node of a Pod)";
                 self.error(at, format!("there is no machine \"{name}\""), hint);
             }
         }

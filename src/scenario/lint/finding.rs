@@ -33,11 +33,15 @@ impl Finding {
         self.message.starts_with(MISSING_TRANSLATIONS)
     }
 
-    /// Whether it only says that a part is not written yet: translations, hints, solutions, wrong answers, the debrief.
+    /// Whether it only says that a part is not written yet: translations, hints, solutions, wrong
+    /// answers, the debrief.
     #[must_use]
     pub fn is_about_unwritten_part(&self) -> bool {
-        let list = self.path.trim_end_matches(|letter: char| letter.is_ascii_digit() || "[]".contains(letter));
-        self.is_about_translations() || matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
+        let list = self
+            .path
+            .trim_end_matches(|letter: char| letter.is_ascii_digit() || "[]".contains(letter));
+        self.is_about_translations()
+            || matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
     }
 
     pub(super) fn of_load_error(error: LoadError) -> Self {
@@ -70,5 +74,8 @@ pub(crate) fn path_of(pointer: &str) -> String {
 
 pub(super) fn suggestion(word: &str, known: &[String]) -> String {
     let close = suggest::closest(word, known.iter().map(String::as_str));
-    close.map_or_else(|| format!("there are {}", known.join(", ")), |close| format!("did you mean {close}?"))
+    close.map_or_else(
+        || format!("there are {}", known.join(", ")),
+        |close| format!("did you mean {close}?"),
+    )
 }

@@ -1,4 +1,5 @@
-//! Checks the manifests: they have to decode without unknown fields, and their images have to exist.
+//! Checks the manifests: they have to decode without unknown fields, and their images have to
+//! exist.
 
 use serde_json::Value;
 
@@ -15,7 +16,8 @@ use podlab_model::{Kind, Object, Resource, decode, suggest};
 use super::Lint;
 
 /// Where Pods, workloads and CronJobs have their PodSpec.
-const POD_SPECS: [&str; 3] = ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
+const POD_SPECS: [&str; 3] =
+    ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
 
 struct Known<'a> {
     catalogue: Option<&'a Catalogue>,
@@ -28,7 +30,11 @@ impl Lint<'_> {
         let scenario = self.scenario;
         let spec = scenario.spec();
         let catalogue = scenario.catalogue().ok().map(|catalogue| {
-            if scenario.spec().cluster.stand_in_images { catalogue.with_stand_ins().into() } else { catalogue }
+            if scenario.spec().cluster.stand_in_images {
+                catalogue.with_stand_ins().into()
+            } else {
+                catalogue
+            }
         });
         let defined = defined_kinds(spec);
         let known = Known { catalogue: catalogue.as_deref(), defined: &defined };
@@ -48,7 +54,9 @@ impl Lint<'_> {
             return self.error(at, "this is not one Kubernetes object", hint);
         }
         let mut unknown = Vec::new();
-        let is_it = |kind: &&Kind| value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version();
+        let is_it = |kind: &&Kind| {
+            value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version()
+        };
         let read = match known.defined.iter().find(is_it) {
             Some(kind) => Object::from_value(*kind, value.clone(), &mut unknown),
             None => decode(value.clone(), &mut unknown),
@@ -59,7 +67,12 @@ impl Lint<'_> {
                 let inner = pointer_in(value, &error.path);
                 let pointer = format!("{at}{inner}");
                 let value = value.pointer(&inner).unwrap_or(&Value::Null);
-                let bad = BadValue { text: &self.scenario.text, spans: &self.scenario.spans, pointer: &pointer, value };
+                let bad = BadValue {
+                    text: &self.scenario.text,
+                    spans: &self.scenario.spans,
+                    pointer: &pointer,
+                    value,
+                };
                 let (message, hint) = bad.diagnose(&error.message);
                 return self.error(&pointer, message, hint);
             }
@@ -80,15 +93,24 @@ impl Lint<'_> {
     }
 
     fn images(&mut self, at: &str, object: &Value, catalogue: &Catalogue) {
-        let lists =
-            POD_SPECS.iter().flat_map(|spec| ["initContainers", "containers"].map(|list| format!("{spec}/{list}")));
+        let lists = POD_SPECS
+            .iter()
+            .flat_map(|spec| ["initContainers", "containers"].map(|list| format!("{spec}/{list}")));
         for list in lists {
-            for (index, container) in object.pointer(&list).and_then(Value::as_array).into_iter().flatten().enumerate()
+            for (index, container) in
+                object.pointer(&list).and_then(Value::as_array).into_iter().flatten().enumerate()
             {
                 let image = container["image"].as_str().unwrap_or_default();
-                if !Reference::parse(image).is_ok_and(|reference| catalogue.get(&reference).is_some()) {
-                    let message = format!("the image \"{image}\" does not exist; its Pods will not start");
-                    self.warning(&format!("{at}{list}/{index}/image"), message, image_hint(image, catalogue));
+                if !Reference::parse(image)
+                    .is_ok_and(|reference| catalogue.get(&reference).is_some())
+                {
+                    let message =
+                        format!("the image \"{image}\" does not exist; its Pods will not start");
+                    self.warning(
+                        &format!("{at}{list}/{index}/image"),
+                        message,
+                        image_hint(image, catalogue),
+                    );
                 }
             }
         }
@@ -105,21 +127,29 @@ fn image_hint(image: &str, catalogue: &Catalogue) -> String {
 }
 
 fn defined_kinds(spec: &ScenarioSpec) -> Vec<Kind> {
-    let installed = spec.cluster.addons.iter().flat_map(|addon| addon.objects(&spec.cluster.dns.domain));
-    let own = spec.manifests.iter().filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
+    let installed =
+        spec.cluster.addons.iter().flat_map(|addon| addon.objects(&spec.cluster.dns.domain));
+    let own =
+        spec.manifests.iter().filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
     let definitions = installed.chain(own);
     definitions
-        .flat_map(|one| CustomResourceDefinition::of(&one).map(|one| kinds_of(one)).unwrap_or_default())
+        .flat_map(|one| {
+            CustomResourceDefinition::of(&one).map(|one| kinds_of(one)).unwrap_or_default()
+        })
         .collect()
 }
 
 fn field_hint(object: &Object, path: &str) -> Option<String> {
-    if let Some(close) = field_suggestion::suggest(object.kind(), &field_suggestion::path_steps(path)) {
+    if let Some(close) =
+        field_suggestion::suggest(object.kind(), &field_suggestion::path_steps(path))
+    {
         return Some(format!("did you mean `{close}`?"));
     }
     let singular = object.kind().info().singular;
     let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
-    let explained = if parent.is_empty() { singular.to_owned() } else { format!("{singular}.{parent}") };
-    let explained: String = explained.split('[').map(|part| part.rsplit(']').next().unwrap_or(part)).collect();
+    let explained =
+        if parent.is_empty() { singular.to_owned() } else { format!("{singular}.{parent}") };
+    let explained: String =
+        explained.split('[').map(|part| part.rsplit(']').next().unwrap_or(part)).collect();
     Some(format!("`podlab kubectl -- explain {explained}` shows what there is"))
 }

@@ -59,7 +59,8 @@ pub fn lint_text(file: &str, text: &str) -> Vec<Finding> {
 /// Checks a scenario. An empty list means that nothing is wrong.
 #[must_use]
 pub fn lint(scenario: &Scenario) -> Vec<Finding> {
-    let mut lint = Lint { scenario, findings: Vec::new(), text_count: 0, untranslated: BTreeMap::new() };
+    let mut lint =
+        Lint { scenario, findings: Vec::new(), text_count: 0, untranslated: BTreeMap::new() };
     lint.metadata();
     lint.expressions();
     lint.steps();
@@ -76,25 +77,54 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
 
 #[must_use]
 pub fn is_valid_name(name: &str) -> bool {
-    let is_name_byte = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    !name.is_empty() && name.bytes().all(is_name_byte) && !name.starts_with('-') && !name.ends_with('-')
+    let is_name_byte =
+        |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    !name.is_empty()
+        && name.bytes().all(is_name_byte)
+        && !name.starts_with('-')
+        && !name.ends_with('-')
 }
 
 impl Lint<'_> {
-    fn error(&mut self, pointer: &str, message: impl Into<String>, hint: impl Into<Option<String>>) {
+    fn error(
+        &mut self,
+        pointer: &str,
+        message: impl Into<String>,
+        hint: impl Into<Option<String>>,
+    ) {
         let place = self.place(pointer);
         self.add(Severity::Error, place, pointer, message.into(), hint.into());
     }
 
-    fn warning(&mut self, pointer: &str, message: impl Into<String>, hint: impl Into<Option<String>>) {
+    fn warning(
+        &mut self,
+        pointer: &str,
+        message: impl Into<String>,
+        hint: impl Into<Option<String>>,
+    ) {
         let place = self.place(pointer);
         self.add(Severity::Warning, place, pointer, message.into(), hint.into());
     }
 
-    fn add(&mut self, severity: Severity, place: Place, pointer: &str, message: String, hint: Option<String>) {
+    fn add(
+        &mut self,
+        severity: Severity,
+        place: Place,
+        pointer: &str,
+        message: String,
+        hint: Option<String>,
+    ) {
         let file = self.scenario.source.to_string();
         let path = finding::path_of(pointer);
-        self.findings.push(Finding { severity, file, line: place.line, column: place.column, path, message, hint });
+        self.findings.push(Finding {
+            severity,
+            file,
+            line: place.line,
+            column: place.column,
+            path,
+            message,
+            hint,
+        });
     }
 
     fn place(&self, pointer: &str) -> Place {
@@ -110,18 +140,27 @@ impl Lint<'_> {
         for (key, value) in self.scenario.file.metadata.labels.clone() {
             let pointer = format!("/metadata/labels/{}", key.replace('/', "~1"));
             if !LABELS.contains(&key.as_str()) && !key.contains('/') {
-                let close = suggest::closest(&key, LABELS).map_or_else(|| LABELS.join(", "), str::to_owned);
-                let hint = format!("did you mean {close}? labels of your own carry a prefix: example.org/{key}");
+                let close =
+                    suggest::closest(&key, LABELS).map_or_else(|| LABELS.join(", "), str::to_owned);
+                let hint = format!(
+                    "did you mean {close}? labels of your own carry a prefix: example.org/{key}"
+                );
                 self.warning(&pointer, format!("podlab knows no label \"{key}\""), hint);
             }
             if key == "track" && !TRACKS.contains(&value.as_str()) {
                 let close = suggest::closest(&value, TRACKS);
-                let hint = close
-                    .map_or_else(|| format!("tracks: {}", TRACKS.join(", ")), |close| format!("did you mean {close}?"));
+                let hint = close.map_or_else(
+                    || format!("tracks: {}", TRACKS.join(", ")),
+                    |close| format!("did you mean {close}?"),
+                );
                 self.warning(&pointer, format!("there is no track \"{value}\""), hint);
             }
             if key == "level" && !matches!(value.as_str(), "1" | "2" | "3" | "4" | "5") {
-                self.error(&pointer, format!("level \"{value}\" is none"), "levels are \"1\" to \"5\"".to_owned());
+                self.error(
+                    &pointer,
+                    format!("level \"{value}\" is none"),
+                    "levels are \"1\" to \"5\"".to_owned(),
+                );
             }
         }
     }
@@ -149,10 +188,15 @@ impl Lint<'_> {
     fn step(&mut self, at: &str, step: &Step) {
         if let Some(predict) = &step.predict {
             if predict.options.len() < 2 {
-                self.error(&format!("{at}/predict/options"), "a question needs two options at least", None);
+                self.error(
+                    &format!("{at}/predict/options"),
+                    "a question needs two options at least",
+                    None,
+                );
             }
             if predict.answer >= predict.options.len() {
-                let message = format!("there is no option {} (they are counted from 0)", predict.answer);
+                let message =
+                    format!("there is no option {} (they are counted from 0)", predict.answer);
                 self.error(&format!("{at}/predict/answer"), message, None);
             }
             if predict.because.is_empty() {
@@ -161,14 +205,23 @@ impl Lint<'_> {
             }
         }
         let is_task = self.scenario.spec().assessment.is_some();
-        let is_plain_goal = step.goal.as_ref().is_some_and(|goal| goal.within.is_none() && goal.always.is_none());
+        let is_plain_goal =
+            step.goal.as_ref().is_some_and(|goal| goal.within.is_none() && goal.always.is_none());
         if is_task && (!is_plain_goal || step.predict.is_some() || !step.hints.is_empty()) {
-            self.error(at, "in an assessment a step has a goal, and no question, hints, `within` or `always`", None);
+            self.error(
+                at,
+                "in an assessment a step has a goal, and no question, hints, `within` or `always`",
+                None,
+            );
         }
         let Some(goal) = &step.goal else { return };
         if step.hints.len() != HINTS && !is_task {
             let hint = "three: a nudge, a direction, the answer".to_owned();
-            self.warning(at, format!("a step with a goal has three hints, here are {}", step.hints.len()), hint);
+            self.warning(
+                at,
+                format!("a step with a goal has three hints, here are {}", step.hints.len()),
+                hint,
+            );
         }
         if let (Some(hold), Some(within)) = (goal.hold, goal.within)
             && hold > within
@@ -191,13 +244,18 @@ impl Lint<'_> {
             let hint = "add the one that tempts most, with `detect` and `because`".to_owned();
             self.warning("/spec/wrong", "there is no wrong answer", hint);
         }
-        let solutions: Vec<&str> = spec.solutions.iter().map(|solution| solution.name.as_str()).collect();
+        let solutions: Vec<&str> =
+            spec.solutions.iter().map(|solution| solution.name.as_str()).collect();
         let wrong: Vec<&str> = spec.wrong.iter().map(|wrong| wrong.name.as_str()).collect();
         let load: Vec<&str> = spec.load.iter().map(|load| load.name.as_str()).collect();
         for (list, names) in [("solutions", solutions), ("wrong", wrong), ("load", load)] {
             for (index, name) in names.iter().enumerate() {
                 if names[..index].contains(name) {
-                    self.error(&format!("/spec/{list}/{index}/name"), format!("the name \"{name}\" is taken"), None);
+                    self.error(
+                        &format!("/spec/{list}/{index}/name"),
+                        format!("the name \"{name}\" is taken"),
+                        None,
+                    );
                 }
             }
         }
@@ -220,7 +278,11 @@ impl Lint<'_> {
         for (index, load) in self.scenario.spec().load.iter().enumerate() {
             if let Some(node) = load.node.as_ref().filter(|node| !known.contains(node)) {
                 let message = format!("there is no machine \"{node}\"");
-                self.error(&format!("/spec/load/{index}/node"), message, finding::suggestion(node, &known));
+                self.error(
+                    &format!("/spec/load/{index}/node"),
+                    message,
+                    finding::suggestion(node, &known),
+                );
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Finds misspelt names of clients and objects in expressions, which would just stay false for ever.
+//! Finds misspelt names of clients and objects in expressions, which would just stay false for
+//! ever.
 
 use std::collections::BTreeSet;
 
@@ -16,12 +17,20 @@ const IMPLICIT_NAMES: &str =
 impl Lint<'_> {
     pub(super) fn names(&mut self) {
         let (spec, goals) = (self.scenario.spec(), self.scenario.goals());
-        let scripts = spec.solutions.iter().map(|one| &one.run).chain(spec.wrong.iter().map(|one| &one.run));
+        let scripts =
+            spec.solutions.iter().map(|one| &one.run).chain(spec.wrong.iter().map(|one| &one.run));
         let addons: Vec<_> = spec.cluster.addons.iter().map(|addon| addon.manifest()).collect();
         let scripts: Vec<_> = scripts.collect();
         // Objects also come from commands and files, so every word of those may be a name.
-        let sources =
-            json!([spec.manifests, spec.files, spec.timeline, spec.cluster, scripts, addons, self.machines()]);
+        let sources = json!([
+            spec.manifests,
+            spec.files,
+            spec.timeline,
+            spec.cluster,
+            scripts,
+            addons,
+            self.machines()
+        ]);
         let sources = sources.to_string().replace("\\n", " ");
         let known: BTreeSet<&str> = words(&sources).chain(words(IMPLICIT_NAMES)).collect();
         for (pointer, expression) in &goals.by_pointer {
@@ -36,32 +45,47 @@ impl Lint<'_> {
     }
 
     fn names_in(&mut self, at: &str, expression: &Expression, known: &BTreeSet<&str>) {
-        let loads: Vec<String> = self.scenario.spec().load.iter().map(|load| load.name.clone()).collect();
+        let loads: Vec<String> =
+            self.scenario.spec().load.iter().map(|load| load.name.clone()).collect();
         for name in expression.loads().filter(|name| !loads.contains(name)) {
-            let hint =
-                if loads.is_empty() { "add it under `load:`".to_owned() } else { finding::suggestion(name, &loads) };
+            let hint = if loads.is_empty() {
+                "add it under `load:`".to_owned()
+            } else {
+                finding::suggestion(name, &loads)
+            };
             self.warning(at, format!("there is no load \"{name}\""), hint);
         }
-        for name in expression.object_names().flat_map(|text| words(text)).collect::<BTreeSet<_>>() {
+        for name in expression.object_names().flat_map(|text| words(text)).collect::<BTreeSet<_>>()
+        {
             self.object_name(at, name, known);
         }
     }
 
-    /// Controllers make up names too, so only a name that is close to a known one counts as misspelt.
+    /// Controllers make up names too, so only a name that is close to a known one counts as
+    /// misspelt.
     fn object_name(&mut self, at: &str, name: &str, known: &BTreeSet<&str>) {
-        let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).strip_suffix('-').unwrap_or(name);
+        let stem = name
+            .trim_end_matches(|letter: char| letter.is_ascii_digit())
+            .strip_suffix('-')
+            .unwrap_or(name);
         let is_composed = stem.split('-').all(|part| known.contains(part));
-        if known.contains(name) || known.contains(stem) || is_composed || stem.len() < 3 || stem.parse::<u32>().is_ok()
+        if known.contains(name)
+            || known.contains(stem)
+            || is_composed
+            || stem.len() < 3
+            || stem.parse::<u32>().is_ok()
         {
             return;
         }
         if let Some(close) = suggest::closest(stem, known.iter().copied()) {
-            let message = format!("no manifest, file or command of this scenario mentions \"{stem}\"");
+            let message =
+                format!("no manifest, file or command of this scenario mentions \"{stem}\"");
             self.warning(at, message, format!("did you mean {close}?"));
         }
     }
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').filter(|word| !word.is_empty())
+    text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-')
+        .filter(|word| !word.is_empty())
 }

@@ -11,10 +11,15 @@ fn the_scenarios_of_podlab_are_clean() {
 
 /// The Pending scenario with one thing changed, and the first finding.
 fn first_finding(from: &str, to: &str) -> String {
-    let (_, text) = catalog::FILES.iter().find(|(file, _)| file.ends_with("pending-cpu.yaml")).unwrap();
+    let (_, text) =
+        catalog::FILES.iter().find(|(file, _)| file.ends_with("pending-cpu.yaml")).unwrap();
     assert!(text.contains(from), "{from}");
     let findings = lint_text("a.yaml", &text.replacen(from, to, 1));
-    findings.iter().find(|finding| !finding.is_about_translations()).map(ToString::to_string).unwrap_or_default()
+    findings
+        .iter()
+        .find(|finding| !finding.is_about_translations())
+        .map(ToString::to_string)
+        .unwrap_or_default()
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Checks the texts: every language has to be complete, and early hints must not contain the solution.
+//! Checks the texts: every language has to be complete, and early hints must not contain the
+//! solution.
 
 use std::collections::BTreeSet;
 
@@ -70,13 +71,20 @@ impl Lint<'_> {
         let lines = scenario.spec().solutions.iter().flat_map(|solution| &solution.run);
         for line in lines {
             let Ok(Command::Kubectl(line)) = Command::parse(line) else { continue };
-            let changes =
-                !["get", "describe", "logs", "events", "top", "explain"].iter().any(|verb| line.starts_with(verb));
-            let is_leaked =
-                Language::ALL.iter().any(|language| text.has(*language) && text.get(*language).contains(&line));
+            let changes = !["get", "describe", "logs", "events", "top", "explain"]
+                .iter()
+                .any(|verb| line.starts_with(verb));
+            let is_leaked = Language::ALL
+                .iter()
+                .any(|language| text.has(*language) && text.get(*language).contains(&line));
             if changes && is_leaked && line.len() >= LEAK_MIN {
-                let hint = "the third hint may give the whole answer, the first two must not".to_owned();
-                self.error(at, format!("this hint contains a whole command of a solution: {line}"), hint);
+                let hint =
+                    "the third hint may give the whole answer, the first two must not".to_owned();
+                self.error(
+                    at,
+                    format!("this hint contains a whole command of a solution: {line}"),
+                    hint,
+                );
             }
         }
     }
@@ -94,7 +102,9 @@ impl Lint<'_> {
         for tag in text.tags() {
             if !Language::ALL.iter().any(|language| language.tag() == tag) {
                 let is_sentence = tag.contains(' ') || tag.starts_with(char::is_uppercase);
-                let hint = if is_sentence { COLON_HINT } else { "languages are en, zh-Hant and zh-Hans" }.to_owned();
+                let hint =
+                    if is_sentence { COLON_HINT } else { "languages are en, zh-Hant and zh-Hans" }
+                        .to_owned();
                 return self.error(at, format!("\"{tag}\" is no language of podlab"), hint);
             }
         }
@@ -116,8 +126,12 @@ impl Lint<'_> {
     /// In `Ticket #42`, YAML sees a comment. One that is meant has a space after the `#`.
     fn check_cut_off(&mut self, at: &str) {
         let end = self.scenario.spans.find(at).map(|span| span.value.end.offset);
-        let Some((before, after)) = end.and_then(|end| self.scenario.text.split_at_checked(end)) else { return };
-        let is_comment = after.strip_prefix(" #").is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+        let Some((before, after)) = end.and_then(|end| self.scenario.text.split_at_checked(end))
+        else {
+            return;
+        };
+        let is_comment =
+            after.strip_prefix(" #").is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
         if is_comment && !before.ends_with(['"', '\'', '}', '\n']) {
             self.warning(
                 at,
@@ -129,7 +143,11 @@ impl Lint<'_> {
 
     /// One finding for the whole file.
     pub(super) fn translations(&mut self) {
-        let Some(first) = self.untranslated.values().flatten().min_by_key(|at| self.place(at)).cloned() else { return };
+        let Some(first) =
+            self.untranslated.values().flatten().min_by_key(|at| self.place(at)).cloned()
+        else {
+            return;
+        };
         let describe = |(language, pointers): (&Language, &Vec<String>)| {
             if pointers.len() == self.text_count {
                 return format!("{language} (all texts)");
@@ -139,7 +157,11 @@ impl Lint<'_> {
             match lines.len() {
                 1 => format!("{language} (line {})", shown[0]),
                 ..=LINES_SHOWN => format!("{language} (lines {})", shown.join(", ")),
-                count => format!("{language} (lines {} and {} more)", shown.join(", "), count - LINES_SHOWN),
+                count => format!(
+                    "{language} (lines {} and {} more)",
+                    shown.join(", "),
+                    count - LINES_SHOWN
+                ),
             }
         };
         let missing: Vec<String> = self.untranslated.iter().map(describe).collect();

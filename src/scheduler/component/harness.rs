@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use crate::Scheduler;
 use podlab_client::{
-    Body, CallId, Component, Ctx, Effect, EffectBuffer, Identity, Incoming, List, Outcome, Payload, Request, Status,
-    Subresource, User, Verb, WatchEvent, WatchEventKind,
+    Body, CallId, Component, Ctx, Effect, EffectBuffer, Identity, Incoming, List, Outcome, Payload,
+    Request, Status, Subresource, User, Verb, WatchEvent, WatchEventKind,
 };
 use podlab_engine::trace::Recording;
 use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
@@ -74,7 +74,10 @@ impl Harness {
         self.revision += 1;
         object.meta_mut().resource_version = Some(self.revision.to_string());
         let known = self.objects.insert(object.key(), object.clone()).is_some();
-        self.notify_watch(if known { WatchEventKind::Modified } else { WatchEventKind::Added }, object);
+        self.notify_watch(
+            if known { WatchEventKind::Modified } else { WatchEventKind::Added },
+            object,
+        );
     }
 
     pub(super) fn delete(&mut self, kind: Kind, namespace: &str, name: &str) {
@@ -112,13 +115,18 @@ impl Harness {
             match effect {
                 Effect::Request(ticket, request) => {
                     let outcome = self.respond(ticket, &request);
-                    self.agenda.push(self.now + ROUND_TRIP, Step::Deliver(Incoming::Response { ticket, outcome }));
+                    self.agenda.push(
+                        self.now + ROUND_TRIP,
+                        Step::Deliver(Incoming::Response { ticket, outcome }),
+                    );
                 }
                 Effect::Tell(request) => {
                     // Events are only logged.
                     let _ = self.respond(CallId(0), &request);
                 }
-                Effect::Timer(span, timer) => self.agenda.push(self.now + span, Step::Deliver(Incoming::Timer(timer))),
+                Effect::Timer(span, timer) => {
+                    self.agenda.push(self.now + span, Step::Deliver(Incoming::Timer(timer)))
+                }
                 Effect::Cancel(_) => {}
                 Effect::Exit(text) => self.log_line(format!("exit {text}")),
             }
@@ -127,7 +135,8 @@ impl Harness {
 
     fn notify_watch(&mut self, kind: WatchEventKind, object: Object) {
         let Some(&ticket) = self.watches.get(&object.kind()) else { return };
-        let events = vec![WatchEvent { kind, object, revision: self.revision, cause: CauseId::NONE }];
+        let events =
+            vec![WatchEvent { kind, object, revision: self.revision, cause: CauseId::NONE }];
         self.agenda.push(self.now + ROUND_TRIP, Step::Deliver(Incoming::Watch { ticket, events }));
     }
 
@@ -139,13 +148,15 @@ impl Harness {
         let key = request.key();
         let payload = match (request.verb, request.kind, request.subresource) {
             (Verb::List, kind, _) => {
-                let items = self.objects.values().filter(|object| object.kind() == kind).cloned().collect();
+                let items =
+                    self.objects.values().filter(|object| object.kind() == kind).cloned().collect();
                 Payload::List(List { items, revision: self.revision, ..List::default() })
             }
             (Verb::Watch, kind, _) => {
                 self.watches.insert(kind, ticket);
                 let since = request.options.resource_version.unwrap_or(0);
-                let missed = |object: &&Object| object.kind() == kind && object.meta().revision() > since;
+                let missed =
+                    |object: &&Object| object.kind() == kind && object.meta().revision() > since;
                 for object in self.objects.values().filter(missed).cloned().collect::<Vec<_>>() {
                     self.notify_watch(WatchEventKind::Added, object);
                 }
@@ -155,8 +166,12 @@ impl Harness {
                 self.log_event(&request.body);
                 return Err(Box::new(Status::internal("events are not kept")));
             }
-            (Verb::Create, Kind::Pod, Subresource::Binding) => return self.bind(&key, &request.body),
-            (Verb::Patch, Kind::Pod, Subresource::Status) => return self.patch_status(&key, &request.body),
+            (Verb::Create, Kind::Pod, Subresource::Binding) => {
+                return self.bind(&key, &request.body);
+            }
+            (Verb::Patch, Kind::Pod, Subresource::Status) => {
+                return self.patch_status(&key, &request.body);
+            }
             (Verb::Delete, Kind::Pod, _) => {
                 self.log_line(format!("delete {}", key.name));
                 self.agenda.push(self.now + GRACE, Step::Gone(key.clone()));
@@ -183,7 +198,9 @@ impl Harness {
         let text = event.message.clone().unwrap_or_default();
         // The identity of a leader ends in a random UUID.
         let text = match text.split_once('_') {
-            Some((host, rest)) if rest.ends_with("became leader") => format!("{host} became leader"),
+            Some((host, rest)) if rest.ends_with("became leader") => {
+                format!("{host} became leader")
+            }
             _ => text,
         };
         self.log_line(format!("{} {text}", event.reason.as_deref().unwrap_or_default()));

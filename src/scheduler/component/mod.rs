@@ -1,9 +1,12 @@
-//! The kube-scheduler process: watches, leader election, timers, and one scheduling cycle after another.
+//! The kube-scheduler process: watches, leader election, timers, and one scheduling cycle after
+//! another.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::{Caches, CallId, Component, Ctx, Election, Incoming, Informer, LeaderElector, Recorder, Timer};
+use podlab_client::{
+    Caches, CallId, Component, Ctx, Election, Incoming, Informer, LeaderElector, Recorder, Timer,
+};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, Meta};
 
@@ -24,7 +27,8 @@ const LEASE: &str = "kube-scheduler";
 /// Pods that have ended are ignored. Source: `pkg/scheduler/scheduler.go`, `NewInformerFactory`.
 const LIVE_PODS: &str = "status.phase!=Succeeded,status.phase!=Failed";
 
-/// What is watched in addition to Pods. Source: `pkg/scheduler/eventhandlers.go` and the informers of the plugins.
+/// What is watched in addition to Pods. Source: `pkg/scheduler/eventhandlers.go` and the informers
+/// of the plugins.
 const WATCHED: [Kind; 11] = [
     Kind::Node,
     Kind::Namespace,
@@ -174,7 +178,9 @@ impl Scheduler {
         match self.algorithm.schedule_pod(&pod, &self.cache.snapshot, ctx.random) {
             Ok(placement) => self.assume_and_bind(queued, placement, ctx),
             Err(Unplaced::NoNodes) => self.on_no_nodes(queued, ctx),
-            Err(Unplaced::Unfit(error, state)) => self.on_unschedulable(queued, *error, &state, ctx),
+            Err(Unplaced::Unfit(error, state)) => {
+                self.on_unschedulable(queued, *error, &state, ctx)
+            }
         }
     }
 
@@ -185,7 +191,13 @@ impl Scheduler {
             self.algorithm.reuse_buffers(&mut placement);
         }
         let profile = self.algorithm.profile_of(&pod);
-        let attempt = self.decisions.placed(ctx.now, queued.attempts, placement, &profile, &self.cache.snapshot);
+        let attempt = self.decisions.placed(
+            ctx.now,
+            queued.attempts,
+            placement,
+            &profile,
+            &self.cache.snapshot,
+        );
         self.decisions.record(pod.namespace(), pod.name(), attempt);
         self.cache.snapshot.withdraw(&pod.uid);
         self.cache.assume(pod, &node);
@@ -227,8 +239,11 @@ impl Scheduler {
         self.have_informers_synced = self.have_informers_synced || self.informers.have_synced();
         if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
-            let duration =
-                if ctx.is_fast_start() { FAST_START_CYCLE } else { self.algorithm.duration(&self.cache.snapshot) };
+            let duration = if ctx.is_fast_start() {
+                FAST_START_CYCLE
+            } else {
+                self.algorithm.duration(&self.cache.snapshot)
+            };
             ctx.timer(duration, Timer::new(TIMER_CYCLE, 0));
         }
         if let Some(at) = self.queue.next_flush()
@@ -239,8 +254,13 @@ impl Scheduler {
         }
         if !self.is_unschedulable_timer_set && self.queue.has_unschedulable() {
             self.is_unschedulable_timer_set = true;
-            let into_period = SimDuration::from_micros(ctx.now.as_micros() % UNSCHEDULABLE_FLUSH_PERIOD.as_micros());
-            ctx.timer(UNSCHEDULABLE_FLUSH_PERIOD.saturating_sub(into_period), Timer::new(TIMER_UNSCHEDULABLE, 0));
+            let into_period = SimDuration::from_micros(
+                ctx.now.as_micros() % UNSCHEDULABLE_FLUSH_PERIOD.as_micros(),
+            );
+            ctx.timer(
+                UNSCHEDULABLE_FLUSH_PERIOD.saturating_sub(into_period),
+                Timer::new(TIMER_UNSCHEDULABLE, 0),
+            );
         }
     }
 
@@ -265,7 +285,9 @@ impl Scheduler {
         match incoming {
             Incoming::Timer(timer) => self.on_timer(timer, ctx),
             Incoming::Response { ticket, outcome } if self.on_node_metrics(ticket, &outcome) => {}
-            Incoming::Response { ticket, outcome } if !self.on_binding_outcome(ticket, &outcome, ctx) => {
+            Incoming::Response { ticket, outcome }
+                if !self.on_binding_outcome(ticket, &outcome, ctx) =>
+            {
                 self.on_eviction_outcome(ticket, &outcome, ctx);
             }
             _ => {}
@@ -276,7 +298,8 @@ impl Scheduler {
 impl Component for Scheduler {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let identity = format!("{}_{}", ctx.identity.host, ctx.random.uuid());
-        let mut elector = LeaderElector::new(LEASE, identity, &self.algorithm.profiles.first().scheduler_name);
+        let mut elector =
+            LeaderElector::new(LEASE, identity, &self.algorithm.profiles.first().scheduler_name);
         elector.start(ctx);
         self.elector = Some(elector);
         for informer in self.informers.informers_mut() {

@@ -50,7 +50,10 @@ fn an_unschedulable_pod_has_a_condition_and_is_retried_when_a_node_is_added() {
     );
     assert_eq!(first.verdict("NodeName", 0), Verdict::Passed);
     assert_eq!(first.verdict("VolumeBinding", 0), Verdict::NotAsked);
-    assert_eq!(decision.last().unwrap().outcome, AttemptOutcome::Assigned { node: "node-2".into() });
+    assert_eq!(
+        decision.last().unwrap().outcome,
+        AttemptOutcome::Assigned { node: "node-2".into() }
+    );
 }
 
 #[test]
@@ -58,7 +61,12 @@ fn without_nodes_a_pod_is_retried() {
     let mut harness = Harness::new();
     harness.apply(pod("web").object());
     harness.run_until(secs(9));
-    let attempts = harness.scheduler.decision("default", "web").unwrap().attempts().map(|attempt| attempt.at.as_secs());
+    let attempts = harness
+        .scheduler
+        .decision("default", "web")
+        .unwrap()
+        .attempts()
+        .map(|attempt| attempt.at.as_secs());
     assert_eq!(attempts.collect::<Vec<_>>(), [0, 1, 3, 7]);
     insta::assert_snapshot!(harness.log(), @r"
     +0.002s LeaderElection master-1 became leader
@@ -147,8 +155,12 @@ fn a_burst_of_pods_is_spread_in_time_and_over_nodes() {
     for name in ["node-1", "node-2", "node-3"] {
         assert_eq!(harness.scheduler.snapshot().node(name).unwrap().pods.len(), 2);
     }
-    let ends: Vec<_> =
-        harness.log().lines().filter(|line| line.contains("bind")).map(|line| line[..7].to_owned()).collect();
+    let ends: Vec<_> = harness
+        .log()
+        .lines()
+        .filter(|line| line.contains("bind"))
+        .map(|line| line[..7].to_owned())
+        .collect();
     assert_eq!(ends, ["+1.001s", "+1.001s", "+1.001s", "+1.001s", "+1.002s", "+1.002s"]);
 }
 
@@ -161,5 +173,9 @@ fn a_deleted_pod_frees_its_resources() {
     harness.run_until(secs(5));
     harness.delete(Kind::Pod, "default", "first");
     harness.run_until(secs(6));
-    assert!(harness.log().ends_with("Successfully assigned default/second to node-1"), "{}", harness.log());
+    assert!(
+        harness.log().ends_with("Successfully assigned default/second to node-1"),
+        "{}",
+        harness.log()
+    );
 }

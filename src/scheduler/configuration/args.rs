@@ -82,16 +82,23 @@ struct PreemptionArgs {
 }
 
 /// The plugin with these arguments. `None` if it has no arguments.
-pub(super) fn with_args(name: &str, args: &Value) -> Result<Option<Arc<dyn Plugin>>, ConfigurationError> {
+pub(super) fn with_args(
+    name: &str,
+    args: &Value,
+) -> Result<Option<Arc<dyn Plugin>>, ConfigurationError> {
     let plugin: Arc<dyn Plugin> = match name {
         "NodeResourcesFit" => Arc::new(fit(read(name, args)?, name)?),
-        "NodeAffinity" => Arc::new(NodeAffinity { added: read::<AffinityArgs>(name, args)?.added_affinity }),
+        "NodeAffinity" => {
+            Arc::new(NodeAffinity { added: read::<AffinityArgs>(name, args)?.added_affinity })
+        }
         "PodTopologySpread" => Arc::new(spread(&read(name, args)?)),
         "InterPodAffinity" => {
             let args: PodAffinityArgs = read(name, args)?;
             let default = InterPodAffinity::default();
             Arc::new(InterPodAffinity {
-                hard_affinity_weight: args.hard_pod_affinity_weight.unwrap_or(default.hard_affinity_weight),
+                hard_affinity_weight: args
+                    .hard_pod_affinity_weight
+                    .unwrap_or(default.hard_affinity_weight),
                 ignores_preferences_of_existing_pods: args.ignore_preferred_terms_of_existing_pods,
             })
         }
@@ -99,7 +106,9 @@ pub(super) fn with_args(name: &str, args: &Value) -> Result<Option<Arc<dyn Plugi
             let args: PreemptionArgs = read(name, args)?;
             let default = DefaultPreemption::default();
             Arc::new(DefaultPreemption {
-                min_candidates_percent: args.min_candidate_nodes_percentage.unwrap_or(default.min_candidates_percent),
+                min_candidates_percent: args
+                    .min_candidate_nodes_percentage
+                    .unwrap_or(default.min_candidates_percent),
                 min_candidates: args.min_candidate_nodes_absolute.unwrap_or(default.min_candidates),
             })
         }
@@ -119,15 +128,25 @@ fn wrong(plugin: &str, reason: String) -> ConfigurationError {
 fn fit(args: FitArgs, name: &str) -> Result<NodeResourcesFit, ConfigurationError> {
     let mut strategy = ScoringStrategy::default();
     if let Some(scoring) = args.scoring_strategy {
-        let points = scoring.requested_to_capacity_ratio.shape.iter().map(|point| (point.utilization, point.score));
+        let points = scoring
+            .requested_to_capacity_ratio
+            .shape
+            .iter()
+            .map(|point| (point.utilization, point.score));
         strategy.kind = match &*scoring.r#type {
             "" | "LeastAllocated" => Strategy::LeastAllocated,
             "MostAllocated" => Strategy::MostAllocated,
             "RequestedToCapacityRatio" => Strategy::RequestedToCapacityRatio(points.collect()),
-            other => return Err(wrong(name, format!("scoringStrategy.type: Unsupported value: {other:?}"))),
+            other => {
+                return Err(wrong(
+                    name,
+                    format!("scoringStrategy.type: Unsupported value: {other:?}"),
+                ));
+            }
         };
         if !scoring.resources.is_empty() {
-            strategy.resources = scoring.resources.into_iter().map(|one| (one.name, one.weight.max(1))).collect();
+            strategy.resources =
+                scoring.resources.into_iter().map(|one| (one.name, one.weight.max(1))).collect();
         }
     }
     Ok(NodeResourcesFit { strategy, ignored: args.ignored_resources })
@@ -137,9 +156,12 @@ fn spread(args: &SpreadArgs) -> PodTopologySpread {
     if args.defaulting_type != "List" {
         return PodTopologySpread::default();
     }
-    let listed = args
-        .default_constraints
-        .iter()
-        .map(|one| (one.topology_key.clone(), i64::from(one.max_skew), one.when_unsatisfiable == "DoNotSchedule"));
+    let listed = args.default_constraints.iter().map(|one| {
+        (
+            one.topology_key.clone(),
+            i64::from(one.max_skew),
+            one.when_unsatisfiable == "DoNotSchedule",
+        )
+    });
     PodTopologySpread { defaults: Defaults::List(listed.collect()) }
 }

@@ -30,7 +30,9 @@ impl Configuration {
         for one in &self.profiles {
             let profile = one.profile(self.percentage_of_nodes_to_score)?;
             if profiles.iter().any(|known| known.scheduler_name == profile.scheduler_name) {
-                return Err(ConfigurationError::DuplicateProfile(profile.scheduler_name.to_string()));
+                return Err(ConfigurationError::DuplicateProfile(
+                    profile.scheduler_name.to_string(),
+                ));
             }
             profiles.push(profile);
         }
@@ -47,14 +49,17 @@ impl ProfileConfiguration {
         for config in &self.plugin_config {
             find(&config.name)?;
             let configured = with_args(&config.name, &config.args)?;
-            for (plugin, _) in plugins.iter_mut().filter(|(plugin, _)| plugin.name() == config.name) {
+            for (plugin, _) in plugins.iter_mut().filter(|(plugin, _)| plugin.name() == config.name)
+            {
                 if let Some(configured) = &configured {
                     *plugin = Arc::clone(configured);
                 }
             }
         }
-        let mut profile = Profile::new(self.scheduler_name.as_deref().unwrap_or(DEFAULT_NAME), plugins);
-        profile.percentage_of_nodes_to_score = self.percentage_of_nodes_to_score.unwrap_or(percentage);
+        let mut profile =
+            Profile::new(self.scheduler_name.as_deref().unwrap_or(DEFAULT_NAME), plugins);
+        profile.percentage_of_nodes_to_score =
+            self.percentage_of_nodes_to_score.unwrap_or(percentage);
         match profile.percentage_of_nodes_to_score {
             0..=100 => {}
             wrong => return Err(ConfigurationError::Percentage(wrong)),
@@ -79,7 +84,11 @@ fn apply_everywhere(plugins: &mut Weighted, list: &PluginList) -> Result<(), Con
     plugins.retain(|(plugin, _)| !is_disabled(list, plugin.name()));
     for entry in &list.enabled {
         let (plugin, default) = find(&entry.name)?;
-        let weight = if entry.weight == 0 { default.max(i64::from(plugin.as_score().is_some())) } else { entry.weight };
+        let weight = if entry.weight == 0 {
+            default.max(i64::from(plugin.as_score().is_some()))
+        } else {
+            entry.weight
+        };
         match plugins.iter_mut().find(|(known, _)| known.name() == entry.name) {
             Some(known) => known.1 = weight,
             None => plugins.push((plugin, weight)),

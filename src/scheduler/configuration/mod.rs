@@ -1,9 +1,10 @@
-//! The file format of the scheduler configuration: profiles, their plugins and the arguments of plugins.
+//! The file format of the scheduler configuration: profiles, their plugins and the arguments of
+//! plugins.
 //!
 //! Models `kubescheduler.config.k8s.io/v1`, `KubeSchedulerConfiguration`.
 //!
-//! **Not modelled:** extenders, and enabling or disabling a plugin at extension points other than `score`. Plugins
-//! that are enabled or disabled at `multiPoint` are so at all extension points.
+//! **Not modelled:** extenders, and enabling or disabling a plugin at extension points other than
+//! `score`. Plugins that are enabled or disabled at `multiPoint` are so at all extension points.
 //!
 //! Reading order: this file, `build`, `args`.
 
@@ -24,8 +25,8 @@ pub struct Configuration {
     /// `KubeSchedulerConfiguration`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
-    /// Of how many nodes in a hundred the search may be content with; 0, the default, adapts to their number: with 5,000
-    /// nodes 10 of a hundred. 100 looks at all.
+    /// Of how many nodes in a hundred the search may be content with; 0, the default, adapts to
+    /// their number: with 5,000 nodes 10 of a hundred. 100 looks at all.
     pub percentage_of_nodes_to_score: usize,
     /// After the first failure a Pod is kept back for so long.
     pub pod_initial_backoff_seconds: u64,
@@ -109,7 +110,8 @@ pub enum ConfigurationError {
 }
 
 impl Default for Configuration {
-    /// Source: `pkg/scheduler/apis/config/v1/defaults.go`, `SetDefaults_KubeSchedulerConfiguration`.
+    /// Source: `pkg/scheduler/apis/config/v1/defaults.go`,
+    /// `SetDefaults_KubeSchedulerConfiguration`.
     fn default() -> Self {
         Self {
             api_version: None,

@@ -23,8 +23,10 @@ fn placed(configuration: &Configuration, scheduler: &str) -> String {
 fn two_profiles_can_choose_different_nodes() {
     let packing = json!({"schedulerName": "packing", "pluginConfig": [{"name": "NodeResourcesFit",
         "args": {"scoringStrategy": {"type": "MostAllocated"}}}]});
-    let both = read(json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
-        "profiles": [{"schedulerName": "default-scheduler"}, packing]}));
+    let both = read(
+        json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
+        "profiles": [{"schedulerName": "default-scheduler"}, packing]}),
+    );
     assert_eq!([placed(&both, "default-scheduler"), placed(&both, "packing")], ["empty", "half"]);
 }
 
@@ -35,9 +37,17 @@ fn plugins_are_enabled_and_disabled() {
         "score": {"enabled": [{"name": "RealUse", "weight": 5}], "disabled": [{"name": "NodeResourcesFit"}]}}});
     let profiles = read(json!({"profiles": [profile]})).profiles().unwrap();
     let all: Vec<_> = profiles.first().plugins().map(|(_, plugin)| plugin.name()).collect();
-    assert!(!all.contains(&"ImageLocality") && all.contains(&"RealUse") && all.contains(&"NodeResourcesFit"));
-    let scorers: Vec<_> = profiles.first().scorers().map(|(_, plugin, weight)| (plugin.name(), weight)).collect();
-    assert!(scorers.contains(&("RealUse", 5)) && scorers.iter().all(|(name, _)| *name != "NodeResourcesFit"));
+    assert!(
+        !all.contains(&"ImageLocality")
+            && all.contains(&"RealUse")
+            && all.contains(&"NodeResourcesFit")
+    );
+    let scorers: Vec<_> =
+        profiles.first().scorers().map(|(_, plugin, weight)| (plugin.name(), weight)).collect();
+    assert!(
+        scorers.contains(&("RealUse", 5))
+            && scorers.iter().all(|(name, _)| *name != "NodeResourcesFit")
+    );
 }
 
 #[test]
@@ -47,7 +57,10 @@ fn errors_name_the_invalid_setting() {
         error(json!({"profiles": [{"plugins": {"score": {"enabled": [{"name": "Magic"}]}}}]})),
         "plugin \"Magic\" does not exist"
     );
-    assert_eq!(error(json!({"profiles": [{}, {}]})), "duplicate profile with scheduler name \"default-scheduler\"");
+    assert_eq!(
+        error(json!({"profiles": [{}, {}]})),
+        "duplicate profile with scheduler name \"default-scheduler\""
+    );
     assert_eq!(
         error(json!({"percentageOfNodesToScore": 101})),
         "percentageOfNodesToScore: Invalid value: 101: not in valid range [0-100]"
@@ -57,8 +70,8 @@ fn errors_name_the_invalid_setting() {
 #[test]
 fn affinity_is_added_for_all_pods_of_a_profile() {
     let term = json!({"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["half"]}]});
-    let added =
-        json!({"addedAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}});
-    let one = read(json!({"profiles": [{"pluginConfig": [{"name": "NodeAffinity", "args": added}]}]}));
+    let added = json!({"addedAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}});
+    let one =
+        read(json!({"profiles": [{"pluginConfig": [{"name": "NodeAffinity", "args": added}]}]}));
     assert_eq!(placed(&one, "default-scheduler"), "half");
 }

@@ -1,5 +1,5 @@
-//! What plugins need to evaluate all nodes at once: values that are kept between cycles, and a compact form of their
-//! results.
+//! What plugins need to evaluate all nodes at once: values that are kept between cycles, and a
+//! compact form of their results.
 
 use std::any::{Any, TypeId};
 use std::fmt;
@@ -19,10 +19,14 @@ impl PluginCache {
     /// The value of this type. It is created on first use.
     pub fn of<T: Any + Default + Send + Sync>(&mut self) -> &mut T {
         let id = TypeId::of::<T>();
-        let index = self.0.iter().position(|(known, value)| *known == id && value.is::<T>()).unwrap_or_else(|| {
-            self.0.push((id, Box::<T>::default()));
-            self.0.len() - 1
-        });
+        let index = self
+            .0
+            .iter()
+            .position(|(known, value)| *known == id && value.is::<T>())
+            .unwrap_or_else(|| {
+                self.0.push((id, Box::<T>::default()));
+                self.0.len() - 1
+            });
         self.0[index].1.downcast_mut().expect("the value was found by its type")
     }
 }
@@ -45,7 +49,8 @@ pub struct BulkContext<'a> {
 #[derive(Clone, Debug)]
 pub struct Mask {
     pub domains: Arc<Domains>,
-    /// For each domain 0, or one more than an index of `answers`. The last entry is for nodes without the label.
+    /// For each domain 0, or one more than an index of `answers`. The last entry is for nodes
+    /// without the label.
     pub verdicts: Vec<u8>,
     pub answers: Vec<Rejection>,
 }

@@ -37,7 +37,10 @@ impl Domains {
         }
         let len = numbers.len();
         let is_one_each = by_node.iter().filter(|number| **number != u32::MAX).count() == len;
-        by_node.iter_mut().filter(|number| **number == u32::MAX).for_each(|number| *number = len as u32);
+        by_node
+            .iter_mut()
+            .filter(|number| **number == u32::MAX)
+            .for_each(|number| *number = len as u32);
         Self { by_node, len, is_one_each }
     }
 

@@ -1,5 +1,5 @@
-//! Pod counts per topology domain, such as zones or nodes. They are updated with the changes of the snapshot, so that
-//! a scheduling cycle does not have to count all Pods.
+//! Pod counts per topology domain, such as zones or nodes. They are updated with the changes of the
+//! snapshot, so that a scheduling cycle does not have to count all Pods.
 //!
 //! **Invariant.** The counts are always the same as if all Pods were counted again.
 //!

@@ -1,5 +1,5 @@
-//! Counts the relevant Pods in each domain. A [`Counter`] decides which Pods are relevant, once for all Pods with the
-//! same demand.
+//! Counts the relevant Pods in each domain. A [`Counter`] decides which Pods are relevant, once for
+//! all Pods with the same demand.
 
 use std::sync::Arc;
 
@@ -79,8 +79,14 @@ pub struct Tallies {
 }
 
 impl Tally {
-    fn new(entry: usize, domains: Arc<Domains>, snapshot: &Snapshot, counter: &dyn Counter) -> Self {
-        let mut excluded: Vec<bool> = snapshot.nodes().map(|node| !counter.is_eligible(entry, node)).collect();
+    fn new(
+        entry: usize,
+        domains: Arc<Domains>,
+        snapshot: &Snapshot,
+        counter: &dyn Counter,
+    ) -> Self {
+        let mut excluded: Vec<bool> =
+            snapshot.nodes().map(|node| !counter.is_eligible(entry, node)).collect();
         if !excluded.contains(&true) {
             excluded.clear();
         }
@@ -104,7 +110,8 @@ impl Tally {
     pub fn present(&self) -> Vec<bool> {
         let mut present = vec![self.excluded.is_empty(); self.domains.len];
         if !self.excluded.is_empty() {
-            let nodes = self.domains.by_node.iter().zip(&self.excluded).filter(|(_, excluded)| !**excluded);
+            let nodes =
+                self.domains.by_node.iter().zip(&self.excluded).filter(|(_, excluded)| !**excluded);
             for (domain, _) in nodes {
                 if let Some(one) = present.get_mut(*domain as usize) {
                     *one = true;
@@ -135,7 +142,12 @@ impl Tallies {
     }
 
     /// Applies the changes since the last call. The counter must be the same every time.
-    pub fn update(&mut self, snapshot: &Snapshot, topologies: &mut Topologies, counter: &dyn Counter) {
+    pub fn update(
+        &mut self,
+        snapshot: &Snapshot,
+        topologies: &mut Topologies,
+        counter: &dyn Counter,
+    ) {
         let taint_epoch = if counter.reads_taints() { snapshot.taint_epoch() } else { 0 };
         let epochs = Some([snapshot.topology_epoch(), snapshot.namespaces.epoch, taint_epoch]);
         let changes = snapshot.changes();
@@ -172,7 +184,10 @@ impl Tallies {
 
     /// False if Pods with the demand of this number are known to add nothing.
     fn may_count(&self, demand: u32) -> bool {
-        self.known.get(demand as usize).and_then(Option::as_ref).is_none_or(|weights| !weights.is_empty())
+        self.known
+            .get(demand as usize)
+            .and_then(Option::as_ref)
+            .is_none_or(|weights| !weights.is_empty())
     }
 
     fn count(
@@ -186,10 +201,15 @@ impl Tallies {
     ) {
         let number = pod.demand.number as usize;
         if number == 0 {
-            let weights =
-                if counter.is_excluded(pod) { Weights::new() } else { counter.weights_of(pod, &mut self.entries) };
+            let weights = if counter.is_excluded(pod) {
+                Weights::new()
+            } else {
+                counter.weights_of(pod, &mut self.entries)
+            };
             self.add_tallies(snapshot, topologies, counter);
-            weights.iter().for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
+            weights
+                .iter()
+                .for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
             return;
         }
         if self.known.len() <= number {
@@ -201,11 +221,18 @@ impl Tallies {
         }
         let Some(weights) = &self.known[number] else { return };
         if !weights.is_empty() && !counter.is_excluded(pod) {
-            weights.iter().for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
+            weights
+                .iter()
+                .for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
         }
     }
 
-    fn add_tallies(&mut self, snapshot: &Snapshot, topologies: &mut Topologies, counter: &dyn Counter) {
+    fn add_tallies(
+        &mut self,
+        snapshot: &Snapshot,
+        topologies: &mut Topologies,
+        counter: &dyn Counter,
+    ) {
         while let Some(key) = self.entries.0.get(self.tallies.len()) {
             let domains = topologies.get(key, snapshot);
             self.tallies.push(Tally::new(self.tallies.len(), domains, snapshot, counter));

@@ -1,4 +1,5 @@
-//! What is cached between scheduling cycles: equivalence classes of Pods, and the values that plugins keep.
+//! What is cached between scheduling cycles: equivalence classes of Pods, and the values that
+//! plugins keep.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,7 +25,8 @@ pub(super) struct CycleCache {
     /// By the number of the demand.
     kinds: BTreeMap<u32, Kind>,
     pub topologies: Topologies,
-    /// The class of the Pod that was just found unschedulable, if the cache has all that preemption needs.
+    /// The class of the Pod that was just found unschedulable, if the cache has all that preemption
+    /// needs.
     pub current: Option<u64>,
     last: u64,
 }
@@ -62,26 +64,41 @@ impl CycleCache {
     ) -> (u64, EquivalenceClass, PluginCache) {
         self.last += 1;
         let kind = self.kinds.remove(&pod.demand.number);
-        let known = kind.as_ref().map(|kind| kind.class).filter(|number| self.classes.contains_key(number));
-        let same_class = || self.classes.iter().find(|(_, (_, class))| class.contains(pod)).map(|(number, _)| *number);
-        let (number, class) = match known.or_else(same_class).and_then(|number| self.classes.remove_entry(&number)) {
-            Some((number, (_, class))) => (number, class),
-            None => (self.last, EquivalenceClass::new(profile, pod, snapshot)),
+        let known =
+            kind.as_ref().map(|kind| kind.class).filter(|number| self.classes.contains_key(number));
+        let same_class = || {
+            self.classes
+                .iter()
+                .find(|(_, (_, class))| class.contains(pod))
+                .map(|(number, _)| *number)
         };
+        let (number, class) =
+            match known.or_else(same_class).and_then(|number| self.classes.remove_entry(&number)) {
+                Some((number, (_, class))) => (number, class),
+                None => (self.last, EquivalenceClass::new(profile, pod, snapshot)),
+            };
         (number, class, kind.map(|kind| kind.plugin_cache).unwrap_or_default())
     }
 
     /// Puts back what is known about Pods like this one, and drops what was not used for longest.
-    pub(super) fn put(&mut self, pod: &PodInfo, number: u64, class: EquivalenceClass, plugin_cache: PluginCache) {
+    pub(super) fn put(
+        &mut self,
+        pod: &PodInfo,
+        number: u64,
+        class: EquivalenceClass,
+        plugin_cache: PluginCache,
+    ) {
         let used = self.last;
         self.classes.insert(number, (used, class));
         self.kinds.insert(pod.demand.number, Kind { used, class: number, plugin_cache });
         if self.classes.len() > MAX_CLASSES {
-            let oldest = self.classes.iter().min_by_key(|(_, (used, _))| *used).map(|(number, _)| *number);
+            let oldest =
+                self.classes.iter().min_by_key(|(_, (used, _))| *used).map(|(number, _)| *number);
             oldest.and_then(|number| self.classes.remove(&number));
         }
         if self.kinds.len() > MAX_KINDS {
-            let oldest = self.kinds.iter().min_by_key(|(_, kind)| kind.used).map(|(number, _)| *number);
+            let oldest =
+                self.kinds.iter().min_by_key(|(_, kind)| kind.used).map(|(number, _)| *number);
             oldest.and_then(|number| self.kinds.remove(&number));
         }
     }

@@ -1,5 +1,6 @@
-//! Equivalence classes of Pods. Plugins that look at one node at a time give the same result for all Pods of a class,
-//! until the node changes. So with a thousand similar Pods, only the node of the last one must be evaluated again.
+//! Equivalence classes of Pods. Plugins that look at one node at a time give the same result for
+//! all Pods of a class, until the node changes. So with a thousand similar Pods, only the node of
+//! the last one must be evaluated again.
 //!
 //! **Invariant.** Cached results are always the same as new ones.
 
@@ -22,7 +23,8 @@ pub(super) struct EquivalenceClass {
     pod: Arc<PodInfo>,
     /// The state that local PreFilter and PreScore plugins have written.
     pub state: CycleState,
-    /// Whether these Pods need the slow path, because a PreFilter plugin has rejected them or selected nodes.
+    /// Whether these Pods need the slow path, because a PreFilter plugin has rejected them or
+    /// selected nodes.
     pub needs_slow_path: bool,
     /// The last local Filter plugin that applies to these Pods.
     pub last_local: Option<usize>,
@@ -54,7 +56,8 @@ pub(super) struct RelativeScores {
 
 impl EquivalenceClass {
     pub(super) fn new(profile: &Profile, pod: &Arc<PodInfo>, snapshot: &Snapshot) -> Self {
-        let non_local = profile.plugins_where(|plugin| plugin.as_filter().is_some_and(|point| !point.is_local()));
+        let non_local = profile
+            .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| !point.is_local()));
         let mut state = CycleState::default();
         let result = profile.pre_filter_of(non_local.complement(), &mut state, pod, snapshot);
         let (mut absolute_scorers, mut relative) = (Vec::new(), Vec::new());
@@ -63,11 +66,16 @@ impl EquivalenceClass {
             if point.pre_score(&mut state, pod, snapshot, &[]) {
                 match point.is_absolute() {
                     true => absolute_scorers.push((index, weight)),
-                    false => relative.push(RelativeScores { plugin: index, raw: Vec::new(), is_zero: true }),
+                    false => relative.push(RelativeScores {
+                        plugin: index,
+                        raw: Vec::new(),
+                        is_zero: true,
+                    }),
                 }
             }
         }
-        let local = profile.plugins_where(|plugin| plugin.as_filter().is_some_and(|point| point.is_local()));
+        let local = profile
+            .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| point.is_local()));
         Self {
             pod: Arc::clone(pod),
             needs_slow_path: !matches!(result, PreFilterResult::All),
@@ -92,7 +100,8 @@ impl EquivalenceClass {
     /// Applies the changes of the snapshot since the last call.
     pub(super) fn update(&mut self, profile: &Profile, snapshot: &Snapshot) {
         let changes = snapshot.changes();
-        let since = changes.since(self.position).filter(|_| self.order_epoch == snapshot.order_epoch());
+        let since =
+            changes.since(self.position).filter(|_| self.order_epoch == snapshot.order_epoch());
         match since {
             Some(since) => {
                 for (slot, change) in since {
@@ -120,7 +129,8 @@ impl EquivalenceClass {
         let (pod, node) = (&self.pod, snapshot.at(node_index));
         self.dry_runs.forget(node_index);
         let skipped = self.state.skip_filter.union(self.non_local);
-        let answer = profile.filter_except_with_nominated(skipped, &self.state, pod, node, snapshot);
+        let answer =
+            profile.filter_except_with_nominated(skipped, &self.state, pod, node, snapshot);
         self.verdicts[node_index] = match answer {
             Ok(()) => FEASIBLE,
             Err(answer) => {
@@ -135,8 +145,9 @@ impl EquivalenceClass {
         if self.verdicts[node_index] != FEASIBLE {
             return;
         }
-        let score =
-            |plugin: usize| profile.plugin(plugin).as_score().map_or(0, |point| point.score(&self.state, pod, node));
+        let score = |plugin: usize| {
+            profile.plugin(plugin).as_score().map_or(0, |point| point.score(&self.state, pod, node))
+        };
         self.absolute_scores[node_index] =
             self.absolute_scorers.iter().map(|(plugin, weight)| weight * score(*plugin)).sum();
         for scores in &mut self.relative {

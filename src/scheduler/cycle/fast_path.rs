@@ -1,11 +1,14 @@
-//! The fast path of a scheduling cycle: uses cached verdicts and scores instead of running all plugins for all nodes.
+//! The fast path of a scheduling cycle: uses cached verdicts and scores instead of running all
+//! plugins for all nodes.
 
 use std::ops::Range;
 use std::sync::Arc;
 
 use crate::counts::{BulkContext, Mask};
 use crate::framework::profile::PreFilterResult;
-use crate::framework::{CycleState, Diagnosis, FitError, NodeOutcome, Pattern, PluginSet, Profile, Rejection};
+use crate::framework::{
+    CycleState, Diagnosis, FitError, NodeOutcome, Pattern, PluginSet, Profile, Rejection,
+};
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use podlab_engine::Stream;
@@ -29,7 +32,8 @@ struct NonLocalAnswers {
 /// One search for feasible nodes.
 struct Search {
     feasible: Vec<usize>,
-    /// The code of each node. Only those of examined nodes are valid. `None` if the equivalence class alone decided.
+    /// The code of each node. Only those of examined nodes are valid. `None` if the equivalence
+    /// class alone decided.
     codes: Option<Vec<u16>>,
     examined: usize,
     start: usize,
@@ -46,13 +50,15 @@ impl Algorithm {
         snapshot: &Snapshot,
         random: &mut Stream,
     ) -> Option<Result<Placement, Unplaced>> {
-        let is_nominated = !pod.nominated_node().is_empty() || snapshot.nomination_of(&pod.uid).is_some();
+        let is_nominated =
+            !pod.nominated_node().is_empty() || snapshot.nomination_of(&pod.uid).is_some();
         if pod.demand.number == 0 || is_nominated {
             return None;
         }
         let (number, mut class, mut plugin_cache) = self.cache.take(profile, pod, snapshot);
         let mut topologies = std::mem::take(&mut self.cache.topologies);
-        let mut context = BulkContext { pod, snapshot, topologies: &mut topologies, cache: &mut plugin_cache };
+        let mut context =
+            BulkContext { pod, snapshot, topologies: &mut topologies, cache: &mut plugin_cache };
         let outcome = self.schedule_in_class(profile, &mut class, &mut context, pod, random);
         if let Some(Err(Unplaced::Unfit(_, state))) = &outcome
             && !state.is_partial
@@ -90,7 +96,14 @@ impl Algorithm {
             }
             [only] => Ok(placement(snapshot, only, diagnosis, feasible)),
             _ => {
-                let totals = self.buffers.totals(profile, class, &mut non_local.state, context, pod, &feasible);
+                let totals = self.buffers.totals(
+                    profile,
+                    class,
+                    &mut non_local.state,
+                    context,
+                    pod,
+                    &feasible,
+                );
                 let winner = score::best(&feasible, &totals, random);
                 Ok(Placement { totals, ..placement(snapshot, winner, diagnosis, feasible) })
             }
@@ -120,8 +133,13 @@ impl Algorithm {
             for node_index in node_indexes {
                 search.examined += 1;
                 if codes[node_index] == FEASIBLE {
-                    codes[node_index] =
-                        non_local.rejection_code(profile, class, context, node_index, &mut search.answers);
+                    codes[node_index] = non_local.rejection_code(
+                        profile,
+                        class,
+                        context,
+                        node_index,
+                        &mut search.answers,
+                    );
                 }
                 if codes[node_index] == FEASIBLE {
                     search.feasible.push(node_index);
@@ -147,7 +165,8 @@ impl Search {
                 return;
             };
             let start = first + verdicts.len() - rest.len() + next;
-            let length = feasible_run(&rest[next..rest.len().min(next + wanted - self.feasible.len())]);
+            let length =
+                feasible_run(&rest[next..rest.len().min(next + wanted - self.feasible.len())]);
             self.feasible.extend(start..start + length);
             self.examined += next + length;
             rest = &rest[next + length..];
@@ -163,12 +182,14 @@ impl Search {
 
 /// How many of the first nodes are feasible.
 fn feasible_run(verdicts: &[u16]) -> usize {
-    let start = 16 * verdicts.as_chunks().0.iter().take_while(|chunk| **chunk == [FEASIBLE; 16]).count();
+    let start =
+        16 * verdicts.as_chunks().0.iter().take_while(|chunk| **chunk == [FEASIBLE; 16]).count();
     start + verdicts[start..].iter().take_while(|verdict| **verdict == FEASIBLE).count()
 }
 
 impl NonLocalAnswers {
-    /// The code of a node after all non-local plugins. Plugins that run for each node come before masks.
+    /// The code of a node after all non-local plugins. Plugins that run for each node come before
+    /// masks.
     fn rejection_code(
         &self,
         profile: &Profile,
@@ -180,25 +201,36 @@ impl NonLocalAnswers {
         if !self.asked.is_empty() {
             let masked: usize = self.masks.iter().map(|(_, mask, _)| mask.answers.len()).sum();
             let node = context.snapshot.at(node_index);
-            if let Err(answer) = profile.filter_except(self.asked.complement(), &self.state, context.pod, node) {
-                let number = answers.iter().position(|known| *known == answer).unwrap_or_else(|| {
-                    answers.push(answer);
-                    answers.len() - 1
-                });
-                return u16::try_from(class.patterns.len() + masked + number).unwrap_or(FEASIBLE - 1);
+            if let Err(answer) =
+                profile.filter_except(self.asked.complement(), &self.state, context.pod, node)
+            {
+                let number =
+                    answers.iter().position(|known| *known == answer).unwrap_or_else(|| {
+                        answers.push(answer);
+                        answers.len() - 1
+                    });
+                return u16::try_from(class.patterns.len() + masked + number)
+                    .unwrap_or(FEASIBLE - 1);
             }
         }
         let mut verdicts = self.masks.iter().map(|(_, mask, first)| (mask.at(node_index), first));
         match verdicts.find(|(verdict, _)| *verdict != 0) {
-            Some((verdict, first)) => u16::try_from(first + usize::from(verdict) - 1).unwrap_or(FEASIBLE - 1),
+            Some((verdict, first)) => {
+                u16::try_from(first + usize::from(verdict) - 1).unwrap_or(FEASIBLE - 1)
+            }
             None => FEASIBLE,
         }
     }
 }
 
 /// Runs the non-local plugins. `None` if the fast path could not keep the order of the plugins.
-fn non_local(profile: &Profile, class: &EquivalenceClass, context: &mut BulkContext<'_>) -> Option<NonLocalAnswers> {
-    let bulk = profile.plugins_where(|plugin| plugin.as_bulk().is_some() && plugin.as_filter().is_some());
+fn non_local(
+    profile: &Profile,
+    class: &EquivalenceClass,
+    context: &mut BulkContext<'_>,
+) -> Option<NonLocalAnswers> {
+    let bulk =
+        profile.plugins_where(|plugin| plugin.as_bulk().is_some() && plugin.as_filter().is_some());
     let others = profile.plugins_where(|plugin| {
         plugin.as_bulk().is_none() && plugin.as_filter().is_some_and(|point| !point.is_local())
     });
@@ -221,14 +253,18 @@ fn non_local(profile: &Profile, class: &EquivalenceClass, context: &mut BulkCont
         }
     }
     let is_plain = masks.is_empty() && asked.is_empty();
-    let first_non_local = masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(asked.first()).min();
-    let is_ordered = class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
-        && asked.last().zip(masks.first()).is_none_or(|(asked, (plugin, ..))| asked < *plugin);
-    let has_nominations = !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
+    let first_non_local =
+        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(asked.first()).min();
+    let is_ordered =
+        class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
+            && asked.last().zip(masks.first()).is_none_or(|(asked, (plugin, ..))| asked < *plugin);
+    let has_nominations =
+        !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
     (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, asked, state })
 }
 
-/// Vectors that are reused for the next cycle. They have one entry per node, and new allocations would be slow.
+/// Vectors that are reused for the next cycle. They have one entry per node, and new allocations
+/// would be slow.
 #[derive(Debug, Default)]
 pub(super) struct Buffers {
     feasible: Vec<usize>,
@@ -261,7 +297,9 @@ impl Buffers {
         let mut totals = std::mem::take(&mut self.totals);
         totals.clear();
         let everywhere = uniform_score(profile, class, state);
-        totals.extend(feasible.iter().map(|node_index| class.absolute_scores[*node_index] + everywhere));
+        totals.extend(
+            feasible.iter().map(|node_index| class.absolute_scores[*node_index] + everywhere),
+        );
         let raw = &mut self.raw;
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score() else { continue };
@@ -276,7 +314,11 @@ impl Buffers {
                 }
                 raw.extend(feasible.iter().map(|node_index| known.raw[*node_index]));
             } else if !point.is_local() && point.pre_score(state, pod, context.snapshot, feasible) {
-                raw.extend(feasible.iter().map(|node_index| point.score(state, pod, context.snapshot.at(*node_index))));
+                raw.extend(
+                    feasible.iter().map(|node_index| {
+                        point.score(state, pod, context.snapshot.at(*node_index))
+                    }),
+                );
             } else {
                 continue;
             }
@@ -290,31 +332,43 @@ impl Buffers {
 /// What the plugins add whose raw score is 0 for all nodes.
 fn uniform_score(profile: &Profile, class: &EquivalenceClass, state: &CycleState) -> i64 {
     let is_zero = |index| class.relative.iter().any(|one| one.plugin == index && one.is_zero);
-    let weighted = profile.scorers().filter(|(index, ..)| is_zero(*index)).map(|(_, plugin, weight)| {
-        let mut score = [0];
-        plugin.as_score().expect("it has scored").normalize(state, &mut score);
-        weight * score[0]
-    });
+    let weighted =
+        profile.scorers().filter(|(index, ..)| is_zero(*index)).map(|(_, plugin, weight)| {
+            let mut score = [0];
+            plugin.as_score().expect("it has scored").normalize(state, &mut score);
+            weight * score[0]
+        });
     weighted.sum()
 }
 
-fn diagnosis(class: &EquivalenceClass, non_local: &NonLocalAnswers, search: &Search, nodes: usize) -> Diagnosis {
+fn diagnosis(
+    class: &EquivalenceClass,
+    non_local: &NonLocalAnswers,
+    search: &Search,
+    nodes: usize,
+) -> Diagnosis {
     let has_node_outcomes = nodes <= MAX_NODES_WITH_OUTCOMES || search.feasible.is_empty();
-    let mut diagnosis = if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
+    let mut diagnosis =
+        if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
     if search.feasible.len() == search.examined {
         for range in search.ranges(nodes).into_iter().filter(|_| has_node_outcomes) {
             diagnosis.seen[range].fill(NodeOutcome::Feasible);
         }
         return Diagnosis { feasible: search.feasible.len(), ..diagnosis };
     }
-    let answers = non_local.masks.iter().flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
+    let answers = non_local
+        .masks
+        .iter()
+        .flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let asked = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(asked).collect();
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];
     // Neighbouring nodes often have the same code, so runs of equal codes are counted at once.
-    let runs = |range: Range<usize>| codes[range].chunk_by(|one, next| one == next).map(|run| (run[0], run.len()));
+    let runs = |range: Range<usize>| {
+        codes[range].chunk_by(|one, next| one == next).map(|run| (run[0], run.len()))
+    };
     for (code, length) in search.ranges(nodes).into_iter().flat_map(runs) {
         match code {
             FEASIBLE => diagnosis.feasible += length,
@@ -325,17 +379,26 @@ fn diagnosis(class: &EquivalenceClass, non_local: &NonLocalAnswers, search: &Sea
     for (code, ((plugin, rejection), count)) in
         all.into_iter().zip(counts).enumerate().filter(|(_, (_, count))| *count > 0)
     {
-        seen[code] = NodeOutcome::Rejected(u16::try_from(diagnosis.patterns.len()).unwrap_or(u16::MAX));
+        seen[code] =
+            NodeOutcome::Rejected(u16::try_from(diagnosis.patterns.len()).unwrap_or(u16::MAX));
         diagnosis.rejected += count;
         diagnosis.rejected_by.insert(plugin);
-        diagnosis.patterns.push(Pattern { plugin: Some(plugin), rejection: rejection.clone(), count });
+        diagnosis.patterns.push(Pattern {
+            plugin: Some(plugin),
+            rejection: rejection.clone(),
+            count,
+        });
     }
     if has_node_outcomes {
         for range in search.ranges(nodes) {
             let mut rest = &mut diagnosis.seen[range.clone()];
             for (code, length) in runs(range) {
                 let (run, after) = rest.split_at_mut(length);
-                run.fill(if code == FEASIBLE { NodeOutcome::Feasible } else { seen[usize::from(code)] });
+                run.fill(if code == FEASIBLE {
+                    NodeOutcome::Feasible
+                } else {
+                    seen[usize::from(code)]
+                });
                 rest = after;
             }
         }

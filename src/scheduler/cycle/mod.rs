@@ -1,12 +1,14 @@
 //! One scheduling cycle: finds the best node for a Pod, or the reasons why no node is feasible.
 //!
-//! Models `pkg/scheduler/schedule_one.go`, `schedulePod`. It does not use the API, so that benchmarks and
-//! counterfactuals can call it.
+//! Models `pkg/scheduler/schedule_one.go`, `schedulePod`. It does not use the API, so that
+//! benchmarks and counterfactuals can call it.
 //!
-//! There are two paths to the same result. The slow path runs every plugin for every node, as upstream does. The fast
-//! path caches results for similar Pods and evaluates only the nodes that have changed. Tests compare both.
+//! There are two paths to the same result. The slow path runs every plugin for every node, as
+//! upstream does. The fast path caches results for similar Pods and evaluates only the nodes that
+//! have changed. Tests compare both.
 //!
-//! Reading order: this file, [`search`], [`score`]; then [`equivalence_class`], [`cycle_cache`], [`fast_path`].
+//! Reading order: this file, [`search`], [`score`]; then [`equivalence_class`], [`cycle_cache`],
+//! [`fast_path`].
 
 mod cycle_cache;
 mod equivalence_class;
@@ -20,7 +22,9 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, Stream};
 
 use super::framework::profile::PreFilterResult;
-use super::framework::{CycleState, Diagnosis, FitError, PostFilterContext, PostFilterOutcome, Profile, Profiles};
+use super::framework::{
+    CycleState, Diagnosis, FitError, PostFilterContext, PostFilterOutcome, Profile, Profiles,
+};
 use super::pod_info::PodInfo;
 use super::snapshot::Snapshot;
 
@@ -31,19 +35,19 @@ use cycle_cache::CycleCache;
 /// In smaller clusters the scores of all plugins are kept, to show them to the user.
 const REMEMBER_FROM_NODES: usize = 31;
 
-/// The duration of a cycle without nodes. Source: `scheduler_scheduling_algorithm_duration_seconds` of a real
-/// kube-scheduler with three nodes: 0.23 ms per Pod.
+/// The duration of a cycle without nodes. Source: `scheduler_scheduling_algorithm_duration_seconds`
+/// of a real kube-scheduler with three nodes: 0.23 ms per Pod.
 const BASE_DURATION: SimDuration = SimDuration::from_micros(230);
-/// The additional duration per feasible node. Source: upstream's `test/integration/scheduler_perf` expects 680 Pods
-/// per second for SchedulingBasic with 5,000 nodes, of which 500 must be feasible.
+/// The additional duration per feasible node. Source: upstream's `test/integration/scheduler_perf`
+/// expects 680 Pods per second for SchedulingBasic with 5,000 nodes, of which 500 must be feasible.
 const PER_NODE_NANOS: u64 = 2_500;
 
 /// Chooses nodes for Pods.
 #[derive(Clone, Debug)]
 pub struct Algorithm {
     pub profiles: Profiles,
-    /// The cache is used in clusters with at least this many nodes. It makes the search faster and does not change
-    /// its result.
+    /// The cache is used in clusters with at least this many nodes. It makes the search faster and
+    /// does not change its result.
     pub remember_from_nodes: usize,
     cache: CycleCache,
     buffers: fast_path::Buffers,
@@ -91,11 +95,15 @@ impl Algorithm {
     /// The simulated duration of a cycle.
     #[must_use]
     pub fn duration(&self, snapshot: &Snapshot) -> SimDuration {
-        let nodes = search::feasible_nodes_to_find(self.profiles.first().percentage_of_nodes_to_score, snapshot.len());
+        let nodes = search::feasible_nodes_to_find(
+            self.profiles.first().percentage_of_nodes_to_score,
+            snapshot.len(),
+        );
         BASE_DURATION + SimDuration::from_micros(nodes as u64 * PER_NODE_NANOS / 1_000)
     }
 
-    /// Chooses a node for `pod`. The snapshot must be the one of the last call, or a later state of it.
+    /// Chooses a node for `pod`. The snapshot must be the one of the last call, or a later state of
+    /// it.
     ///
     /// # Errors
     /// Why no node is feasible.
@@ -123,24 +131,32 @@ impl Algorithm {
                 diagnosis.pre_filter = Some((plugin, rejection));
                 Vec::new()
             }
-            PreFilterResult::All => self.find_nodes(&profile, &state, pod, snapshot, &mut diagnosis),
+            PreFilterResult::All => {
+                self.find_nodes(&profile, &state, pod, snapshot, &mut diagnosis)
+            }
             PreFilterResult::Only(nodes, by) => {
                 self.find_nodes_among(&nodes, &by, &profile, &state, pod, snapshot, &mut diagnosis)
             }
         };
         match feasible[..] {
-            [] => Err(Unplaced::Unfit(Box::new(FitError { nodes: snapshot.len(), diagnosis }), state)),
+            [] => {
+                Err(Unplaced::Unfit(Box::new(FitError { nodes: snapshot.len(), diagnosis }), state))
+            }
             [only] => Ok(placement(snapshot, only, diagnosis, feasible)),
-            _ => Ok(score::choose(&profile, &mut state, pod, snapshot, diagnosis, feasible, random)),
+            _ => {
+                Ok(score::choose(&profile, &mut state, pod, snapshot, diagnosis, feasible, random))
+            }
         }
     }
 
     /// Takes the vectors of a placement, to use them in the next cycle.
     pub fn reuse_buffers(&mut self, placement: &mut Placement) {
-        self.buffers.reuse(std::mem::take(&mut placement.feasible), std::mem::take(&mut placement.totals));
+        self.buffers
+            .reuse(std::mem::take(&mut placement.feasible), std::mem::take(&mut placement.totals));
     }
 
-    /// Runs the PostFilter plugins for an unschedulable Pod. `offset` is where the search for victims begins.
+    /// Runs the PostFilter plugins for an unschedulable Pod. `offset` is where the search for
+    /// victims begins.
     #[must_use]
     pub fn post_filter(
         &mut self,
@@ -171,7 +187,12 @@ impl Algorithm {
     }
 }
 
-fn placement(snapshot: &Snapshot, node_index: usize, diagnosis: Diagnosis, feasible: Vec<usize>) -> Placement {
+fn placement(
+    snapshot: &Snapshot,
+    node_index: usize,
+    diagnosis: Diagnosis,
+    feasible: Vec<usize>,
+) -> Placement {
     let node = Arc::clone(&snapshot.at(node_index).name);
     Placement { node, diagnosis, feasible, scores: Vec::new(), totals: Vec::new() }
 }

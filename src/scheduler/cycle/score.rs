@@ -1,4 +1,5 @@
-//! Scores the feasible nodes and chooses one with the highest total, at random if there are several.
+//! Scores the feasible nodes and chooses one with the highest total, at random if there are
+//! several.
 //!
 //! Models `prioritizeNodes` and `selectHost` of `pkg/scheduler/schedule_one.go`.
 
@@ -68,8 +69,10 @@ fn score(
         if !point.pre_score(state, pod, snapshot, feasible) {
             continue;
         }
-        let raw: Vec<i64> =
-            feasible.iter().map(|node_index| point.score(state, pod, snapshot.at(*node_index))).collect();
+        let raw: Vec<i64> = feasible
+            .iter()
+            .map(|node_index| point.score(state, pod, snapshot.at(*node_index)))
+            .collect();
         let mut normalized = raw.clone();
         point.normalize(state, &mut normalized);
         all.push(PluginScores { plugin: plugin.name(), weight, raw, normalized });

@@ -1,5 +1,5 @@
-//! Finds feasible nodes: the nominated node if it is feasible, or else as many nodes as are enough, starting where
-//! the last search ended.
+//! Finds feasible nodes: the nominated node if it is feasible, or else as many nodes as are enough,
+//! starting where the last search ended.
 //!
 //! Models `findNodesThatFitPod` of `pkg/scheduler/schedule_one.go`.
 
@@ -64,19 +64,29 @@ impl Algorithm {
         snapshot: &Snapshot,
         diagnosis: &mut Diagnosis,
     ) -> Vec<usize> {
-        let node_indexes: BTreeSet<usize> = nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
+        let node_indexes: BTreeSet<usize> =
+            nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
         let reason = format!("node(s) didn't satisfy plugin(s) [{}]", by.join(" "));
         let mut pattern = None;
-        for node_index in (0..snapshot.len()).filter(|node_index| !node_indexes.contains(node_index)) {
+        for node_index in
+            (0..snapshot.len()).filter(|node_index| !node_indexes.contains(node_index))
+        {
             match pattern {
                 Some(number) => diagnosis.reject_again(node_index, number),
-                None => pattern = Some(diagnosis.reject(node_index, None, Rejection::unresolvable(reason.clone()))),
+                None => {
+                    pattern = Some(diagnosis.reject(
+                        node_index,
+                        None,
+                        Rejection::unresolvable(reason.clone()),
+                    ))
+                }
             }
         }
         for (index, _) in profile.plugins().filter(|(_, plugin)| by.contains(&plugin.name())) {
             diagnosis.rejected_by.insert(index);
         }
-        let node_indexes: Vec<usize> = nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
+        let node_indexes: Vec<usize> =
+            nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
         let found = self.search(profile, node_indexes.len(), snapshot.len(), |index| {
             check_node(profile, state, pod, snapshot, node_indexes[index], diagnosis)
         });

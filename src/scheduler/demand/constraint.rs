@@ -1,6 +1,7 @@
 //! A parsed topology spread constraint.
 //!
-//! Models `topologySpreadConstraint` of `pkg/scheduler/framework/plugins/podtopologyspread/common.go`.
+//! Models `topologySpreadConstraint` of
+//! `pkg/scheduler/framework/plugins/podtopologyspread/common.go`.
 
 use podlab_model::core::TopologySpreadConstraint;
 use podlab_model::{Meta, Pod, Selector};
@@ -37,7 +38,9 @@ impl Constraint {
         Self {
             key: constraint.topology_key.clone(),
             max_skew: i64::from(constraint.max_skew),
-            min_domains: constraint.min_domains.map_or(1, |number| usize::try_from(number).unwrap_or(1)),
+            min_domains: constraint
+                .min_domains
+                .map_or(1, |number| usize::try_from(number).unwrap_or(1)),
             counts_itself: selector.matches(labels),
             selector,
             honors_affinity: constraint.node_affinity_policy.as_deref() != Some("Ignore"),
@@ -61,8 +64,8 @@ impl Constraint {
         }
     }
 
-    /// Whether another Pod counts. It must be in the same namespace and not terminating, and an empty selector
-    /// matches nothing. Source: `countPodsMatchSelector`.
+    /// Whether another Pod counts. It must be in the same namespace and not terminating, and an
+    /// empty selector matches nothing. Source: `countPodsMatchSelector`.
     #[must_use]
     pub fn counts(&self, namespace: &str, other: &Pod) -> bool {
         !self.selector.is_empty()

@@ -1,5 +1,5 @@
-//! The demand of a Pod: everything that plugins need to know about it, parsed once. Pods of the same template share
-//! one demand, which saves memory and lets plugins reuse results.
+//! The demand of a Pod: everything that plugins need to know about it, parsed once. Pods of the
+//! same template share one demand, which saves memory and lets plugins reuse results.
 //!
 //! Reading order: this file, [`host_port`], [`term`], [`constraint`], [`resize`].
 
@@ -30,7 +30,8 @@ const MAX_DEMANDS: usize = 4_096;
 /// What a Pod requires from its node.
 #[derive(Clone, Debug)]
 pub struct Demand {
-    /// Pods with the same number get the same result from every plugin. 0 means that the demand is not shared.
+    /// Pods with the same number get the same result from every plugin. 0 means that the demand is
+    /// not shared.
     pub number: u32,
     pub requests: Resources,
     /// The requests for scoring, where containers without requests count as small ones.
@@ -73,7 +74,8 @@ impl Demand {
     pub fn matches(&self, pod: &Pod) -> bool {
         let (one, other) = (&*self.sample, pod);
         let (a, b) = (&*one.spec, &*other.spec);
-        (one.metadata.shares_common(&other.metadata) || have_same_group(&one.metadata, &other.metadata))
+        (one.metadata.shares_common(&other.metadata)
+            || have_same_group(&one.metadata, &other.metadata))
             && (Arc::ptr_eq(&one.spec, &other.spec) || have_same_demand(a, b))
             && resized(pod).is_none()
     }
@@ -155,7 +157,8 @@ impl Demands {
 
     fn demand_of(&mut self, pod: &Arc<Pod>) -> Arc<Demand> {
         let hash = hash_of(pod);
-        let known = self.by_hash.get(&hash).and_then(|all| all.iter().find(|demand| demand.matches(pod)));
+        let known =
+            self.by_hash.get(&hash).and_then(|all| all.iter().find(|demand| demand.matches(pod)));
         match known {
             Some(demand) => Arc::clone(demand),
             None => self.add_demand(hash, pod),
@@ -189,14 +192,18 @@ impl Demands {
 /// A fast FNV-1a hash of namespace, labels and the requests of the first container.
 fn hash_of(pod: &Pod) -> u64 {
     let fold = |hash: u64, text: &str| {
-        text.bytes().chain([0]).fold(hash, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+        text.bytes()
+            .chain([0])
+            .fold(hash, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
     };
     let mut hash = fold(0xcbf2_9ce4_8422_2325, pod.metadata.namespace());
     for (key, value) in pod.metadata.label_map() {
         hash = fold(fold(hash, key), value);
     }
     let first = pod.spec.containers.first().and_then(|container| container.resources.as_ref());
-    for (name, amount) in first.and_then(|resources| resources.requests.as_ref()).into_iter().flatten() {
+    for (name, amount) in
+        first.and_then(|resources| resources.requests.as_ref()).into_iter().flatten()
+    {
         hash = fold(fold(hash, name), &amount.0);
     }
     hash ^ u64::from(pod.priority().unsigned_abs())
@@ -216,12 +223,16 @@ mod tests {
     #[test]
     fn pods_of_one_template_share_their_demand() {
         let mut demands = Demands::default();
-        let web = |name: &str| pod(name).requests("100m", "0").meta("labels", json!({"app": "web"}));
+        let web =
+            |name: &str| pod(name).requests("100m", "0").meta("labels", json!({"app": "web"}));
         let first = number(&mut demands, &web("a"));
         assert_eq!(number(&mut demands, &web("b")), first);
         assert_eq!(number(&mut demands, &web("c").on("node-1")), first, "wherever they are");
         let token = |name: &str| json!([{"name": name, "emptyDir": {}}]);
-        assert_eq!(number(&mut demands, &web("d").spec("volumes", token("kube-api-access-abcde"))), first);
+        assert_eq!(
+            number(&mut demands, &web("d").spec("volumes", token("kube-api-access-abcde"))),
+            first
+        );
         let others = [
             web("e").requests("200m", "0"),
             web("f").meta("labels", json!({"app": "db"})),

@@ -1,5 +1,5 @@
-//! The requests of a Pod during an in-place resize: the highest of the wanted, allocated and actual ones. Wanted
-//! requests that are infeasible do not count.
+//! The requests of a Pod during an in-place resize: the highest of the wanted, allocated and actual
+//! ones. Wanted requests that are infeasible do not count.
 //!
 //! Models `determineContainerReqs` of `staging/src/k8s.io/component-helpers/resource/helpers.go`.
 
@@ -18,19 +18,23 @@ pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
         let wanted = requests(container.resources.as_ref());
         status_of(pod, &container.name).is_none_or(|status| {
             let is_wanted = |list: Option<&List>| list.is_none() || list == wanted;
-            is_wanted(status.allocated_resources.as_ref()) && is_wanted(requests(status.resources.as_ref()))
+            is_wanted(status.allocated_resources.as_ref())
+                && is_wanted(requests(status.resources.as_ref()))
         })
     };
     if pod.status.has_resources_of(&pod.spec) || pod.spec.containers.iter().all(has_settled) {
         return None;
     }
-    let is_infeasible = pod
-        .condition("PodResizePending")
-        .is_some_and(|condition| condition.status == "True" && condition.reason.as_deref() == Some("Infeasible"));
+    let is_infeasible = pod.condition("PodResizePending").is_some_and(|condition| {
+        condition.status == "True" && condition.reason.as_deref() == Some("Infeasible")
+    });
     let mut spec = (*pod.spec).clone();
     for container in &mut spec.containers {
         let Some(status) = status_of(pod, &container.name) else { continue };
-        let wanted = requests(container.resources.as_ref()).filter(|_| !is_infeasible).cloned().unwrap_or_default();
+        let wanted = requests(container.resources.as_ref())
+            .filter(|_| !is_infeasible)
+            .cloned()
+            .unwrap_or_default();
         let lists = [requests(status.resources.as_ref()), status.allocated_resources.as_ref()];
         let counted = lists.into_iter().flatten().fold(wanted, greatest);
         container.resources.get_or_insert_default().requests = Some(counted);
@@ -74,8 +78,17 @@ mod tests {
     fn a_resized_pod_counts_with_its_highest_request() {
         assert_eq!(counted("500m", "500m", "500m", json!([])), 500);
         assert_eq!(counted("900m", "500m", "500m", json!([])), 900, "more is wanted");
-        assert_eq!(counted("200m", "200m", "500m", json!([])), 500, "less is wanted but not yet done");
-        let infeasible = json!([{"type": "PodResizePending", "status": "True", "reason": "Infeasible"}]);
-        assert_eq!(counted("900m", "500m", "500m", infeasible), 500, "more is wanted and cannot be had");
+        assert_eq!(
+            counted("200m", "200m", "500m", json!([])),
+            500,
+            "less is wanted but not yet done"
+        );
+        let infeasible =
+            json!([{"type": "PodResizePending", "status": "True", "reason": "Infeasible"}]);
+        assert_eq!(
+            counted("900m", "500m", "500m", infeasible),
+            500,
+            "more is wanted and cannot be had"
+        );
     }
 }

@@ -43,7 +43,9 @@ impl Term {
             require(typed, term.match_label_keys.as_deref(), "In", labels);
             require(typed, term.mismatch_label_keys.as_deref(), "NotIn", labels);
         }
-        let read = |typed: Option<&LabelSelector>| Selector::from_typed(typed).unwrap_or_else(|_| Selector::nothing());
+        let read = |typed: Option<&LabelSelector>| {
+            Selector::from_typed(typed).unwrap_or_else(|_| Selector::nothing())
+        };
         Self {
             key: term.topology_key.clone(),
             selector: read(typed.as_ref()),
@@ -65,7 +67,8 @@ impl Term {
     #[must_use]
     pub fn may_match(&self, pod: &Pod, namespaces: &Namespaces) -> bool {
         let selects_namespaces = !self.namespace_selector.requirements().is_empty();
-        (selects_namespaces && self.selector.matches(pod.metadata.label_map())) || self.matches(pod, namespaces)
+        (selects_namespaces && self.selector.matches(pod.metadata.label_map()))
+            || self.matches(pod, namespaces)
     }
 }
 
@@ -78,21 +81,31 @@ impl PodTerms {
             terms.into_iter().flatten().map(|term| Term::new(term, pod)).collect()
         };
         let weighted = |terms: Option<&Vec<WeightedPodAffinityTerm>>, sign: i32| {
-            let read = |one: &WeightedPodAffinityTerm| (sign * one.weight, Term::new(&one.pod_affinity_term, pod));
+            let read = |one: &WeightedPodAffinityTerm| {
+                (sign * one.weight, Term::new(&one.pod_affinity_term, pod))
+            };
             terms.into_iter().flatten().map(read).collect::<Vec<_>>()
         };
-        let mut preferred =
-            weighted(affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()), 1);
+        let mut preferred = weighted(
+            affinity
+                .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
+            1,
+        );
         preferred.extend(weighted(
-            anti_affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
+            anti_affinity
+                .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
             -1,
         ));
         Self {
             affinity: required(
-                affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref()),
+                affinity.and_then(|one| {
+                    one.required_during_scheduling_ignored_during_execution.as_ref()
+                }),
             ),
             anti_affinity: required(
-                anti_affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref()),
+                anti_affinity.and_then(|one| {
+                    one.required_during_scheduling_ignored_during_execution.as_ref()
+                }),
             ),
             preferred,
         }
@@ -104,9 +117,14 @@ impl PodTerms {
     }
 }
 
-/// Adds `matchLabelKeys` or `mismatchLabelKeys` to a selector. Source: feature MatchLabelKeysInPodAffinity, which
-/// upstream applies when the Pod is created.
-fn require(typed: &mut LabelSelector, keys: Option<&[String]>, operator: &str, labels: &BTreeMap<String, String>) {
+/// Adds `matchLabelKeys` or `mismatchLabelKeys` to a selector. Source: feature
+/// MatchLabelKeysInPodAffinity, which upstream applies when the Pod is created.
+fn require(
+    typed: &mut LabelSelector,
+    keys: Option<&[String]>,
+    operator: &str,
+    labels: &BTreeMap<String, String>,
+) {
     let own = |labels: &Labels, key: &String| {
         let values = Some(vec![labels.get(key)?.clone()]);
         Some(LabelSelectorRequirement { key: key.clone(), operator: operator.to_owned(), values })

@@ -1,5 +1,5 @@
-//! Checks whether a Pod fits on a node, where both can be changed copies. The PreFilter plugins run once per copy of
-//! the Pod.
+//! Checks whether a Pod fits on a node, where both can be changed copies. The PreFilter plugins run
+//! once per copy of the Pod.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -42,7 +42,10 @@ impl<'a> FitCheck<'a> {
     /// Whether the unchanged Pod fits on a node.
     pub(super) fn fits(&self, node: &NodeInfo) -> bool {
         self.pre_filter_state.allows(node)
-            && self.profile.filter_with_nominated(&self.pre_filter_state.state, self.pod, node, self.snapshot).is_ok()
+            && self
+                .profile
+                .filter_with_nominated(&self.pre_filter_state.state, self.pod, node, self.snapshot)
+                .is_ok()
     }
 
     /// Whether the Pod fits on a node if another Pod is removed.
@@ -59,7 +62,10 @@ impl<'a> FitCheck<'a> {
         let pre_filter_state = run_pre_filters(self.profile, self.snapshot, pod);
         let fits = |node: &&Arc<NodeInfo>| {
             pre_filter_state.allows(node)
-                && self.profile.filter_with_nominated(&pre_filter_state.state, pod, node, self.snapshot).is_ok()
+                && self
+                    .profile
+                    .filter_with_nominated(&pre_filter_state.state, pod, node, self.snapshot)
+                    .is_ok()
         };
         self.snapshot.nodes().filter(fits).map(|node| Arc::clone(&node.name)).collect()
     }
@@ -67,7 +73,10 @@ impl<'a> FitCheck<'a> {
     /// Whether a changed copy of the Pod fits on a node.
     pub(super) fn fits_changed_pod(&self, pod: &PodInfo, node: &NodeInfo) -> bool {
         self.pre_filter_state.allows(node)
-            && self.profile.filter_with_nominated(&self.pre_filter_state.state, pod, node, self.snapshot).is_ok()
+            && self
+                .profile
+                .filter_with_nominated(&self.pre_filter_state.state, pod, node, self.snapshot)
+                .is_ok()
     }
 
     /// Why a PreFilter plugin rejected the Pod.

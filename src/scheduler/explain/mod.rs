@@ -1,7 +1,8 @@
-//! Finds changes that would make a pending Pod schedulable. Every answer was tested by running the Filter plugins
-//! with changed copies of the Pod or the nodes.
+//! Finds changes that would make a pending Pod schedulable. Every answer was tested by running the
+//! Filter plugins with changed copies of the Pod or the nodes.
 //!
-//! Nodes with the same reason become one answer, so that there are few answers even in large clusters.
+//! Nodes with the same reason become one answer, so that there are few answers even in large
+//! clusters.
 //!
 //! Reading order: this file, `fit_check`, `pod_changes`, `node_changes`.
 
@@ -87,8 +88,8 @@ pub enum Counterfactual {
 }
 
 impl Scheduler {
-    /// What would make a pending Pod schedulable. Empty if it is not pending, already fits, or needs more than one
-    /// change.
+    /// What would make a pending Pod schedulable. Empty if it is not pending, already fits, or
+    /// needs more than one change.
     #[must_use]
     pub fn counterfactuals(&self, namespace: &str, name: &str) -> Vec<Counterfactual> {
         let waiting = self.queue().iter().map(|queued| &queued.info);
@@ -105,7 +106,8 @@ impl Scheduler {
 pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Vec<Counterfactual> {
     let mut snapshot = snapshot.clone();
     snapshot.refresh();
-    let gates: Vec<String> = pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.clone()).collect();
+    let gates: Vec<String> =
+        pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.clone()).collect();
     if !gates.is_empty() {
         return vec![Counterfactual::WithoutGates { gates }];
     }

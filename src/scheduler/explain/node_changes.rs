@@ -17,8 +17,15 @@ const MAX_TRIED: usize = 200;
 
 impl FitCheck<'_> {
     pub(super) fn with_uncordoned_node(&self) -> Vec<Counterfactual> {
-        let helped = self.snapshot.nodes().filter(|node| node.is_unschedulable).filter(|node| self.fits_open(node));
-        helped.take(MAX_ANSWERS).map(|node| Counterfactual::Uncordoned { node: Arc::clone(&node.name) }).collect()
+        let helped = self
+            .snapshot
+            .nodes()
+            .filter(|node| node.is_unschedulable)
+            .filter(|node| self.fits_open(node));
+        helped
+            .take(MAX_ANSWERS)
+            .map(|node| Counterfactual::Uncordoned { node: Arc::clone(&node.name) })
+            .collect()
     }
 
     fn fits_open(&self, node: &Arc<NodeInfo>) -> bool {
@@ -38,10 +45,18 @@ impl FitCheck<'_> {
         if wanted.is_empty() {
             return Vec::new();
         }
-        self.snapshot.nodes().filter_map(|node| self.with_labels_on(node, &wanted)).take(MAX_ANSWERS).collect()
+        self.snapshot
+            .nodes()
+            .filter_map(|node| self.with_labels_on(node, &wanted))
+            .take(MAX_ANSWERS)
+            .collect()
     }
 
-    fn with_labels_on(&self, node: &Arc<NodeInfo>, wanted: &[(String, String)]) -> Option<Counterfactual> {
+    fn with_labels_on(
+        &self,
+        node: &Arc<NodeInfo>,
+        wanted: &[(String, String)],
+    ) -> Option<Counterfactual> {
         let object = node.node.as_ref()?;
         let is_lacking = |(key, value): &&(String, String)| node.labels().get(key) != Some(value);
         let lacking: Vec<&(String, String)> = wanted.iter().filter(is_lacking).collect();
@@ -49,23 +64,37 @@ impl FitCheck<'_> {
             return None;
         }
         let mut labelled = (**object).clone();
-        labelled.metadata.labels.get_or_insert_default().extend(lacking.iter().map(|one| (*one).clone()));
+        labelled
+            .metadata
+            .labels
+            .get_or_insert_default()
+            .extend(lacking.iter().map(|one| (*one).clone()));
         let mut info = (**node).clone();
         info.set_node(Arc::new(labelled));
         let labels = lacking.iter().map(|(key, value)| format!("{key}={value}")).collect();
         self.fits(&info).then(|| Counterfactual::Labelled { node: Arc::clone(&node.name), labels })
     }
 
-    /// The labels in the node selector and in the first required affinity term. Of several values the first one is
-    /// used.
+    /// The labels in the node selector and in the first required affinity term. Of several values
+    /// the first one is used.
     fn wanted_labels(&self) -> Vec<(String, String)> {
         let spec = &self.pod.pod.spec;
-        let mut wanted: Vec<(String, String)> =
-            spec.node_selector.iter().flatten().map(|(key, value)| (key.clone(), value.clone())).collect();
+        let mut wanted: Vec<(String, String)> = spec
+            .node_selector
+            .iter()
+            .flatten()
+            .map(|(key, value)| (key.clone(), value.clone()))
+            .collect();
         let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
-        let required = affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
+        let required = affinity
+            .and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
         let term = required.and_then(|required| required.node_selector_terms.first());
-        wanted.extend(term.and_then(|term| term.match_expressions.as_ref()).into_iter().flatten().filter_map(label_of));
+        wanted.extend(
+            term.and_then(|term| term.match_expressions.as_ref())
+                .into_iter()
+                .flatten()
+                .filter_map(label_of),
+        );
         wanted
     }
 
@@ -77,7 +106,9 @@ impl FitCheck<'_> {
 
     fn after_deleting_on(&self, node: &Arc<NodeInfo>) -> Option<Counterfactual> {
         let mut candidates: Vec<&Arc<PodInfo>> = node.pods.iter().collect();
-        candidates.sort_by_key(|pod| (pod.demand.requests.milli_cpu, pod.demand.requests.memory, pod.full_name()));
+        candidates.sort_by_key(|pod| {
+            (pod.demand.requests.milli_cpu, pod.demand.requests.memory, pod.full_name())
+        });
         let pod = candidates.iter().find(|other| self.fits_without(other, node))?;
         Some(Counterfactual::AfterDeleting { pod: pod.full_name(), node: Arc::clone(&node.name) })
     }

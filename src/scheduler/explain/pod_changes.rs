@@ -28,7 +28,8 @@ const HIGHEST_PRIORITY: i32 = 1_000_000_000;
 type Offer = (i64, Arc<str>, Vec<(String, i64)>);
 
 impl FitCheck<'_> {
-    /// Lower requests for the node that needs the smallest reduction. Only scarce resources are reduced.
+    /// Lower requests for the node that needs the smallest reduction. Only scarce resources are
+    /// reduced.
     pub(super) fn with_smaller_requests(&self) -> Option<Counterfactual> {
         let offers = self.snapshot.nodes().filter_map(|node| self.with_smaller_requests_on(node));
         let (_, node, amounts) = offers.min_by_key(|(given_up, ..)| *given_up)?;
@@ -48,7 +49,8 @@ impl FitCheck<'_> {
                 return None;
             }
             let wanted = self.pod.demand.requests.amount(shortage.resource);
-            given_up += (i128::from(wanted - shortage.free) * 1_000 / i128::from(wanted.max(1))) as i64;
+            given_up +=
+                (i128::from(wanted - shortage.free) * 1_000 / i128::from(wanted.max(1))) as i64;
             demand.requests.set(shortage.resource, shortage.free);
             amounts.push((shortage.resource.to_owned(), shortage.free));
         }
@@ -59,7 +61,10 @@ impl FitCheck<'_> {
     /// Each set of taints that is the only reason why a node is not feasible.
     pub(super) fn with_tolerations(&self) -> Vec<Counterfactual> {
         let not_cordon = |taint: &&Taint| taint.key != TAINT_KEY;
-        let sets = self.snapshot.nodes().map(|node| untolerated(self.pod, node).filter(not_cordon).cloned().collect());
+        let sets = self
+            .snapshot
+            .nodes()
+            .map(|node| untolerated(self.pod, node).filter(not_cordon).cloned().collect());
         let mut distinct: Vec<Vec<Taint>> = Vec::new();
         for set in sets.filter(|set: &Vec<Taint>| !set.is_empty()) {
             if !distinct.contains(&set) {
@@ -74,12 +79,17 @@ impl FitCheck<'_> {
             let nodes = self.nodes_for(&tolerant);
             Counterfactual::Tolerating { taints: taints.iter().map(taint_text).collect(), nodes }
         });
-        tried.filter(|one| !matches!(one, Counterfactual::Tolerating { nodes, .. } if nodes.is_empty())).collect()
+        tried
+            .filter(
+                |one| !matches!(one, Counterfactual::Tolerating { nodes, .. } if nodes.is_empty()),
+            )
+            .collect()
     }
 
     pub(super) fn without_selector(&self) -> Option<Counterfactual> {
         let spec = &self.pod.pod.spec;
-        let has_affinity = spec.affinity.as_ref().is_some_and(|affinity| affinity.node_affinity.is_some());
+        let has_affinity =
+            spec.affinity.as_ref().is_some_and(|affinity| affinity.node_affinity.is_some());
         let has_selector = spec.node_selector.as_ref().is_some_and(|selector| !selector.is_empty());
         if !has_affinity && !has_selector {
             return None;
@@ -96,7 +106,8 @@ impl FitCheck<'_> {
 
     /// The lowest `maxSkew` for each hard constraint.
     pub(super) fn with_greater_skew(&self) -> Vec<Counterfactual> {
-        let constraints = self.pod.pod.spec.topology_spread_constraints.iter().flatten().enumerate();
+        let constraints =
+            self.pod.pod.spec.topology_spread_constraints.iter().flatten().enumerate();
         let hard = constraints.filter(|(_, one)| one.when_unsatisfiable == "DoNotSchedule");
         let tried = hard.filter_map(|(index, one)| {
             let with = |skew: i32| {
@@ -109,18 +120,25 @@ impl FitCheck<'_> {
             if with(MAX_SKEW).is_empty() {
                 return None;
             }
-            let skew = (one.max_skew.saturating_add(1)..=MAX_SKEW).find(|skew| !with(*skew).is_empty())?;
-            Some(Counterfactual::MaxSkewAtLeast { key: one.topology_key.clone(), skew, nodes: with(skew) })
+            let skew =
+                (one.max_skew.saturating_add(1)..=MAX_SKEW).find(|skew| !with(*skew).is_empty())?;
+            Some(Counterfactual::MaxSkewAtLeast {
+                key: one.topology_key.clone(),
+                skew,
+                nodes: with(skew),
+            })
         });
         tried.collect()
     }
 
     /// Each required term of affinity and anti-affinity.
     pub(super) fn without_pod_affinity(&self) -> Vec<Counterfactual> {
-        let count =
-            |is_anti: bool| required_terms(&mut (*self.pod.pod).clone(), is_anti).map_or(0, |terms| terms.len());
-        let terms =
-            [false, true].into_iter().flat_map(|is_anti| (0..count(is_anti)).map(move |index| (is_anti, index)));
+        let count = |is_anti: bool| {
+            required_terms(&mut (*self.pod.pod).clone(), is_anti).map_or(0, |terms| terms.len())
+        };
+        let terms = [false, true]
+            .into_iter()
+            .flat_map(|is_anti| (0..count(is_anti)).map(move |index| (is_anti, index)));
         let tried = terms.filter_map(|(is_anti, index)| {
             let mut key = String::new();
             let nodes = self.nodes_for(&self.changed(|pod| {
@@ -128,7 +146,11 @@ impl FitCheck<'_> {
                     key = terms.remove(index).topology_key;
                 }
             }));
-            (!nodes.is_empty()).then_some(Counterfactual::WithoutPodAffinity { is_anti, key, nodes })
+            (!nodes.is_empty()).then_some(Counterfactual::WithoutPodAffinity {
+                is_anti,
+                key,
+                nodes,
+            })
         });
         tried.collect()
     }
@@ -139,7 +161,11 @@ impl FitCheck<'_> {
             return None;
         }
         let nodes = self.nodes_for(&self.changed(|pod| {
-            for port in pod.spec_mut().containers.iter_mut().flat_map(|container| container.ports.iter_mut().flatten())
+            for port in pod
+                .spec_mut()
+                .containers
+                .iter_mut()
+                .flat_map(|container| container.ports.iter_mut().flatten())
             {
                 port.host_port = None;
             }
@@ -149,7 +175,9 @@ impl FitCheck<'_> {
 
     /// Tries the highest priority, and returns the lowest one that evicts the same victims.
     pub(super) fn with_higher_priority(&self) -> Option<Counterfactual> {
-        if self.pod.pod.spec.preemption_policy.as_deref() == Some("Never") || self.pod.priority() >= HIGHEST_PRIORITY {
+        if self.pod.pod.spec.preemption_policy.as_deref() == Some("Never")
+            || self.pod.priority() >= HIGHEST_PRIORITY
+        {
             return None;
         }
         let prioritized = Arc::new(self.changed(|pod| {
@@ -159,8 +187,12 @@ impl FitCheck<'_> {
         let mut diagnosis = Diagnosis::new(self.snapshot.len());
         let mut tried = 0;
         for (node_index, node) in self.snapshot.nodes().enumerate() {
-            let answer =
-                self.profile.filter_with_nominated(&self.pre_filter_state().state, &prioritized, node, self.snapshot);
+            let answer = self.profile.filter_with_nominated(
+                &self.pre_filter_state().state,
+                &prioritized,
+                node,
+                self.snapshot,
+            );
             if let Err((plugin, rejection)) = answer
                 && tried < MAX_TRIED
                 && !node.pods.is_empty()
@@ -193,8 +225,16 @@ impl FitCheck<'_> {
 fn required_terms(pod: &mut Pod, is_anti: bool) -> Option<&mut Vec<PodAffinityTerm>> {
     let affinity = pod.spec_mut().affinity.as_mut()?;
     match is_anti {
-        true => affinity.pod_anti_affinity.as_mut()?.required_during_scheduling_ignored_during_execution.as_mut(),
-        false => affinity.pod_affinity.as_mut()?.required_during_scheduling_ignored_during_execution.as_mut(),
+        true => affinity
+            .pod_anti_affinity
+            .as_mut()?
+            .required_during_scheduling_ignored_during_execution
+            .as_mut(),
+        false => affinity
+            .pod_affinity
+            .as_mut()?
+            .required_during_scheduling_ignored_during_execution
+            .as_mut(),
     }
 }
 

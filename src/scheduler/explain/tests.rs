@@ -14,7 +14,10 @@ fn explanation(snapshot: &Snapshot, pod: &PodFixture) -> String {
 #[test]
 fn suggestions_for_requests_and_blocking_pods() {
     let nodes = [node("node-1", "2", "4Gi"), node("node-2", "2", "4Gi")];
-    let pods = [pod("batch-1").requests("1500m", "0").on("node-2"), pod("web").requests("1900m", "0").on("node-1")];
+    let pods = [
+        pod("batch-1").requests("1500m", "0").on("node-2"),
+        pod("web").requests("1900m", "0").on("node-1"),
+    ];
     insta::assert_snapshot!(explanation(&snapshot(&nodes, &pods), &pod("a").requests("1", "1Gi")), @r#"
     RequestAtMost { node: "node-2", amounts: [("cpu", "500m")] }
     AfterDeleting { pod: "default/batch-1", node: "node-2" }
@@ -25,7 +28,8 @@ fn suggestions_for_requests_and_blocking_pods() {
 
 #[test]
 fn a_request_that_exceeds_every_node_must_be_reduced() {
-    let three = snapshot(&[node("node-1", "2", "4Gi")], &[pod("web").requests("500m", "0").on("node-1")]);
+    let three =
+        snapshot(&[node("node-1", "2", "4Gi")], &[pod("web").requests("500m", "0").on("node-1")]);
     insta::assert_snapshot!(explanation(&three, &pod("hungry").requests("3", "0")), @r#"RequestAtMost { node: "node-1", amounts: [("cpu", "1500m")] }"#);
 }
 
@@ -64,15 +68,19 @@ fn a_pod_that_fits_needs_nothing() {
 #[test]
 fn suggestions_for_affinity_between_pods() {
     let zone = "topology.kubernetes.io/zone";
-    let nodes = [node("a-1", "2", "4Gi").label(zone, "a"), node("b-1", "1", "4Gi").label(zone, "b")];
+    let nodes =
+        [node("a-1", "2", "4Gi").label(zone, "a"), node("b-1", "1", "4Gi").label(zone, "b")];
     let web = |name: &str| pod(name).requests("500m", "0").meta("labels", json!({"app": "web"}));
     let two = snapshot(&nodes, &[web("w-1").on("a-1"), web("w-2").on("b-1"), web("w-3").on("b-1")]);
     let constraint = json!([{"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
         "labelSelector": {"matchLabels": {"app": "web"}}}]);
-    let even = web("w-4").spec("topologySpreadConstraints", constraint).spec("nodeName", json!(null));
+    let even =
+        web("w-4").spec("topologySpreadConstraints", constraint).spec("nodeName", json!(null));
     assert_eq!(explanation(&two, &even), "");
-    let full =
-        snapshot(&nodes, &[web("w-1").on("a-1"), web("w-2").on("a-1"), pod("x").requests("800m", "0").on("b-1")]);
+    let full = snapshot(
+        &nodes,
+        &[web("w-1").on("a-1"), web("w-2").on("a-1"), pod("x").requests("800m", "0").on("b-1")],
+    );
     insta::assert_snapshot!(explanation(&full, &even), @r#"
     RequestAtMost { node: "b-1", amounts: [("cpu", "200m")] }
     MaxSkewAtLeast { key: "kubernetes.io/hostname", skew: 3, nodes: ["a-1"] }
@@ -80,8 +88,10 @@ fn suggestions_for_affinity_between_pods() {
     PriorityAbove { priority: 0, node: "b-1", victims: ["default/x"] }
     "#);
     let term = json!({"topologyKey": zone, "labelSelector": {"matchLabels": {"app": "web"}}});
-    let lonely = pod("l")
-        .spec("affinity", json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}));
+    let lonely = pod("l").spec(
+        "affinity",
+        json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}),
+    );
     insta::assert_snapshot!(explanation(&two, &lonely), @r#"
     WithoutPodAffinity { is_anti: true, key: "topology.kubernetes.io/zone", nodes: ["a-1", "b-1"] }
     AfterDeleting { pod: "default/w-1", node: "a-1" }

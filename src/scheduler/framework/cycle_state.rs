@@ -33,7 +33,10 @@ impl CycleState {
     #[must_use]
     pub fn read<T: Any + Send + Sync>(&self) -> Option<&T> {
         let id = TypeId::of::<T>();
-        self.values.iter().find(|(known, _)| *known == id).and_then(|(_, value)| value.downcast_ref())
+        self.values
+            .iter()
+            .find(|(known, _)| *known == id)
+            .and_then(|(_, value)| value.downcast_ref())
     }
 }
 

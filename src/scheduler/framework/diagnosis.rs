@@ -61,7 +61,8 @@ impl Diagnosis {
         if let Some(plugin) = plugin {
             self.rejected_by.insert(plugin);
         }
-        let known = self.patterns.iter().position(|one| one.plugin == plugin && one.rejection == rejection);
+        let known =
+            self.patterns.iter().position(|one| one.plugin == plugin && one.rejection == rejection);
         let number = known.unwrap_or_else(|| {
             self.patterns.push(Pattern { plugin, rejection, count: 0 });
             self.patterns.len() - 1
@@ -97,14 +98,21 @@ impl Diagnosis {
     /// Indexes of the nodes where preemption could help.
     #[must_use]
     pub fn resolvable(&self) -> Vec<usize> {
-        let helps: Vec<bool> =
-            self.patterns.iter().map(|pattern| pattern.rejection.code == Code::Unschedulable).collect();
+        let helps: Vec<bool> = self
+            .patterns
+            .iter()
+            .map(|pattern| pattern.rejection.code == Code::Unschedulable)
+            .collect();
         if self.rejected == self.seen.len() && helps.iter().all(|helps| *helps) {
             return (0..self.seen.len()).collect();
         }
-        let is_resolvable =
-            |seen: &NodeOutcome| matches!(seen, NodeOutcome::Rejected(number) if helps[usize::from(*number)]);
-        self.seen.iter().enumerate().filter(|(_, seen)| is_resolvable(seen)).map(|(node_index, _)| node_index).collect()
+        let is_resolvable = |seen: &NodeOutcome| matches!(seen, NodeOutcome::Rejected(number) if helps[usize::from(*number)]);
+        self.seen
+            .iter()
+            .enumerate()
+            .filter(|(_, seen)| is_resolvable(seen))
+            .map(|(node_index, _)| node_index)
+            .collect()
     }
 }
 
@@ -126,7 +134,9 @@ impl FitError {
             }
             None => {
                 let counted = self.diagnosis.patterns.iter();
-                text.push_str(&histogram(counted.map(|pattern| (&pattern.rejection.reasons[..], pattern.count))));
+                text.push_str(&histogram(
+                    counted.map(|pattern| (&pattern.rejection.reasons[..], pattern.count)),
+                ));
             }
         }
         if !self.diagnosis.post_filter.is_empty() {
@@ -136,7 +146,8 @@ impl FitError {
     }
 }
 
-/// ` 1 Insufficient cpu, 2 node(s) were unschedulable.`: each reason with its count, sorted as text.
+/// ` 1 Insufficient cpu, 2 node(s) were unschedulable.`: each reason with its count, sorted as
+/// text.
 #[must_use]
 pub fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> String {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
@@ -145,7 +156,8 @@ pub fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> St
             *counts.entry(reason).or_default() += count;
         }
     }
-    let mut lines: Vec<String> = counts.into_iter().map(|(reason, count)| format!("{count} {reason}")).collect();
+    let mut lines: Vec<String> =
+        counts.into_iter().map(|(reason, count)| format!("{count} {reason}")).collect();
     lines.sort_unstable();
     if lines.is_empty() { String::new() } else { format!(" {}.", lines.join(", ")) }
 }

@@ -2,7 +2,8 @@
 //!
 //! Models <https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/>.
 //!
-//! Reading order: [`status`], [`cycle_state`], [`plugin`], [`event`], [`profile`], [`profiles`], [`diagnosis`].
+//! Reading order: [`status`], [`cycle_state`], [`plugin`], [`event`], [`profile`], [`profiles`],
+//! [`diagnosis`].
 
 pub mod cycle_state;
 pub mod diagnosis;
@@ -16,8 +17,9 @@ pub use cycle_state::CycleState;
 pub use diagnosis::{Diagnosis, FitError, NodeOutcome, Pattern};
 pub use event::{ClusterEvent, Hint};
 pub use plugin::{
-    Bulk, Enqueue, Filter, Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome, PreBind,
-    PreEnqueue, PreFilter, PreFilterOutcome, Reserve, Score, VolumeReservation,
+    Bulk, Enqueue, Filter, Plugin, PostFilter, PostFilterContext, PostFilterFailure,
+    PostFilterOutcome, PreBind, PreEnqueue, PreFilter, PreFilterOutcome, Reserve, Score,
+    VolumeReservation,
 };
 pub use profile::{PluginSet, Profile};
 pub use profiles::Profiles;

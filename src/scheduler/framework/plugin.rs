@@ -1,5 +1,5 @@
-//! The extension points of the scheduling framework. A plugin implements some of these traits and returns itself from
-//! the matching methods of [`Plugin`].
+//! The extension points of the scheduling framework. A plugin implements some of these traits and
+//! returns itself from the matching methods of [`Plugin`].
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -63,13 +63,24 @@ pub trait PreEnqueue {
 /// Runs once per cycle.
 pub trait PreFilter {
     /// Prepares the state for the Filter of this plugin.
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome;
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome;
     /// Preemption or a nominated Pod adds a Pod to a node.
     fn add_pod(&self, state: &mut CycleState, pod: &PodInfo, added: &PodInfo, node: &NodeInfo) {
         let _ = (state, pod, added, node);
     }
     /// Preemption removes a Pod from a node.
-    fn remove_pod(&self, state: &mut CycleState, pod: &PodInfo, removed: &PodInfo, node: &NodeInfo) {
+    fn remove_pod(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        removed: &PodInfo,
+        node: &NodeInfo,
+    ) {
         let _ = (state, pod, removed, node);
     }
 }
@@ -90,9 +101,9 @@ pub trait Filter {
     /// # Errors
     /// Why the node is not feasible.
     fn filter(&self, state: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection>;
-    /// Whether the result depends only on this node and on certain fields of the Pod: requests, host ports,
-    /// tolerations, node selector, node affinity, node name, priority and containers. Then it is valid for all Pods
-    /// of an equivalence class until the node changes.
+    /// Whether the result depends only on this node and on certain fields of the Pod: requests,
+    /// host ports, tolerations, node selector, node affinity, node name, priority and containers.
+    /// Then it is valid for all Pods of an equivalence class until the node changes.
     fn is_local(&self) -> bool {
         false
     }
@@ -151,7 +162,13 @@ pub struct PostFilterFailure {
 /// Compares the feasible nodes.
 pub trait Score {
     /// Whether there is anything to score for this Pod. `feasible` contains indexes of nodes.
-    fn pre_score(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot, feasible: &[usize]) -> bool {
+    fn pre_score(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+        feasible: &[usize],
+    ) -> bool {
         let _ = (state, pod, snapshot, feasible);
         true
     }
@@ -171,8 +188,8 @@ pub trait Score {
     }
 }
 
-/// Evaluates all nodes at once with the help of counts that are kept between cycles. The results must be those of
-/// PreFilter, Filter and Score.
+/// Evaluates all nodes at once with the help of counts that are kept between cycles. The results
+/// must be those of PreFilter, Filter and Score.
 pub trait Bulk {
     /// The results of Filter. The first mask that rejects a node counts.
     fn masks(&self, context: &mut BulkContext<'_>) -> Vec<Mask> {
@@ -180,14 +197,25 @@ pub trait Bulk {
         Vec::new()
     }
     /// Adds `weight` times the normalized score to the total of each feasible node.
-    fn score(&self, context: &mut BulkContext<'_>, feasible: &[usize], weight: i64, totals: &mut [i64]) {
+    fn score(
+        &self,
+        context: &mut BulkContext<'_>,
+        feasible: &[usize],
+        weight: i64,
+        totals: &mut [i64],
+    ) {
         let _ = (context, feasible, weight, totals);
     }
 }
 
 /// Reserves resources on the chosen node.
 pub trait Reserve {
-    fn reserve(&self, pod: &PodInfo, node: &NodeInfo, volumes: &mut crate::volumes::Volumes) -> VolumeReservation;
+    fn reserve(
+        &self,
+        pod: &PodInfo,
+        node: &NodeInfo,
+        volumes: &mut crate::volumes::Volumes,
+    ) -> VolumeReservation;
     fn unreserve(&self, reservation: &VolumeReservation, volumes: &mut crate::volumes::Volumes);
 }
 

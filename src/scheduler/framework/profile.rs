@@ -1,6 +1,7 @@
 //! A scheduler profile: the plugins in order, with their weights.
 //!
-//! Models `pkg/scheduler/apis/config/v1/default_plugins.go` and `pkg/scheduler/framework/runtime/framework.go`.
+//! Models
+//! `pkg/scheduler/apis/config/v1/default_plugins.go` and `pkg/scheduler/framework/runtime/framework.go`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -12,7 +13,9 @@ use crate::snapshot::Snapshot;
 
 use super::cycle_state::CycleState;
 use super::event::{ClusterEvent, Hint};
-use super::plugin::{Plugin, PostFilterContext, PostFilterFailure, PostFilterOutcome, PreFilterOutcome};
+use super::plugin::{
+    Plugin, PostFilterContext, PostFilterFailure, PostFilterOutcome, PreFilterOutcome,
+};
 use super::status::Rejection;
 
 /// A set of plugins, by their index in the profile.
@@ -65,7 +68,8 @@ impl PluginSet {
 pub struct Profile {
     /// The `schedulerName` of its Pods.
     pub scheduler_name: Arc<str>,
-    /// The share of feasible nodes that is enough. 0 adapts to the size of the cluster, as in Kubernetes.
+    /// The share of feasible nodes that is enough. 0 adapts to the size of the cluster, as in
+    /// Kubernetes.
     pub percentage_of_nodes_to_score: usize,
     plugins: Vec<(Arc<dyn Plugin>, i64)>,
 }
@@ -127,7 +131,12 @@ impl Profile {
     }
 
     /// Runs the PreFilter plugins until one rejects the Pod.
-    pub fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterResult {
+    pub fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterResult {
         self.pre_filter_of(PluginSet::default().complement(), state, pod, snapshot)
     }
 
@@ -146,12 +155,18 @@ impl Profile {
             match point.pre_filter(state, pod, snapshot) {
                 PreFilterOutcome::Run => {}
                 PreFilterOutcome::Skip => state.skip_filter.insert(index),
-                PreFilterOutcome::Reject(rejection) => return PreFilterResult::Rejected(index, rejection),
+                PreFilterOutcome::Reject(rejection) => {
+                    return PreFilterResult::Rejected(index, rejection);
+                }
                 PreFilterOutcome::Nodes(nodes) => {
-                    let common = only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);
+                    let common =
+                        only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);
                     by.push(plugin.name());
                     if common.is_empty() {
-                        return PreFilterResult::Rejected(index, Rejection::unresolvable(no_common_node(&mut by)));
+                        return PreFilterResult::Rejected(
+                            index,
+                            Rejection::unresolvable(no_common_node(&mut by)),
+                        );
                     }
                     only = Some(common);
                 }
@@ -165,7 +180,12 @@ impl Profile {
     ///
     /// # Errors
     /// The index of the plugin and its reason.
-    pub fn filter(&self, state: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), (usize, Rejection)> {
+    pub fn filter(
+        &self,
+        state: &CycleState,
+        pod: &PodInfo,
+        node: &NodeInfo,
+    ) -> Result<(), (usize, Rejection)> {
         self.filter_except(state.skip_filter, state, pod, node)
     }
 
@@ -193,7 +213,9 @@ impl Profile {
     #[must_use]
     pub fn plugins_where(&self, holds: impl Fn(&dyn Plugin) -> bool) -> PluginSet {
         let mut set = PluginSet::default();
-        self.plugins().filter(|(_, plugin)| holds(*plugin)).for_each(|(index, _)| set.insert(index));
+        self.plugins()
+            .filter(|(_, plugin)| holds(*plugin))
+            .for_each(|(index, _)| set.insert(index));
         set
     }
 
@@ -223,7 +245,8 @@ impl Profile {
         node: &NodeInfo,
         snapshot: &Snapshot,
     ) -> Result<(), (usize, Rejection)> {
-        let matters = |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
+        let matters =
+            |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
         if nominated.iter().any(|other| matters(&other)) {
             let (mut state, mut node) = (state.clone(), node.clone());
@@ -246,7 +269,13 @@ impl Profile {
     }
 
     /// Updates the state of the PreFilter plugins after a Pod was removed from a node.
-    pub fn remove_pod(&self, state: &mut CycleState, pod: &PodInfo, removed: &PodInfo, node: &NodeInfo) {
+    pub fn remove_pod(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        removed: &PodInfo,
+        node: &NodeInfo,
+    ) {
         for (_, plugin) in self.plugins() {
             if let Some(point) = plugin.as_pre_filter() {
                 point.remove_pod(state, pod, removed, node);
@@ -254,7 +283,8 @@ impl Profile {
         }
     }
 
-    /// Runs the PostFilter plugins until one succeeds or fails with an error. Otherwise joins their messages.
+    /// Runs the PostFilter plugins until one succeeds or fails with an error. Otherwise joins their
+    /// messages.
     #[must_use]
     pub fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
         let (mut texts, mut is_nomination_kept) = (Vec::new(), false);
@@ -268,14 +298,19 @@ impl Profile {
                 other => return other,
             }
         }
-        PostFilterOutcome::Unschedulable(PostFilterFailure { text: texts.join(", "), is_nomination_kept })
+        PostFilterOutcome::Unschedulable(PostFilterFailure {
+            text: texts.join(", "),
+            is_nomination_kept,
+        })
     }
 
     /// Whether `event` may help a Pod that was rejected by the plugins in `rejected_by`.
     #[must_use]
     pub fn may_help(&self, event: &ClusterEvent, pod: &PodInfo, rejected_by: PluginSet) -> bool {
         let concerned = self.plugins().filter(|(index, _)| rejected_by.contains(*index));
-        concerned.filter_map(|(_, plugin)| plugin.as_enqueue()).any(|point| point.hint(event, pod) == Hint::Queue)
+        concerned
+            .filter_map(|(_, plugin)| plugin.as_enqueue())
+            .any(|point| point.hint(event, pod) == Hint::Queue)
     }
 }
 

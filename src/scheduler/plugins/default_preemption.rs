@@ -1,10 +1,12 @@
 //! # DefaultPreemption
 //! Evicts Pods of lower priority if no node is feasible.
 //!
-//! Models `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`. The search for victims is in
-//! [`crate::preemption`].
+//! Models
+//! `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`. The search for victims is in [`crate::preemption`].
 
-use crate::framework::{Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome};
+use crate::framework::{
+    Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome,
+};
 use crate::preemption;
 
 #[derive(Clone, Copy, Debug)]
@@ -33,7 +35,9 @@ impl Plugin for DefaultPreemption {
 
 impl PostFilter for DefaultPreemption {
     fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
-        let enough = |nodes: usize| (nodes * self.min_candidates_percent / 100).max(self.min_candidates).min(nodes);
+        let enough = |nodes: usize| {
+            (nodes * self.min_candidates_percent / 100).max(self.min_candidates).min(nodes)
+        };
         match preemption::preempt(context, enough) {
             Ok(candidate) => PostFilterOutcome::Room(candidate),
             Err(failure) => {

@@ -1,13 +1,13 @@
 //! # DynamicResources
-//! Pods with `spec.resourceClaims` wait for their ResourceClaims. podlab does not have this API, so such Pods wait
-//! forever, as in a cluster where nobody creates the claims.
+//! Pods with `spec.resourceClaims` wait for their ResourceClaims. podlab does not have this API, so
+//! such Pods wait forever, as in a cluster where nobody creates the claims.
 //!
-//! Models those parts of `pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go` that affect other
-//! Pods.
+//! Models those parts of `pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go`
+//! that affect other Pods.
 
 use crate::framework::{
-    CycleState, Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome, PreEnqueue, PreFilter,
-    PreFilterOutcome, Rejection,
+    CycleState, Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome,
+    PreEnqueue, PreFilter, PreFilterOutcome, Rejection,
 };
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
@@ -38,12 +38,13 @@ impl PreEnqueue for DynamicResources {
         match pod.pod.spec.resource_claims.iter().flatten().next() {
             None => Ok(()),
             Some(claim) => match &claim.resource_claim_name {
-                Some(name) => {
-                    Err(Rejection::unresolvable(format!("resourceclaim.resource.k8s.io \"{name}\" not found")))
-                }
-                None => {
-                    Err(Rejection::unresolvable(format!("pod {:?}: ResourceClaim not created yet", pod.full_name())))
-                }
+                Some(name) => Err(Rejection::unresolvable(format!(
+                    "resourceclaim.resource.k8s.io \"{name}\" not found"
+                ))),
+                None => Err(Rejection::unresolvable(format!(
+                    "pod {:?}: ResourceClaim not created yet",
+                    pod.full_name()
+                ))),
             },
         }
     }
@@ -57,8 +58,8 @@ impl PreFilter for DynamicResources {
 }
 
 impl PostFilter for DynamicResources {
-    /// If an earlier PreFilter plugin rejected the Pod, the state is missing. Upstream then fails with the error of
-    /// the cycle state, so that the message of the Pod ends in `not found`.
+    /// If an earlier PreFilter plugin rejected the Pod, the state is missing. Upstream then fails
+    /// with the error of the cycle state, so that the message of the Pod ends in `not found`.
     fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
         match context.state.read::<Reached>() {
             Some(_) => PostFilterOutcome::Unschedulable(PostFilterFailure {

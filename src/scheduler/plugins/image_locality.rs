@@ -1,6 +1,6 @@
 //! # ImageLocality
-//! Prefers nodes that already have the Pod's images. Large images count more, and so do images that many nodes have,
-//! so that not all Pods run on the node of the first one.
+//! Prefers nodes that already have the Pod's images. Large images count more, and so do images that
+//! many nodes have, so that not all Pods run on the node of the first one.
 //!
 //! Models `pkg/scheduler/framework/plugins/imagelocality/image_locality.go`.
 
@@ -41,13 +41,22 @@ impl Plugin for ImageLocality {
 }
 
 impl Score for ImageLocality {
-    fn pre_score(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot, _: &[usize]) -> bool {
+    fn pre_score(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+        _: &[usize],
+    ) -> bool {
         let known = |name: String| {
             let image = snapshot.images.get(&name)?;
             let counts = scaled(image, snapshot.len());
             Some((name, counts))
         };
-        state.write(Wanted { images: names(pod).filter_map(known).collect(), containers: containers(pod) });
+        state.write(Wanted {
+            images: names(pod).filter_map(known).collect(),
+            containers: containers(pod),
+        });
         true
     }
 
@@ -64,7 +73,13 @@ impl Score for ImageLocality {
 }
 
 impl Bulk for ImageLocality {
-    fn score(&self, context: &mut BulkContext<'_>, feasible: &[usize], weight: i64, totals: &mut [i64]) {
+    fn score(
+        &self,
+        context: &mut BulkContext<'_>,
+        feasible: &[usize],
+        weight: i64,
+        totals: &mut [i64],
+    ) {
         let snapshot = context.snapshot;
         let wanted: Vec<(&Image, i64)> = names(context.pod)
             .filter_map(|name| snapshot.images.get(&name))
@@ -109,7 +124,8 @@ fn containers(pod: &PodInfo) -> i64 {
 /// Normalized names, as in the status of nodes.
 fn names(pod: &PodInfo) -> impl Iterator<Item = String> {
     let spec: &Arc<_> = &pod.pod.spec;
-    let volumes = spec.volumes.iter().flatten().filter_map(|volume| volume.image.as_ref()?.reference.clone());
+    let volumes =
+        spec.volumes.iter().flatten().filter_map(|volume| volume.image.as_ref()?.reference.clone());
     let containers = spec.init_containers.iter().flatten().chain(&spec.containers);
     containers.filter_map(|container| container.image.clone()).chain(volumes).map(normalized)
 }
@@ -131,7 +147,8 @@ mod tests {
 
     fn with_image(name: &str, image: &str, mebibytes: i64) -> NodeFixture {
         let mut fixture = node(name, "4", "16Gi");
-        fixture.0["status"]["images"] = json!([{"names": [image], "sizeBytes": mebibytes * MEBIBYTE}]);
+        fixture.0["status"]["images"] =
+            json!([{"names": [image], "sizeBytes": mebibytes * MEBIBYTE}]);
         fixture
     }
 

@@ -1,7 +1,7 @@
 //! The scheduler plugins, one file each, with the names that Kubernetes uses.
 //!
-//! **Not modelled:** GangScheduling and other plugins that are off by default in v1.36. DynamicResources assumes a
-//! cluster without ResourceClaims.
+//! **Not modelled:** GangScheduling and other plugins that are off by default in v1.36.
+//! DynamicResources assumes a cluster without ResourceClaims.
 
 pub mod default_preemption;
 pub mod dynamic_resources;
@@ -60,7 +60,8 @@ pub fn optional_set() -> Vec<(Arc<dyn Plugin>, i64)> {
     vec![(Arc::new(real_use::RealUse), 1)]
 }
 
-/// Divides the scores by the highest one. Source: `pkg/scheduler/framework/plugins/helper/normalize_score.go`.
+/// Divides the scores by the highest one. Source:
+/// `pkg/scheduler/framework/plugins/helper/normalize_score.go`.
 pub(super) fn normalize_by_greatest(scores: &mut [i64], order: Order) {
     let greatest = scores.iter().copied().max().unwrap_or(0);
     if greatest == 0 {
@@ -68,7 +69,8 @@ pub(super) fn normalize_by_greatest(scores: &mut [i64], order: Order) {
         return;
     }
     for score in scores {
-        // Below 2^53 the truncated quotient equals Go's integer division, and the compiler can vectorize it.
+        // Below 2^53 the truncated quotient equals Go's integer division, and the compiler can
+        // vectorize it.
         let share = ((100 * *score) as f64 / greatest as f64) as i64;
         *score = if order == Order::LowestFirst { 100 - share } else { share };
     }

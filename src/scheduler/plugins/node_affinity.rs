@@ -1,13 +1,14 @@
 //! # NodeAffinity
-//! A Pod can require labels of its node (`nodeSelector`, required affinity) or prefer them (preferred affinity). Try
-//! it: `kubectl label node node-2 disk=ssd`
+//! A Pod can require labels of its node (`nodeSelector`, required affinity) or prefer them
+//! (preferred affinity). Try it: `kubectl label node node-2 disk=ssd`
 //!
 //! Models `pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go`.
 
 use std::sync::Arc;
 
 use crate::framework::{
-    ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome, Rejection, Score,
+    ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome,
+    Rejection, Score,
 };
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
@@ -63,7 +64,9 @@ impl PreFilter for NodeAffinity {
         state.write(Required(required));
         match named {
             None => PreFilterOutcome::Run,
-            Some(names) if names.is_empty() => PreFilterOutcome::Reject(Rejection::unresolvable(REASON_CONFLICT)),
+            Some(names) if names.is_empty() => {
+                PreFilterOutcome::Reject(Rejection::unresolvable(REASON_CONFLICT))
+            }
             Some(names) => PreFilterOutcome::Nodes(names.into_iter().map(Arc::from).collect()),
         }
     }
@@ -77,9 +80,15 @@ impl Filter for NodeAffinity {
         let terms_match = match state.read::<Required>() {
             Some(Required(Some(terms))) => terms.matches(&node.name, node.labels()),
             Some(Required(None)) => true,
-            None => required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels())),
+            None => {
+                required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels()))
+            }
         };
-        if terms_match && selector_matches(pod, node) { Ok(()) } else { Err(Rejection::unresolvable(REASON)) }
+        if terms_match && selector_matches(pod, node) {
+            Ok(())
+        } else {
+            Err(Rejection::unresolvable(REASON))
+        }
     }
 
     fn is_local(&self) -> bool {
@@ -132,7 +141,8 @@ impl Enqueue for NodeAffinity {
 
 impl NodeAffinity {
     fn added_terms(&self) -> Option<NodeTerms> {
-        let required = self.added.as_ref()?.required_during_scheduling_ignored_during_execution.as_ref()?;
+        let required =
+            self.added.as_ref()?.required_during_scheduling_ignored_during_execution.as_ref()?;
         Some(NodeTerms::new(&required.node_selector_terms))
     }
 }
@@ -140,7 +150,8 @@ impl NodeAffinity {
 /// Whether a node matches the node selector and the required affinity.
 #[must_use]
 pub fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
-    selector_matches(pod, node) && required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels()))
+    selector_matches(pod, node)
+        && required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels()))
 }
 
 fn affinity(pod: &PodInfo) -> Option<&Affinity> {
@@ -157,5 +168,10 @@ fn has_selector(pod: &PodInfo) -> bool {
 }
 
 fn selector_matches(pod: &PodInfo, node: &NodeInfo) -> bool {
-    pod.pod.spec.node_selector.iter().flatten().all(|(key, value)| node.labels().get(key) == Some(value))
+    pod.pod
+        .spec
+        .node_selector
+        .iter()
+        .flatten()
+        .all(|(key, value)| node.labels().get(key) == Some(value))
 }

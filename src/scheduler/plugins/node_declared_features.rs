@@ -1,8 +1,8 @@
 //! # NodeDeclaredFeatures
 //! A Pod that needs a feature of the kubelet runs only on nodes that declare it.
 //!
-//! Models `pkg/scheduler/framework/plugins/nodedeclaredfeatures/nodedeclaredfeatures.go`, with the only feature that
-//! follows from the spec of a Pod: containers whose exit restarts all others.
+//! Models `pkg/scheduler/framework/plugins/nodedeclaredfeatures/nodedeclaredfeatures.go`, with the
+//! only feature that follows from the spec of a Pod: containers whose exit restarts all others.
 
 use crate::framework::{
     ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreFilter, PreFilterOutcome, Rejection,
@@ -42,7 +42,8 @@ impl PreFilter for NodeDeclaredFeatures {
 
 impl Filter for NodeDeclaredFeatures {
     fn filter(&self, _: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
-        let is_missing = restarts_all(pod) && !declared(node).iter().any(|name| name == RESTART_ALL);
+        let is_missing =
+            restarts_all(pod) && !declared(node).iter().any(|name| name == RESTART_ALL);
         if is_missing { Err(Rejection::unresolvable(REASON)) } else { Ok(()) }
     }
 
@@ -56,7 +57,9 @@ impl Enqueue for NodeDeclaredFeatures {
         match event {
             ClusterEvent::NodeAdded(_) => Hint::Queue,
             ClusterEvent::NodeUpdated(old, new) => (declared(old) != declared(new)).into(),
-            ClusterEvent::UnscheduledPodUpdated(old, new) => (restarts_all(old) != restarts_all(new)).into(),
+            ClusterEvent::UnscheduledPodUpdated(old, new) => {
+                (restarts_all(old) != restarts_all(new)).into()
+            }
             _ => Hint::Skip,
         }
     }
@@ -65,13 +68,20 @@ impl Enqueue for NodeDeclaredFeatures {
 /// The features of a node.
 #[must_use]
 pub fn declared(node: &NodeInfo) -> &[String] {
-    node.node.as_ref().and_then(|node| node.status.as_ref()?.declared_features.as_deref()).unwrap_or_default()
+    node.node
+        .as_ref()
+        .and_then(|node| node.status.as_ref()?.declared_features.as_deref())
+        .unwrap_or_default()
 }
 
 fn restarts_all(pod: &PodInfo) -> bool {
     let spec = &pod.pod.spec;
     let does = |container: &Container| {
-        container.restart_policy_rules.iter().flatten().any(|rule| rule.action == "RestartAllContainers")
+        container
+            .restart_policy_rules
+            .iter()
+            .flatten()
+            .any(|rule| rule.action == "RestartAllContainers")
     };
     spec.containers.iter().chain(spec.init_containers.iter().flatten()).any(does)
 }

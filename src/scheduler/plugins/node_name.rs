@@ -1,6 +1,6 @@
 //! # NodeName
-//! A Pod with `spec.nodeName` can run only on this node. (Pods that are created with it do not pass through the
-//! scheduler.)
+//! A Pod with `spec.nodeName` can run only on this node. (Pods that are created with it do not pass
+//! through the scheduler.)
 //!
 //! Models `pkg/scheduler/framework/plugins/nodename/node_name.go`.
 
@@ -28,7 +28,11 @@ impl Plugin for NodeName {
 impl Filter for NodeName {
     fn filter(&self, _: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
         let wanted = pod.pod.node_name();
-        if wanted.is_empty() || wanted == &*node.name { Ok(()) } else { Err(Rejection::unresolvable(REASON)) }
+        if wanted.is_empty() || wanted == &*node.name {
+            Ok(())
+        } else {
+            Err(Rejection::unresolvable(REASON))
+        }
     }
 
     fn is_local(&self) -> bool {

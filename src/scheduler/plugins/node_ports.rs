@@ -32,7 +32,11 @@ impl Plugin for NodePorts {
 
 impl PreFilter for NodePorts {
     fn pre_filter(&self, _: &mut CycleState, pod: &PodInfo, _: &Snapshot) -> PreFilterOutcome {
-        if pod.demand.host_ports.is_empty() { PreFilterOutcome::Skip } else { PreFilterOutcome::Run }
+        if pod.demand.host_ports.is_empty() {
+            PreFilterOutcome::Skip
+        } else {
+            PreFilterOutcome::Run
+        }
     }
 }
 
@@ -62,5 +66,8 @@ impl Enqueue for NodePorts {
 /// Whether two Pods have conflicting host ports.
 #[must_use]
 pub fn share_a_port(one: &PodInfo, other: &PodInfo) -> bool {
-    one.demand.host_ports.iter().any(|port| other.demand.host_ports.iter().any(|taken| port.conflicts(taken)))
+    one.demand
+        .host_ports
+        .iter()
+        .any(|port| other.demand.host_ports.iter().any(|taken| port.conflicts(taken)))
 }

@@ -1,7 +1,8 @@
 //! # NodeResourcesBalancedAllocation
 //! Prefers nodes where CPU and memory will be equally allocated.
 //!
-//! Models `pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go` of v1.36, which scores the change.
+//! Models `pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go` of v1.36, which
+//! scores the change.
 
 use crate::framework::{CycleState, Plugin, Score};
 use crate::node_info::NodeInfo;
@@ -43,9 +44,11 @@ impl Score for NodeResourcesBalancedAllocation {
 
 /// 100 if CPU and memory are equally allocated, less the greater the difference.
 fn balance(node: &NodeInfo, milli_cpu: i64, memory: i64) -> i64 {
-    let fraction =
-        |allocatable: i64, requested: i64| (allocatable != 0).then(|| (requested as f64 / allocatable as f64).min(1.0));
-    let cpu = fraction(node.allocatable.milli_cpu, node.requested.milli_cpu.wrapping_add(milli_cpu));
+    let fraction = |allocatable: i64, requested: i64| {
+        (allocatable != 0).then(|| (requested as f64 / allocatable as f64).min(1.0))
+    };
+    let cpu =
+        fraction(node.allocatable.milli_cpu, node.requested.milli_cpu.wrapping_add(milli_cpu));
     let memory = fraction(node.allocatable.memory, node.requested.memory.wrapping_add(memory));
     let deviation = match (cpu, memory) {
         (Some(cpu), Some(memory)) => ((cpu - memory) / 2.0).abs(),

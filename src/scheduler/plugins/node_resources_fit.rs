@@ -1,10 +1,14 @@
 //! # NodeResourcesFit
-//! The requests of a Pod must fit on the node, together with those of the Pods that are already there. The actual
-//! usage does not matter. By default, nodes with more free resources are preferred.
+//! The requests of a Pod must fit on the node, together with those of the Pods that are already
+//! there. The actual usage does not matter. By default, nodes with more free resources are
+//! preferred.
 //!
-//! Models `pkg/scheduler/framework/plugins/noderesources/fit.go`. The strategies are in [`super::scoring_strategy`].
+//! Models
+//! `pkg/scheduler/framework/plugins/noderesources/fit.go`. The strategies are in [`super::scoring_strategy`].
 
-use crate::framework::{ClusterEvent, Code, CycleState, Enqueue, Filter, Hint, Plugin, Reason, Rejection, Score};
+use crate::framework::{
+    ClusterEvent, Code, CycleState, Enqueue, Filter, Hint, Plugin, Reason, Rejection, Score,
+};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 
@@ -40,8 +44,10 @@ impl Filter for NodeResourcesFit {
         if fits(pod, node) {
             return Ok(());
         }
-        let is_ignored = |shortage: &Shortage<'_>| self.ignored.iter().any(|name| name == shortage.resource);
-        let short: Vec<Shortage<'_>> = shortages(pod, node).filter(|shortage| !is_ignored(shortage)).collect();
+        let is_ignored =
+            |shortage: &Shortage<'_>| self.ignored.iter().any(|name| name == shortage.resource);
+        let short: Vec<Shortage<'_>> =
+            shortages(pod, node).filter(|shortage| !is_ignored(shortage)).collect();
         if short.is_empty() {
             return Ok(());
         }
@@ -73,7 +79,9 @@ impl Enqueue for NodeResourcesFit {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
         match event {
             ClusterEvent::NodeAdded(node) => fits_when_empty(pod, node).into(),
-            ClusterEvent::NodeUpdated(old, new) => (offers_more(pod, old, new) && fits_when_empty(pod, new)).into(),
+            ClusterEvent::NodeUpdated(old, new) => {
+                (offers_more(pod, old, new) && fits_when_empty(pod, new)).into()
+            }
             ClusterEvent::PodDeleted(_) => Hint::Queue,
             ClusterEvent::PodUpdated(old, new) => asks_for_less(old, new).into(),
             ClusterEvent::UnscheduledPodUpdated(old, new) => asks_for_less(old, new).into(),
@@ -107,11 +115,19 @@ impl Shortage<'_> {
 /// In the order of the message.
 pub fn shortages<'a>(pod: &'a PodInfo, node: &'a NodeInfo) -> impl Iterator<Item = Shortage<'a>> {
     let room = node.allocatable.pods - node.pods.len() as i64;
-    let crowded = (room < 1).then_some(Shortage { resource: "pods", free: room.max(0), is_beyond_node: false });
+    let crowded = (room < 1).then_some(Shortage {
+        resource: "pods",
+        free: room.max(0),
+        is_beyond_node: false,
+    });
     let short = pod.demand.requests.iter().filter_map(|(resource, wanted)| {
         let free = node.free(resource);
         let is_beyond_node = wanted > node.allocatable.amount(resource);
-        (wanted > 0 && wanted > free).then_some(Shortage { resource, free: free.max(0), is_beyond_node })
+        (wanted > 0 && wanted > free).then_some(Shortage {
+            resource,
+            free: free.max(0),
+            is_beyond_node,
+        })
     });
     crowded.into_iter().chain(short)
 }
@@ -130,7 +146,11 @@ fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
 /// Whether the requests fit on the empty node. Hints ignore its Pods.
 fn fits_when_empty(pod: &PodInfo, node: &NodeInfo) -> bool {
     node.allocatable.pods > 0
-        && pod.demand.requests.iter().all(|(resource, wanted)| wanted <= node.allocatable.amount(resource))
+        && pod
+            .demand
+            .requests
+            .iter()
+            .all(|(resource, wanted)| wanted <= node.allocatable.amount(resource))
 }
 
 fn offers_more(pod: &PodInfo, old: &NodeInfo, new: &NodeInfo) -> bool {
@@ -139,7 +159,10 @@ fn offers_more(pod: &PodInfo, old: &NodeInfo, new: &NodeInfo) -> bool {
 }
 
 fn asks_for_less(old: &PodInfo, new: &PodInfo) -> bool {
-    old.demand.requests.iter().any(|(resource, amount)| new.demand.requests.amount(resource) < amount)
+    old.demand
+        .requests
+        .iter()
+        .any(|(resource, amount)| new.demand.requests.amount(resource) < amount)
 }
 
 #[cfg(test)]
@@ -152,7 +175,11 @@ mod tests {
         let mut info = node("n", "2", "4Gi").info();
         info.add_pod(pod("a").requests("1500m", "3Gi").info());
         let verdict = |cpu: &str, memory: &str| {
-            NodeResourcesFit::default().filter(&CycleState::default(), &pod("b").requests(cpu, memory).info(), &info)
+            NodeResourcesFit::default().filter(
+                &CycleState::default(),
+                &pod("b").requests(cpu, memory).info(),
+                &info,
+            )
         };
         assert_eq!(verdict("500m", "1Gi"), Ok(()));
         let both = verdict("501m", "2Gi").unwrap_err();
@@ -167,7 +194,9 @@ mod tests {
     fn the_number_of_pods_is_limited_too() {
         let mut info = node("n", "2", "4Gi").pods(1).info();
         info.add_pod(pod("a").info());
-        let no = NodeResourcesFit::default().filter(&CycleState::default(), &pod("b").info(), &info).unwrap_err();
+        let no = NodeResourcesFit::default()
+            .filter(&CycleState::default(), &pod("b").info(), &info)
+            .unwrap_err();
         assert_eq!(no, Rejection::unschedulable(TOO_MANY_PODS));
     }
 
@@ -179,7 +208,11 @@ mod tests {
             if cpu != "0" {
                 info.add_pod(pod("a").requests(cpu, memory).info());
             }
-            NodeResourcesFit::default().score(&CycleState::default(), &pod("b").requests("500m", "1Gi").info(), &info)
+            NodeResourcesFit::default().score(
+                &CycleState::default(),
+                &pod("b").requests("500m", "1Gi").info(),
+                &info,
+            )
         };
         assert_eq!([score("0", "0"), score("2", "4Gi"), score("1", "12Gi")], [90, 52, 40]);
     }

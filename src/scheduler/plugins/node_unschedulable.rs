@@ -1,6 +1,6 @@
 //! # NodeUnschedulable
-//! A cordoned node accepts no new Pods, unless they tolerate `node.kubernetes.io/unschedulable`. Try it: `kubectl
-//! cordon node-1`
+//! A cordoned node accepts no new Pods, unless they tolerate `node.kubernetes.io/unschedulable`.
+//! Try it: `kubectl cordon node-1`
 //!
 //! Models `pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go`.
 
@@ -45,8 +45,12 @@ impl Filter for NodeUnschedulable {
 impl Enqueue for NodeUnschedulable {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
         match event {
-            ClusterEvent::NodeAdded(node) => (!node.is_unschedulable || tolerates_cordon(pod)).into(),
-            ClusterEvent::NodeUpdated(old, new) => (old.is_unschedulable && !new.is_unschedulable).into(),
+            ClusterEvent::NodeAdded(node) => {
+                (!node.is_unschedulable || tolerates_cordon(pod)).into()
+            }
+            ClusterEvent::NodeUpdated(old, new) => {
+                (old.is_unschedulable && !new.is_unschedulable).into()
+            }
             ClusterEvent::UnscheduledPodUpdated(_, new) => tolerates_cordon(new).into(),
             _ => Hint::Skip,
         }

@@ -46,7 +46,12 @@ impl Plugin for NodeVolumeLimits {
 }
 
 impl PreFilter for NodeVolumeLimits {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         let has_limits = pod.demand.has_volumes && snapshot.volumes.has_limits();
         let volumes = if has_limits { attached(pod, &snapshot.volumes) } else { BTreeSet::new() };
         if volumes.is_empty() {
@@ -64,7 +69,8 @@ impl Filter for NodeVolumeLimits {
         if limits.is_empty() {
             return Ok(());
         }
-        let held: BTreeSet<Attached> = node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
+        let held: BTreeSet<Attached> =
+            node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
         let mut by_driver: BTreeMap<&str, i64> = BTreeMap::new();
         for (driver, _) in held.union(volumes) {
             *by_driver.entry(driver).or_default() += 1;
@@ -73,7 +79,11 @@ impl Filter for NodeVolumeLimits {
         let exceeds = |(driver, count): (&str, i64)| {
             adds(driver) && limits.iter().any(|(one, limit)| one == driver && count > *limit)
         };
-        if by_driver.into_iter().any(exceeds) { Err(Rejection::unschedulable(REASON)) } else { Ok(()) }
+        if by_driver.into_iter().any(exceeds) {
+            Err(Rejection::unschedulable(REASON))
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -83,7 +93,9 @@ impl Enqueue for NodeVolumeLimits {
             ClusterEvent::NodeAdded(_) => Hint::Queue,
             ClusterEvent::PodDeleted(gone) => gone.demand.has_volumes.into(),
             ClusterEvent::Storage(Kind::CSINode, _) => Hint::Queue,
-            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => (claim.namespace() == pod.namespace()).into(),
+            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => {
+                (claim.namespace() == pod.namespace()).into()
+            }
             _ => Hint::Skip,
         }
     }
@@ -96,7 +108,9 @@ fn attached(pod: &PodInfo, volumes: &Volumes) -> BTreeSet<Attached> {
     }
     let resolve = |volume: &Volume| match claim::name_for(&pod.pod, volume) {
         Some(name) => driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes),
-        None => csi_migration::inline_source(volume).map(|source| (source.driver, source.volume_handle)),
+        None => {
+            csi_migration::inline_source(volume).map(|source| (source.driver, source.volume_handle))
+        }
     };
     pod.pod.spec.volumes.iter().flatten().filter_map(resolve).collect()
 }
@@ -110,7 +124,8 @@ fn driver_and_handle(claim: &PersistentVolumeClaim, volumes: &Volumes) -> Option
         return Some((source.driver, source.volume_handle));
     }
     let class = volumes.class(spec.storage_class_name.as_deref()?)?;
-    let handle = format!("{}-{}/{}", class.provisioner, claim.metadata.namespace(), claim.metadata.name());
+    let handle =
+        format!("{}-{}/{}", class.provisioner, claim.metadata.namespace(), claim.metadata.name());
     Some((csi_migration::driver_of(&class.provisioner).to_owned(), handle))
 }
 
@@ -123,7 +138,8 @@ mod tests {
 
     #[test]
     fn a_driver_limits_the_volumes_of_a_node() {
-        let mut one = snapshot(&[node("node-1", "2", "4Gi")], &[pod("first").claim("a").on("node-1")]);
+        let mut one =
+            snapshot(&[node("node-1", "2", "4Gi")], &[pod("first").claim("a").on("node-1")]);
         for name in ["a", "b"] {
             let claim = json!({"metadata": {"name": name, "namespace": "default", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}},
                 "spec": {"volumeName": name}, "status": {"phase": "Bound"}});
@@ -131,9 +147,15 @@ mod tests {
             let volume = json!({"metadata": {"name": name}, "spec": {"csi": {"driver": "example.com/disk", "volumeHandle": name}}});
             one.volumes.set(&object(Kind::PersistentVolume, volume));
         }
-        let drivers = json!([{"name": "example.com/disk", "nodeID": "n", "allocatable": {"count": 1}}]);
-        one.volumes.set(&object(Kind::CSINode, json!({"metadata": {"name": "node-1"}, "spec": {"drivers": drivers}})));
+        let drivers =
+            json!([{"name": "example.com/disk", "nodeID": "n", "allocatable": {"count": 1}}]);
+        one.volumes.set(&object(
+            Kind::CSINode,
+            json!({"metadata": {"name": "node-1"}, "spec": {"drivers": drivers}}),
+        ));
         assert_eq!(message(&one, &pod("same").claim("a")), "placed on node-1");
-        assert!(message(&one, &pod("other").claim("b")).contains("1 node(s) exceed max volume count."));
+        assert!(
+            message(&one, &pod("other").claim("b")).contains("1 node(s) exceed max volume count.")
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! # PrioritySort
-//! Pods with a higher priority are scheduled first. With the same priority, the one that has waited longer comes
-//! first.
+//! Pods with a higher priority are scheduled first. With the same priority, the one that has waited
+//! longer comes first.
 //!
 //! Models `pkg/scheduler/framework/plugins/queuesort/priority_sort.go`.
 

@@ -1,8 +1,8 @@
 //! # RealUse
-//! Prefers nodes with a low actual usage, while all other plugins use requests. This plugin is not a part of
-//! Kubernetes and is off by default. Real clusters have similar ones (Trimaran, crane-scheduler). It uses the data of
-//! metrics-server, or else annotations of the Node: `kubectl annotate node node-1 podlab.dev/cpu-use=1500m
-//! podlab.dev/memory-use=3Gi`
+//! Prefers nodes with a low actual usage, while all other plugins use requests. This plugin is not
+//! a part of Kubernetes and is off by default. Real clusters have similar ones (Trimaran,
+//! crane-scheduler). It uses the data of metrics-server, or else annotations of the Node: `kubectl
+//! annotate node node-1 podlab.dev/cpu-use=1500m podlab.dev/memory-use=3Gi`
 //!
 //! A node without metrics gets half of the points.
 
@@ -37,8 +37,12 @@ impl Score for RealUse {
     /// The free share of CPU or memory in percent, whichever is lower.
     fn score(&self, _: &CycleState, _: &PodInfo, node: &NodeInfo) -> i64 {
         let measured = node.used;
-        let cpu = measured.map(|used| used.milli_cpu).or_else(|| use_of(node, CPU_USE).map(Quantity::milli_value));
-        let memory = measured.map(|used| used.memory).or_else(|| use_of(node, MEMORY_USE).map(Quantity::value));
+        let cpu = measured
+            .map(|used| used.milli_cpu)
+            .or_else(|| use_of(node, CPU_USE).map(Quantity::milli_value));
+        let memory = measured
+            .map(|used| used.memory)
+            .or_else(|| use_of(node, MEMORY_USE).map(Quantity::value));
         let cpu = free(cpu, node.allocatable.milli_cpu);
         let memory = free(memory, node.allocatable.memory);
         cpu.into_iter().chain(memory).min().unwrap_or(UNKNOWN)

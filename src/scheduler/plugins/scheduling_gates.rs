@@ -23,7 +23,8 @@ impl Plugin for SchedulingGates {
 
 impl PreEnqueue for SchedulingGates {
     fn pre_enqueue(&self, pod: &PodInfo) -> Result<(), Rejection> {
-        let gates: Vec<&str> = pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.as_str()).collect();
+        let gates: Vec<&str> =
+            pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.as_str()).collect();
         if gates.is_empty() {
             return Ok(());
         }
@@ -34,7 +35,9 @@ impl PreEnqueue for SchedulingGates {
 impl Enqueue for SchedulingGates {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
         match event {
-            ClusterEvent::UnscheduledPodUpdated(_, new) => (new.uid == pod.uid && self.pre_enqueue(new).is_ok()).into(),
+            ClusterEvent::UnscheduledPodUpdated(_, new) => {
+                (new.uid == pod.uid && self.pre_enqueue(new).is_ok()).into()
+            }
             _ => Hint::Skip,
         }
     }

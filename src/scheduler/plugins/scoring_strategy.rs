@@ -1,15 +1,17 @@
-//! The scoring strategies of NodeResourcesFit: `LeastAllocated`, `MostAllocated` and `RequestedToCapacityRatio`.
+//! The scoring strategies of NodeResourcesFit: `LeastAllocated`, `MostAllocated` and
+//! `RequestedToCapacityRatio`.
 //!
 //! Models
-//! `pkg/scheduler/framework/plugins/noderesources/{least_allocated,most_allocated,requested_to_capacity_ratio}.go`
-//! and `resource_allocation.go`, with integers as upstream.
+//! `pkg/scheduler/framework/plugins/noderesources/{least_allocated,most_allocated,requested_to_capacity_ratio}.go` and `resource_allocation.go`,
+//! with integers as upstream.
 
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 
 /// Source: `framework/interface.go`, `MaxNodeScore`.
 const MAX_SCORE: i64 = 100;
-/// The highest score of a point in a shape. Source: `apis/config/types.go`, `MaxCustomPriorityScore`.
+/// The highest score of a point in a shape. Source: `apis/config/types.go`,
+/// `MaxCustomPriorityScore`.
 const MAX_POINT: i64 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +35,10 @@ pub enum Strategy {
 impl Default for ScoringStrategy {
     /// Source: `pkg/scheduler/apis/config/v1/defaults.go`, `SetDefaults_NodeResourcesFitArgs`.
     fn default() -> Self {
-        Self { kind: Strategy::LeastAllocated, resources: vec![("cpu".to_owned(), 1), ("memory".to_owned(), 1)] }
+        Self {
+            kind: Strategy::LeastAllocated,
+            resources: vec![("cpu".to_owned(), 1), ("memory".to_owned(), 1)],
+        }
     }
 }
 
@@ -64,18 +69,21 @@ impl ScoringStrategy {
     fn of_resource(&self, requested: i64, capacity: i64) -> i64 {
         match &self.kind {
             Strategy::LeastAllocated if requested > capacity => 0,
-            Strategy::LeastAllocated => capacity.wrapping_sub(requested).wrapping_mul(MAX_SCORE) / capacity,
+            Strategy::LeastAllocated => {
+                capacity.wrapping_sub(requested).wrapping_mul(MAX_SCORE) / capacity
+            }
             Strategy::MostAllocated => requested.min(capacity).wrapping_mul(MAX_SCORE) / capacity,
             Strategy::RequestedToCapacityRatio(points) => {
-                let used = if requested > capacity { 100 } else { requested.wrapping_mul(100) / capacity };
+                let used =
+                    if requested > capacity { 100 } else { requested.wrapping_mul(100) / capacity };
                 curve(points, used)
             }
         }
     }
 }
 
-/// The capacity of a node, and its requests with the Pod. Containers without requests count as small ones. An
-/// extended resource that the Pod does not request is ignored.
+/// The capacity of a node, and its requests with the Pod. Containers without requests count as
+/// small ones. An extended resource that the Pod does not request is ignored.
 fn amounts(resource: &str, pod: &PodInfo, node: &NodeInfo) -> (i64, i64) {
     let capacity = node.allocatable.amount(resource);
     let (own, wanted) = (&node.non_zero, &pod.demand.non_zero);
@@ -94,7 +102,9 @@ fn curve(points: &[(i64, i64)], used: i64) -> i64 {
     let scaled = |score: i64| score * MAX_SCORE / MAX_POINT;
     for (index, &(at, score)) in points.iter().enumerate() {
         if used <= at {
-            let Some(&(before, low)) = index.checked_sub(1).map(|index| &points[index]) else { return scaled(score) };
+            let Some(&(before, low)) = index.checked_sub(1).map(|index| &points[index]) else {
+                return scaled(score);
+            };
             return scaled(low) + (scaled(score) - scaled(low)) * (used - before) / (at - before);
         }
     }

@@ -1,6 +1,6 @@
 //! # TaintToleration
-//! A node with a taint rejects all Pods that do not tolerate it. Try it: `kubectl taint nodes node-2
-//! disk=slow:NoSchedule`
+//! A node with a taint rejects all Pods that do not tolerate it. Try it: `kubectl taint nodes
+//! node-2 disk=slow:NoSchedule`
 //!
 //! Models `pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go`.
 
@@ -53,10 +53,16 @@ impl Score for TaintToleration {
             return 0;
         }
         let about_preference = |toleration: &&Toleration| {
-            toleration.effect.as_deref().is_none_or(|effect| effect.is_empty() || effect == "PreferNoSchedule")
+            toleration
+                .effect
+                .as_deref()
+                .is_none_or(|effect| effect.is_empty() || effect == "PreferNoSchedule")
         };
-        let tolerations: Vec<_> = tolerations(pod).iter().filter(about_preference).cloned().collect();
-        let disliked = |taint: &&Taint| taint.effect == "PreferNoSchedule" && !is_tolerated(&tolerations, taint);
+        let tolerations: Vec<_> =
+            tolerations(pod).iter().filter(about_preference).cloned().collect();
+        let disliked = |taint: &&Taint| {
+            taint.effect == "PreferNoSchedule" && !is_tolerated(&tolerations, taint)
+        };
         node.taints().iter().filter(disliked).count() as i64
     }
 
@@ -75,7 +81,9 @@ impl Enqueue for TaintToleration {
         match event {
             ClusterEvent::NodeAdded(node) => tolerated(node).into(),
             ClusterEvent::NodeUpdated(old, new) => (!tolerated(old) && tolerated(new)).into(),
-            ClusterEvent::UnscheduledPodUpdated(old, new) => (tolerations(old) != tolerations(new)).into(),
+            ClusterEvent::UnscheduledPodUpdated(old, new) => {
+                (tolerations(old) != tolerations(new)).into()
+            }
             _ => Hint::Skip,
         }
     }

@@ -1,6 +1,6 @@
 //! # VolumeRestrictions
-//! Some volumes can be used by only one Pod: claims with the access mode `ReadWriteOncePod` in the whole cluster, and
-//! some in-tree disks per node.
+//! Some volumes can be used by only one Pod: claims with the access mode `ReadWriteOncePod` in the
+//! whole cluster, and some in-tree disks per node.
 //!
 //! Models `pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go`.
 
@@ -16,8 +16,7 @@ use podlab_model::core::{PodSpec, Volume};
 /// Another Pod on the node uses the disk.
 pub const REASON_DISK: &str = "node(s) had no available disk";
 /// Another Pod uses the claim.
-pub const REASON_CLAIM: &str =
-    "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod";
+pub const REASON_CLAIM: &str = "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod";
 
 #[derive(Clone, Copy, Debug)]
 pub struct VolumeRestrictions;
@@ -45,7 +44,12 @@ impl Plugin for VolumeRestrictions {
 }
 
 impl PreFilter for VolumeRestrictions {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         if !pod.demand.has_volumes {
             return PreFilterOutcome::Skip;
         }
@@ -85,13 +89,16 @@ impl Filter for VolumeRestrictions {
     fn filter(&self, state: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
         let own = pod.pod.spec.volumes.iter().flatten().filter(|volume| is_exclusive(volume));
         for volume in own {
-            let mut held = node.pods.iter().flat_map(|other| other.pod.spec.volumes.iter().flatten());
+            let mut held =
+                node.pods.iter().flat_map(|other| other.pod.spec.volumes.iter().flatten());
             if held.any(|other| conflicts(volume, other)) {
                 return Err(Rejection::unschedulable(REASON_DISK));
             }
         }
         match state.read::<Restricted>() {
-            Some(restricted) if restricted.in_use > 0 => Err(Rejection::unschedulable(REASON_CLAIM)),
+            Some(restricted) if restricted.in_use > 0 => {
+                Err(Rejection::unschedulable(REASON_CLAIM))
+            }
             _ => Ok(()),
         }
     }
@@ -102,13 +109,16 @@ impl Enqueue for VolumeRestrictions {
         match event {
             ClusterEvent::PodDeleted(gone) => {
                 let mut own = pod.pod.spec.volumes.iter().flatten();
-                let shares_disk =
-                    own.any(|volume| gone.pod.spec.volumes.iter().flatten().any(|other| conflicts(volume, other)));
+                let shares_disk = own.any(|volume| {
+                    gone.pod.spec.volumes.iter().flatten().any(|other| conflicts(volume, other))
+                });
                 let shares_claim = gone.namespace() == pod.namespace()
-                    && claims_of(&pod.pod.spec).any(|name| claims_of(&gone.pod.spec).any(|other| other == name));
+                    && claims_of(&pod.pod.spec)
+                        .any(|name| claims_of(&gone.pod.spec).any(|other| other == name));
                 (shares_disk || shares_claim).into()
             }
-            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => (claim.namespace() == pod.namespace()
+            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => (claim.namespace()
+                == pod.namespace()
                 && claims_of(&pod.pod.spec).any(|name| name == claim.name()))
             .into(),
             ClusterEvent::NodeAdded(_) => Hint::Queue,
@@ -122,7 +132,8 @@ impl Restricted {
         if other.namespace() != pod.namespace() || !other.demand.has_volumes {
             return 0;
         }
-        claims_of(&other.pod.spec).filter(|name| self.claims.iter().any(|own| own == name)).count() as i64
+        claims_of(&other.pod.spec).filter(|name| self.claims.iter().any(|own| own == name)).count()
+            as i64
     }
 }
 
@@ -134,7 +145,10 @@ fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, change: i64) 
 }
 
 fn claims_of(spec: &PodSpec) -> impl Iterator<Item = &str> {
-    spec.volumes.iter().flatten().filter_map(|volume| Some(&*volume.persistent_volume_claim.as_ref()?.claim_name))
+    spec.volumes
+        .iter()
+        .flatten()
+        .filter_map(|volume| Some(&*volume.persistent_volume_claim.as_ref()?.claim_name))
 }
 
 fn is_exclusive(volume: &Volume) -> bool {
@@ -144,7 +158,8 @@ fn is_exclusive(volume: &Volume) -> bool {
         || volume.rbd.is_some()
 }
 
-/// Whether two Pods with these volumes cannot run on the same node. Most disks can be shared for reading.
+/// Whether two Pods with these volumes cannot run on the same node. Most disks can be shared for
+/// reading.
 fn conflicts(one: &Volume, other: &Volume) -> bool {
     let writes = |a: Option<bool>, b: Option<bool>| a != Some(true) || b != Some(true);
     let gce = one.gce_persistent_disk.as_ref().zip(other.gce_persistent_disk.as_ref());
@@ -179,18 +194,24 @@ mod tests {
         let claim = json!({"metadata": {"name": "data", "namespace": "default", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}},
             "spec": {"accessModes": ["ReadWriteOncePod"], "volumeName": "pv-1"}, "status": {"phase": "Bound"}});
         two.volumes.set(&object(Kind::PersistentVolumeClaim, claim));
-        two.volumes.set(&object(Kind::PersistentVolume, json!({"metadata": {"name": "pv-1"}, "spec": {}})));
+        two.volumes.set(&object(
+            Kind::PersistentVolume,
+            json!({"metadata": {"name": "pv-1"}, "spec": {}}),
+        ));
         insta::assert_snapshot!(message(&two, &pod("second").claim("data")), @"0/2 nodes are available: 2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod. no new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.");
     }
 
     #[test]
     fn a_disk_can_have_many_readers_or_one_writer() {
-        let disk =
-            |read_only: bool| json!([{"name": "d", "gcePersistentDisk": {"pdName": "disk-1", "readOnly": read_only}}]);
-        let one = snapshot(&[node("node-1", "2", "4Gi")], &[pod("first").spec("volumes", disk(true)).on("node-1")]);
+        let disk = |read_only: bool| json!([{"name": "d", "gcePersistentDisk": {"pdName": "disk-1", "readOnly": read_only}}]);
+        let one = snapshot(
+            &[node("node-1", "2", "4Gi")],
+            &[pod("first").spec("volumes", disk(true)).on("node-1")],
+        );
         assert_eq!(message(&one, &pod("reader").spec("volumes", disk(true))), "placed on node-1");
         assert!(
-            message(&one, &pod("writer").spec("volumes", disk(false))).contains("1 node(s) had no available disk.")
+            message(&one, &pod("writer").spec("volumes", disk(false)))
+                .contains("1 node(s) had no available disk.")
         );
     }
 }

@@ -46,7 +46,12 @@ impl Plugin for VolumeZone {
 }
 
 impl PreFilter for VolumeZone {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         if !pod.demand.has_volumes {
             return PreFilterOutcome::Skip;
         }
@@ -70,7 +75,10 @@ impl Filter for VolumeZone {
             return Ok(());
         }
         let is_there = |(label, present, values): &Place| {
-            labels.get(*label).or_else(|| labels.get(*present)).is_some_and(|value| values.contains(value))
+            labels
+                .get(*label)
+                .or_else(|| labels.get(*present))
+                .is_some_and(|value| values.contains(value))
         };
         if places.iter().all(is_there) { Ok(()) } else { Err(Rejection::unresolvable(REASON)) }
     }
@@ -104,24 +112,31 @@ fn places(pod: &PodInfo, snapshot: &Snapshot) -> Result<Vec<Place>, String> {
     let volumes = &snapshot.volumes;
     let mut places = Vec::new();
     for name in claims(pod) {
-        let claim =
-            volumes.claim(pod.namespace(), name).ok_or_else(|| format!("persistentvolumeclaim {name:?} not found"))?;
+        let claim = volumes
+            .claim(pod.namespace(), name)
+            .ok_or_else(|| format!("persistentvolumeclaim {name:?} not found"))?;
         let spec = claim.spec.as_ref();
         let volume = spec.and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
         if volume.is_empty() {
-            let class = spec.and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
+            let class =
+                spec.and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
             if class.is_empty() {
                 return Err("PersistentVolumeClaim had no pv name and storageClass name".to_owned());
             }
-            let found =
-                volumes.class(class).ok_or_else(|| format!("storageclass.storage.k8s.io {class:?} not found"))?;
+            let found = volumes
+                .class(class)
+                .ok_or_else(|| format!("storageclass.storage.k8s.io {class:?} not found"))?;
             match found.volume_binding_mode.as_deref() {
-                None => return Err(format!("VolumeBindingMode not set for StorageClass {class:?}")),
+                None => {
+                    return Err(format!("VolumeBindingMode not set for StorageClass {class:?}"));
+                }
                 Some("WaitForFirstConsumer") => continue,
                 Some(_) => return Err("PersistentVolume had no name".to_owned()),
             }
         }
-        let volume = volumes.volume(volume).ok_or_else(|| format!("persistentvolume {volume:?} not found"))?;
+        let volume = volumes
+            .volume(volume)
+            .ok_or_else(|| format!("persistentvolume {volume:?} not found"))?;
         for (label, present) in LABELS {
             if let Some(value) = volume.metadata.label(label) {
                 places.push((label, present, value.split("__").map(str::to_owned).collect()));
@@ -141,8 +156,10 @@ mod tests {
     #[test]
     fn a_volume_is_not_usable_from_another_zone() {
         let zone = "topology.kubernetes.io/zone";
-        let mut two =
-            snapshot(&[node("a-1", "1", "1Gi").label(zone, "a"), node("b-1", "4", "4Gi").label(zone, "b")], &[]);
+        let mut two = snapshot(
+            &[node("a-1", "1", "1Gi").label(zone, "a"), node("b-1", "4", "4Gi").label(zone, "b")],
+            &[],
+        );
         let claim = json!({"metadata": {"name": "data", "namespace": "default", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}},
             "spec": {"volumeName": "pv-1"}, "status": {"phase": "Bound"}});
         two.volumes.set(&object(Kind::PersistentVolumeClaim, claim));

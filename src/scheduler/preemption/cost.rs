@@ -10,8 +10,8 @@ use podlab_engine::SimTime;
 use super::Candidate;
 use super::dry_run::started_at;
 
-/// In this order: the number of violated budgets, the highest priority of the victims, the sum of their priorities,
-/// their number, and the start time of the most important one.
+/// In this order: the number of violated budgets, the highest priority of the victims, the sum of
+/// their priorities, their number, and the start time of the most important one.
 pub(super) type Cost = (usize, i32, i64, usize, Reverse<SimTime>);
 
 pub(super) fn cost(candidate: &Candidate) -> Cost {
@@ -66,7 +66,11 @@ impl AlternativeNode {
         } else {
             PreemptionCriterion::Order
         };
-        Self { node: Arc::clone(&candidate.node), victims: candidate.victims_with_priority(), measure }
+        Self {
+            node: Arc::clone(&candidate.node),
+            victims: candidate.victims_with_priority(),
+            measure,
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Tries preemption on a node: which Pods of lower priority must be evicted so that the new Pod fits?
+//! Tries preemption on a node: which Pods of lower priority must be evicted so that the new Pod
+//! fits?
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -98,7 +99,8 @@ fn select_victims(
     node: &Arc<NodeInfo>,
 ) -> Result<Candidate, Rejection> {
     let pod = context.pod;
-    let mut lower: Vec<_> = node.pods.iter().filter(|other| other.priority() < pod.priority()).cloned().collect();
+    let mut lower: Vec<_> =
+        node.pods.iter().filter(|other| other.priority() < pod.priority()).cloned().collect();
     if lower.is_empty() {
         return Err(Rejection::unresolvable(NO_VICTIMS));
     }
@@ -108,7 +110,9 @@ fn select_victims(
         node.remove_pod(&other.uid);
         context.profile.remove_pod(&mut state, pod, other, &node);
     }
-    let fits = |state: &_, node: &NodeInfo| context.profile.filter_with_nominated(state, pod, node, context.snapshot);
+    let fits = |state: &_, node: &NodeInfo| {
+        context.profile.filter_with_nominated(state, pod, node, context.snapshot)
+    };
     fits(&state, &node).map_err(|(_, rejection)| rejection)?;
     lower.sort_by_key(|other| importance(other));
     let (violating, others) = context.snapshot.budgets.split(&lower);

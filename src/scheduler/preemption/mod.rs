@@ -1,4 +1,5 @@
-//! Preemption: finds the node and the Pods of lower priority to evict, so that a Pod can be scheduled.
+//! Preemption: finds the node and the Pods of lower priority to evict, so that a Pod can be
+//! scheduled.
 //!
 //! Models `pkg/scheduler/framework/preemption/preemption.go`.
 //!
@@ -48,8 +49,8 @@ pub struct Candidate {
     pub rivals: Vec<AlternativeNode>,
 }
 
-/// Finds the node where preemption has the lowest cost. `enough` returns how many candidates are enough, given the
-/// number of possible nodes.
+/// Finds the node where preemption has the lowest cost. `enough` returns how many candidates are
+/// enough, given the number of possible nodes.
 ///
 /// # Errors
 /// Why preemption is not possible.
@@ -86,17 +87,29 @@ pub fn preempt(
         && let Some(chosen) = tried.candidate(node_index)
     {
         let others = potential.iter().filter(|other| **other != node_index);
-        let rivals = if potential.len() <= MAX_COMPARED { rivals(&tried, cost, others) } else { Vec::new() };
+        let rivals =
+            if potential.len() <= MAX_COMPARED { rivals(&tried, cost, others) } else { Vec::new() };
         return Ok(Candidate { rivals, ..chosen.clone() });
     }
-    let refusals: Vec<&Rejection> = potential.iter().filter_map(|node_index| tried.rejection(*node_index)).collect();
-    Err(PostFilterFailure { text: summary(context.snapshot.len(), &refusals), is_nomination_kept: false })
+    let refusals: Vec<&Rejection> =
+        potential.iter().filter_map(|node_index| tried.rejection(*node_index)).collect();
+    Err(PostFilterFailure {
+        text: summary(context.snapshot.len(), &refusals),
+        is_nomination_kept: false,
+    })
 }
 
-fn rivals<'a>(tried: &DryRuns, cost: Cost, others: impl Iterator<Item = &'a usize>) -> Vec<AlternativeNode> {
+fn rivals<'a>(
+    tried: &DryRuns,
+    cost: Cost,
+    others: impl Iterator<Item = &'a usize>,
+) -> Vec<AlternativeNode> {
     let mut others: Vec<_> = others.filter_map(|other| tried.result_at(*other)).collect();
     others.sort_by_key(|(other_cost, _)| *other_cost);
-    others.into_iter().map(|(other_cost, other)| AlternativeNode::of(other, cost, other_cost)).collect()
+    others
+        .into_iter()
+        .map(|(other_cost, other)| AlternativeNode::of(other, cost, other_cost))
+        .collect()
 }
 
 /// Why the Pod must not preempt others.
@@ -111,15 +124,17 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
         .diagnosis
         .rejection(index)
         .is_some_and(|pattern| pattern.rejection.code == Code::UnschedulableAndUnresolvable);
-    let leaves = |other: &Arc<PodInfo>| other.priority() < pod.priority() && is_leaving_for_another(&other.pod);
+    let leaves = |other: &Arc<PodInfo>| {
+        other.priority() < pod.priority() && is_leaving_for_another(&other.pod)
+    };
     (!is_hopeless && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {
     pod.metadata.is_terminating()
-        && pod
-            .condition("DisruptionTarget")
-            .is_some_and(|condition| condition.status == "True" && condition.reason.as_deref() == Some(VICTIM_REASON))
+        && pod.condition("DisruptionTarget").is_some_and(|condition| {
+            condition.status == "True" && condition.reason.as_deref() == Some(VICTIM_REASON)
+        })
 }
 
 /// `0/3 nodes are available: …`. Nodes that were not tried count as not helpful.

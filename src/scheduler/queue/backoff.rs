@@ -9,7 +9,8 @@ pub struct Backoff {
 }
 
 impl Default for Backoff {
-    /// Source: `pkg/scheduler/apis/config/v1/defaults.go`, `podInitialBackoffSeconds`, `podMaxBackoffSeconds`.
+    /// Source: `pkg/scheduler/apis/config/v1/defaults.go`, `podInitialBackoffSeconds`,
+    /// `podMaxBackoffSeconds`.
     fn default() -> Self {
         Self { initial: SimDuration::from_secs(1), max: SimDuration::from_secs(10) }
     }

@@ -1,5 +1,5 @@
-//! The scheduling queue. It has several parts: Pods that can be scheduled, Pods in back-off, and unschedulable Pods
-//! that wait for an event.
+//! The scheduling queue. It has several parts: Pods that can be scheduled, Pods in back-off, and
+//! unschedulable Pods that wait for an event.
 //!
 //! Models `pkg/scheduler/backend/queue/{scheduling_queue,active_queue,backoff_queue}.go`.
 //!
@@ -36,8 +36,8 @@ const CAPACITY_KEPT: usize = 64;
 
 type Key = (Rank, u64, Arc<str>);
 type BackoffKey = (SimTime, Key);
-/// Pods with the same demand and the same rejecting plugins: an event helps all of them or none. Pods with number 0
-/// differ.
+/// Pods with the same demand and the same rejecting plugins: an event helps all of them or none.
+/// Pods with number 0 differ.
 type Group = (u32, PluginSet);
 
 #[derive(Clone, Debug, Default)]
@@ -66,7 +66,13 @@ impl SchedulingQueue {
     }
 
     /// The Pod is tried again if the change may help.
-    pub fn update(&mut self, info: Arc<PodInfo>, cause: CauseId, profiles: &Profiles, now: SimTime) {
+    pub fn update(
+        &mut self,
+        info: Arc<PodInfo>,
+        cause: CauseId,
+        profiles: &Profiles,
+        now: SimTime,
+    ) {
         let Some(mut pod) = self.remove(&info.uid) else {
             self.add(info, cause, profiles, now);
             return;
@@ -75,7 +81,9 @@ impl SchedulingQueue {
         let old = std::mem::replace(&mut pod.info, info);
         let may_help = match pod.subqueue {
             Subqueue::Gated => true,
-            Subqueue::Unschedulable => is_changed(&old, &pod.info) && may_help(profiles, &event, &pod),
+            Subqueue::Unschedulable => {
+                is_changed(&old, &pod.info) && may_help(profiles, &event, &pod)
+            }
             _ => false,
         };
         if may_help {
@@ -94,7 +102,9 @@ impl SchedulingQueue {
         }
         match pod.subqueue {
             Subqueue::Active => self.active.remove(&pod.key()),
-            Subqueue::Backoff | Subqueue::ErrorBackoff => self.backoff.remove(&(pod.backoff_until, pod.key())),
+            Subqueue::Backoff | Subqueue::ErrorBackoff => {
+                self.backoff.remove(&(pod.backoff_until, pod.key()))
+            }
             Subqueue::Gated => self.gated.remove(uid),
             Subqueue::Unschedulable => match self.unschedulable.entry(pod.group()) {
                 Entry::Vacant(_) => false,
@@ -110,8 +120,8 @@ impl SchedulingQueue {
         Some(pod)
     }
 
-    /// If no Pod is active, takes the first unschedulable Pod from the back-off queue early. Pods with an error wait
-    /// until their back-off ends. Source: feature SchedulerPopFromBackoffQ.
+    /// If no Pod is active, takes the first unschedulable Pod from the back-off queue early. Pods
+    /// with an error wait until their back-off ends. Source: feature SchedulerPopFromBackoffQ.
     pub fn pop(&mut self) -> Option<QueuedPod> {
         let uid = self.next()?;
         let mut pod = self.remove(&uid)?;
@@ -125,8 +135,8 @@ impl SchedulingQueue {
         !self.active.is_empty() || self.next().is_some()
     }
 
-    /// Puts a Pod back after an unsuccessful attempt. If no plugin rejected it, no event can help, so it is tried
-    /// again after its back-off.
+    /// Puts a Pod back after an unsuccessful attempt. If no plugin rejected it, no event can help,
+    /// so it is tried again after its back-off.
     pub fn add_unschedulable(&mut self, mut pod: QueuedPod, rejected_by: PluginSet, now: SimTime) {
         pod.queued_at = now;
         pod.rejected_by = rejected_by;
@@ -137,14 +147,21 @@ impl SchedulingQueue {
         } else {
             pod.error_count = 0;
             pod.unschedulable_count += 1;
-            pod.backoff_until = align_to_second(now + self.backoff_config.after(pod.unschedulable_count));
+            pod.backoff_until =
+                align_to_second(now + self.backoff_config.after(pod.unschedulable_count));
             pod.subqueue = Subqueue::Unschedulable;
         }
         self.insert(pod);
     }
 
     /// Moves the Pods that `event` may help out of the unschedulable queue.
-    pub fn on_event(&mut self, event: &ClusterEvent, cause: CauseId, profiles: &Profiles, now: SimTime) {
+    pub fn on_event(
+        &mut self,
+        event: &ClusterEvent,
+        cause: CauseId,
+        profiles: &Profiles,
+        now: SimTime,
+    ) {
         let may_be_schedulable =
             |uid: &&Arc<str>| self.pods.get(*uid).is_some_and(|pod| may_help(profiles, event, pod));
         let mut woken: Vec<Arc<str>> = Vec::new();
@@ -176,10 +193,12 @@ impl SchedulingQueue {
     pub fn flush_unschedulable(&mut self, profiles: &Profiles, now: SimTime) {
         let is_over = |uid: &&Arc<str>| {
             self.pods.get(*uid).is_some_and(|pod| {
-                pod.subqueue == Subqueue::Unschedulable && now.since(pod.queued_at) > MAX_UNSCHEDULABLE_TIME
+                pod.subqueue == Subqueue::Unschedulable
+                    && now.since(pod.queued_at) > MAX_UNSCHEDULABLE_TIME
             })
         };
-        let over: Vec<Arc<str>> = self.unschedulable.values().flatten().filter(is_over).cloned().collect();
+        let over: Vec<Arc<str>> =
+            self.unschedulable.values().flatten().filter(is_over).cloned().collect();
         for uid in over {
             self.requeue(&uid, CauseId::NONE, profiles, now);
         }
@@ -233,21 +252,24 @@ impl SchedulingQueue {
 
     /// Adds a Pod to the active queue, or to another one because of its back-off or its gates.
     fn enqueue(&mut self, mut pod: QueuedPod, profiles: &Profiles, now: SimTime) {
-        pod.subqueue = match profiles.of(&pod.info).map_or(Ok(()), |profile| profile.pre_enqueue(&pod.info)) {
-            Err((plugin, _)) => {
-                pod.rejected_by.insert(plugin);
-                Subqueue::Gated
-            }
-            Ok(()) if pod.backoff_until > align_to_second(now) => Subqueue::Backoff,
-            Ok(()) => Subqueue::Active,
-        };
+        pod.subqueue =
+            match profiles.of(&pod.info).map_or(Ok(()), |profile| profile.pre_enqueue(&pod.info)) {
+                Err((plugin, _)) => {
+                    pod.rejected_by.insert(plugin);
+                    Subqueue::Gated
+                }
+                Ok(()) if pod.backoff_until > align_to_second(now) => Subqueue::Backoff,
+                Ok(()) => Subqueue::Active,
+            };
         self.insert(pod);
     }
 
     fn insert(&mut self, pod: QueuedPod) {
         match pod.subqueue {
             Subqueue::Active => self.active.insert(pod.key()),
-            Subqueue::Backoff | Subqueue::ErrorBackoff => self.backoff.insert((pod.backoff_until, pod.key())),
+            Subqueue::Backoff | Subqueue::ErrorBackoff => {
+                self.backoff.insert((pod.backoff_until, pod.key()))
+            }
             Subqueue::Gated => self.gated.insert(Arc::clone(&pod.info.uid)),
             Subqueue::Unschedulable => {
                 self.unschedulable.entry(pod.group()).or_default().insert(Arc::clone(&pod.info.uid))
@@ -269,7 +291,9 @@ impl QueuedPod {
 }
 
 fn may_help(profiles: &Profiles, event: &ClusterEvent, pod: &QueuedPod) -> bool {
-    profiles.of(&pod.info).is_some_and(|profile| profile.may_help(event, &pod.info, pod.rejected_by))
+    profiles
+        .of(&pod.info)
+        .is_some_and(|profile| profile.may_help(event, &pod.info, pod.rejected_by))
 }
 
 /// Status changes are ignored.

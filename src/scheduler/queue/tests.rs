@@ -20,7 +20,9 @@ fn at(millis: u64) -> SimTime {
 
 fn plugins(names: &[&str]) -> PluginSet {
     let mut set = PluginSet::default();
-    for (index, _) in profile().first().plugins().filter(|(_, plugin)| names.contains(&plugin.name())) {
+    for (index, _) in
+        profile().first().plugins().filter(|(_, plugin)| names.contains(&plugin.name()))
+    {
         set.insert(index);
     }
     set
@@ -45,13 +47,19 @@ fn node_added(cpu: &str) -> ClusterEvent {
 #[test]
 fn priority_first_then_age() {
     let mut queue = queue(&[pod("old"), pod("new"), pod("vip").priority(10)]);
-    assert_eq!([pop(&mut queue), pop(&mut queue), pop(&mut queue)].map(Option::unwrap), ["vip", "old", "new"]);
+    assert_eq!(
+        [pop(&mut queue), pop(&mut queue), pop(&mut queue)].map(Option::unwrap),
+        ["vip", "old", "new"]
+    );
     assert_eq!(pop(&mut queue), None);
 }
 
 #[test]
 fn back_off_doubles_up_to_ten_seconds() {
-    assert_eq!([1, 2, 3, 4, 5, 6, 60].map(|count| Backoff::default().after(count).as_secs()), [1, 2, 4, 8, 10, 10, 10]);
+    assert_eq!(
+        [1, 2, 3, 4, 5, 6, 60].map(|count| Backoff::default().after(count).as_secs()),
+        [1, 2, 4, 8, 10, 10, 10]
+    );
 }
 
 #[test]
@@ -104,7 +112,8 @@ fn an_unschedulable_pod_is_retried_after_five_minutes() {
 
 #[test]
 fn a_gated_pod_waits_until_its_gates_are_removed() {
-    let mut queue = queue(&[pod("gated").spec("schedulingGates", json!([{"name": "example.com/quota"}]))]);
+    let mut queue =
+        queue(&[pod("gated").spec("schedulingGates", json!([{"name": "example.com/quota"}]))]);
     assert_eq!(queue.get("gated").unwrap().subqueue, Subqueue::Gated);
     queue.flush_unschedulable(&profile(), at(1_000_000));
     queue.on_event(&node_added("4"), CauseId::NONE, &profile(), at(1_000_000));
@@ -118,7 +127,12 @@ fn a_new_toleration_requeues_a_pod_and_a_new_status_does_not() {
     let mut queue = queue(&[pod("a")]);
     let a = queue.pop().unwrap();
     queue.add_unschedulable(a, plugins(&["TaintToleration"]), NOW);
-    queue.update(pod("a").status("message", json!("hm")).info(), CauseId::NONE, &profile(), at(12_000));
+    queue.update(
+        pod("a").status("message", json!("hm")).info(),
+        CauseId::NONE,
+        &profile(),
+        at(12_000),
+    );
     assert!(!queue.is_ready());
     let tolerant = pod("a").spec("tolerations", json!([{"operator": "Exists"}]));
     queue.update(tolerant.info(), CauseId::NONE, &profile(), at(12_000));

@@ -1,4 +1,5 @@
-//! A log of the latest changes of nodes and their Pods, so that counts can be updated instead of calculated again.
+//! A log of the latest changes of nodes and their Pods, so that counts can be updated instead of
+//! calculated again.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -14,7 +15,8 @@ pub enum Change {
     Node,
     /// The status of one of its Pods, which matters only to preemption.
     PodStatus,
-    /// With the number of the Pod's demand, so that a count need not read the Pods of other workloads.
+    /// With the number of the Pod's demand, so that a count need not read the Pods of other
+    /// workloads.
     Added(Arc<PodInfo>, u32),
     Removed(Arc<PodInfo>, u32),
 }
@@ -51,11 +53,13 @@ impl Changes {
         self.first + self.last.len() as u64
     }
 
-    /// The changes since `position`, each with the slot of its node. `None` if some were already dropped.
+    /// The changes since `position`, each with the slot of its node. `None` if some were already
+    /// dropped.
     #[must_use]
     pub fn since(&self, position: u64) -> Option<impl Iterator<Item = (usize, &Change)>> {
         let skipped = usize::try_from(position.checked_sub(self.first)?).ok()?;
-        (skipped <= self.last.len()).then(|| self.last.range(skipped..).map(|(slot, change)| (*slot, change)))
+        (skipped <= self.last.len())
+            .then(|| self.last.range(skipped..).map(|(slot, change)| (*slot, change)))
     }
 
     pub(super) fn push(&mut self, slot: usize, change: Change, nodes: usize) {

@@ -46,7 +46,10 @@ impl Images {
             }
         }
         for (name, size) in has {
-            let image = self.0.entry(Arc::clone(name)).or_insert_with(|| Image { size: *size, ..Image::default() });
+            let image = self
+                .0
+                .entry(Arc::clone(name))
+                .or_insert_with(|| Image { size: *size, ..Image::default() });
             if image.on.len() <= slot / 64 {
                 image.on.resize(slot / 64 + 1, 0);
             }
@@ -59,11 +62,18 @@ impl Images {
 
     /// Shares the names of known images.
     pub(super) fn names_of(&self, node: &Node) -> Vec<(Arc<str>, i64)> {
-        let listed = node.status.as_ref().and_then(|status| status.images.as_ref()).into_iter().flatten();
+        let listed =
+            node.status.as_ref().and_then(|status| status.images.as_ref()).into_iter().flatten();
         let named = listed.flat_map(|image| {
-            image.names.iter().flatten().map(|name| (name.as_str(), image.size_bytes.unwrap_or_default()))
+            image
+                .names
+                .iter()
+                .flatten()
+                .map(|name| (name.as_str(), image.size_bytes.unwrap_or_default()))
         });
-        let known = |name: &str| self.0.get_key_value(name).map_or_else(|| name.into(), |(known, _)| Arc::clone(known));
+        let known = |name: &str| {
+            self.0.get_key_value(name).map_or_else(|| name.into(), |(known, _)| Arc::clone(known))
+        };
         named.map(|(name, size)| (known(name), size)).collect()
     }
 }

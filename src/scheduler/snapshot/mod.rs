@@ -1,5 +1,5 @@
-//! The cluster as the scheduler knows it: nodes with their Pods, nominated Pods, volumes. Plugins use only this data.
-//! To answer a what-if question, plugins run with a changed copy.
+//! The cluster as the scheduler knows it: nodes with their Pods, nominated Pods, volumes. Plugins
+//! use only this data. To answer a what-if question, plugins run with a changed copy.
 //!
 //! Nodes are reference-counted, so that copies are cheap. Models
 //! `pkg/scheduler/backend/cache/{cache,node_tree,snapshot}.go`.
@@ -129,7 +129,10 @@ impl Snapshot {
 
     #[must_use]
     pub fn node(&self, name: &str) -> Option<&Arc<NodeInfo>> {
-        self.by_name.get(name).map(|slot| &self.slots[*slot].info).filter(|info| info.node.is_some())
+        self.by_name
+            .get(name)
+            .map(|slot| &self.slots[*slot].info)
+            .filter(|info| info.node.is_some())
     }
 
     #[must_use]
@@ -151,7 +154,8 @@ impl Snapshot {
         let had = std::mem::replace(&mut info.images, has);
         self.images.change(slot, &had, &info.images);
         let is_new = info.node.is_none();
-        let is_moved = info.node.as_ref().is_none_or(|old| !old.metadata.has_same_labels(&node.metadata));
+        let is_moved =
+            info.node.as_ref().is_none_or(|old| !old.metadata.has_same_labels(&node.metadata));
         self.taint_epoch += u64::from(info.taints() != node.taints());
         info.set_node(node);
         let zone: Arc<str> = info.zone().into();
@@ -167,7 +171,8 @@ impl Snapshot {
         self.record_change(slot, Change::Node);
     }
 
-    /// Takes a revision of a known node that is the same to all plugins, so that the old one can be freed.
+    /// Takes a revision of a known node that is the same to all plugins, so that the old one can be
+    /// freed.
     pub fn renew_node(&mut self, node: Arc<Node>) {
         if let Some(&slot) = self.by_name.get(node.meta().name()) {
             Arc::make_mut(&mut self.slots[slot].info).node = Some(node);
@@ -224,7 +229,9 @@ impl Snapshot {
         self.count_terms(&pod, 1);
         Arc::make_mut(&mut self.slots[slot].info).replace_pod(before, Arc::clone(&pod));
         let (old, new) = (&before.pod, &pod.pod);
-        if !Arc::ptr_eq(&before.demand, &pod.demand) || old.metadata.is_terminating() != new.metadata.is_terminating() {
+        if !Arc::ptr_eq(&before.demand, &pod.demand)
+            || old.metadata.is_terminating() != new.metadata.is_terminating()
+        {
             self.record_change(slot, Change::removed(before));
             self.record_change(slot, Change::added(pod));
         } else if !Arc::ptr_eq(&old.status, &new.status) {
@@ -262,8 +269,9 @@ impl Snapshot {
             zones[number].push(slot);
         }
         let longest = zones.iter().map(Vec::len).max().unwrap_or(0);
-        self.order =
-            (0..longest).flat_map(|turn| zones.iter().filter_map(move |zone| zone.get(turn).copied())).collect();
+        self.order = (0..longest)
+            .flat_map(|turn| zones.iter().filter_map(move |zone| zone.get(turn).copied()))
+            .collect();
         for (node_index, slot) in self.order.iter().enumerate() {
             self.slots[*slot].node_index = node_index;
         }
@@ -287,7 +295,9 @@ impl Snapshot {
     /// Whether another Pod of the same or a higher priority is nominated.
     #[must_use]
     pub fn is_outranked(&self, pod: &PodInfo) -> bool {
-        self.nominated.pods().any(|other| other.priority() >= pod.priority() && other.uid != pod.uid)
+        self.nominated
+            .pods()
+            .any(|other| other.priority() >= pod.priority() && other.uid != pod.uid)
     }
 
     /// Nominates a Pod for a node. An earlier nomination is replaced.
@@ -323,10 +333,12 @@ impl Snapshot {
 
     fn count_terms(&mut self, pod: &PodInfo, change: isize) {
         let terms = &pod.demand.terms;
-        self.pods_with_affinity =
-            self.pods_with_affinity.saturating_add_signed(if terms.is_empty() { 0 } else { change });
-        self.pods_with_anti_affinity =
-            self.pods_with_anti_affinity.saturating_add_signed(if terms.anti_affinity.is_empty() { 0 } else { change });
+        self.pods_with_affinity = self
+            .pods_with_affinity
+            .saturating_add_signed(if terms.is_empty() { 0 } else { change });
+        self.pods_with_anti_affinity = self
+            .pods_with_anti_affinity
+            .saturating_add_signed(if terms.anti_affinity.is_empty() { 0 } else { change });
     }
 
     fn slot(&mut self, name: &str) -> usize {

@@ -1,4 +1,5 @@
-//! Attempts that have ended podlab: where that happened, the text that makes it happen again, and where to go on.
+//! Attempts that have ended podlab: where that happened, the text that makes it happen again, and
+//! where to go on.
 
 use std::sync::Arc;
 
@@ -53,11 +54,16 @@ pub enum Recovery {
 }
 
 impl Attempt {
-    /// Lets the attempt end, paused, just before the last input that came before a crash. A crash can come long after its
-    /// cause, so each repeat drops twice as many inputs. The learner's files stay, as in a rewind.
+    /// Lets the attempt end, paused, just before the last input that came before a crash. A crash
+    /// can come long after its cause, so each repeat drops twice as many inputs. The learner's
+    /// files stay, as in a rewind.
     pub fn go_back_before(&mut self, crash: Crash) -> Recovery {
-        let inputs: Vec<(usize, &Input)> =
-            self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.input.as_ref()?))).collect();
+        let inputs: Vec<(usize, &Input)> = self
+            .entries
+            .iter()
+            .enumerate()
+            .filter_map(|(index, entry)| Some((index, entry.input.as_ref()?)))
+            .collect();
         let suspects: Vec<usize> = inputs
             .iter()
             .take(crash.position.inputs)
@@ -89,14 +95,16 @@ impl Attempt {
     }
 }
 
-/// The text of an attempt with what was not saved when it crashed at `at`, so that its replay crashes too.
+/// The text of an attempt with what was not saved when it crashed at `at`, so that its replay
+/// crashes too.
 #[must_use]
 pub fn text_up_to_crash(saved: &str, unsaved: Vec<TakenInput>, at: SimDuration) -> String {
     let mut text = complete_lines(saved).to_owned();
     let mut end = Summary::of(&text).map_or(SimDuration::ZERO, |summary| summary.at);
 
     for TakenInput { at, mut input } in unsaved {
-        // After a rewind that a full disk has kept from being saved, the inputs do not belong to this text.
+        // After a rewind that a full disk has kept from being saved, the inputs do not belong to
+        // this text.
         if at < end {
             break;
         }

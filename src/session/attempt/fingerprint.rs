@@ -19,13 +19,20 @@ impl Default for Fingerprint {
 }
 
 impl Fingerprint {
-    /// The checksum of who did what to which object, and when, before `at`. Messages are left out, so that a version that only
-    /// words them differently agrees. `at` never decreases from call to call.
+    /// The checksum of who did what to which object, and when, before `at`. Messages are left out,
+    /// so that a version that only words them differently agrees. `at` never decreases from call to
+    /// call.
     pub(super) fn before(&mut self, cluster: &Cluster, at: SimTime) -> u32 {
-        for (_, cause) in cluster.trace().iter_from(self.causes).take_while(|(_, cause)| cause.at < at) {
+        for (_, cause) in
+            cluster.trace().iter_from(self.causes).take_while(|(_, cause)| cause.at < at)
+        {
             let instant = cause.at.as_micros().to_le_bytes();
-            for field in [&instant, cause.actor.as_bytes(), cause.verb.as_bytes(), cause.object.as_bytes()] {
-                self.hash = field.iter().fold(self.hash, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(PRIME));
+            for field in
+                [&instant, cause.actor.as_bytes(), cause.verb.as_bytes(), cause.object.as_bytes()]
+            {
+                self.hash = field
+                    .iter()
+                    .fold(self.hash, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(PRIME));
             }
             self.causes += 1;
         }

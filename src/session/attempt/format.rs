@@ -32,7 +32,8 @@ pub struct Header {
     pub scenario: Arc<str>,
 }
 
-/// What the server of a class has seen itself. A rewind removes hints and answers from the inputs, but not from here.
+/// What the server of a class has seen itself. A rewind removes hints and answers from the inputs,
+/// but not from here.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ClassRecord {
@@ -91,14 +92,18 @@ impl Header {
     }
 
     pub(super) fn parse(line: &str) -> Result<Self, String> {
-        let value = serde_json::from_str::<Value>(line).ok().filter(|value| value["format"] == FORMAT);
+        let value =
+            serde_json::from_str::<Value>(line).ok().filter(|value| value["format"] == FORMAT);
         let value = value.ok_or("this is no attempt of podlab")?;
         if value["version"] != VERSION {
             return Err(format!("an attempt of version {} needs a newer podlab", value["version"]));
         }
         let header = Self::deserialize(value).map_err(|error| error.to_string())?;
         if header.sha256.as_ref().is_some_and(|hash| *hash != scenario_hash(&header.scenario)) {
-            return Err("the scenario does not match its hash; the file was changed after podlab wrote it".to_owned());
+            return Err(
+                "the scenario does not match its hash; the file was changed after podlab wrote it"
+                    .to_owned(),
+            );
         }
         Ok(header)
     }
@@ -113,8 +118,11 @@ impl Entry {
     /// An error begins with the number of the line.
     pub(super) fn parse_all(lines: &str, first_number: usize) -> Result<VecDeque<Self>, String> {
         let mut entries = VecDeque::<Self>::new();
-        for (line, number) in lines.lines().zip(first_number..).filter(|(line, _)| !line.trim().is_empty()) {
-            let entry: Self = serde_json::from_str(line).map_err(|error| format!("{number}: damaged line: {error}"))?;
+        for (line, number) in
+            lines.lines().zip(first_number..).filter(|(line, _)| !line.trim().is_empty())
+        {
+            let entry: Self = serde_json::from_str(line)
+                .map_err(|error| format!("{number}: damaged line: {error}"))?;
             if entries.back().is_some_and(|before| entry.at < before.at) {
                 return Err(format!("{number}: `at` is earlier than in the line before"));
             }
@@ -146,7 +154,9 @@ pub fn scenario_hash(text: &str) -> String {
 #[must_use]
 pub fn complete_lines(text: &str) -> &str {
     match text.rsplit_once('\n') {
-        Some((before, last)) if serde_json::from_str::<Value>(last).is_err() => &text[..=before.len()],
+        Some((before, last)) if serde_json::from_str::<Value>(last).is_err() => {
+            &text[..=before.len()]
+        }
         _ => text,
     }
 }

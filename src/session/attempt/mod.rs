@@ -1,5 +1,5 @@
-//! A session as text: written as it happens by a [`Recorder`], read as an [`Attempt`], and played again by a [`Replay`].
-//! `docs/attempts.md` describes the format.
+//! A session as text: written as it happens by a [`Recorder`], read as an [`Attempt`], and played
+//! again by a [`Replay`]. `docs/attempts.md` describes the format.
 
 mod crash;
 mod fingerprint;
@@ -45,9 +45,10 @@ impl Attempt {
         let (first, rest) = text[start..].split_once('\n').unwrap_or((text, ""));
         let number = 1 + text[..start].matches('\n').count();
         let header = Header::parse(first).map_err(|error| format!("{file}:{number}: {error}"))?;
-        let scenario =
-            load_stored(&header.source, &header.scenario).map_err(|error| format!("{file}:{number}: {error}"))?;
-        let entries = Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
+        let scenario = load_stored(&header.source, &header.scenario)
+            .map_err(|error| format!("{file}:{number}: {error}"))?;
+        let entries =
+            Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
         Ok(Self { header, scenario: Arc::new(scenario), entries })
     }
 
@@ -56,7 +57,8 @@ impl Attempt {
         self.entries.back().map_or(SimDuration::ZERO, |entry| entry.at)
     }
 
-    /// Lets the attempt end at `at`, paused. Inputs from then on are dropped; the learner's files stay, as in a rewind.
+    /// Lets the attempt end at `at`, paused. Inputs from then on are dropped; the learner's files
+    /// stay, as in a rewind.
     pub fn pause_at(&mut self, at: SimDuration) {
         let files = self.entries.iter().rev().find_map(|entry| entry.files.clone());
         self.entries.retain(|entry| entry.at < at);
@@ -72,7 +74,8 @@ impl Attempt {
         self.entries.iter().zip(1..).filter(matters).map(|(entry, _)| entry.line()).collect()
     }
 
-    /// The text for strangers: without the learner's name, the name of the scenario's file, and what clients tell of themselves.
+    /// The text for strangers: without the learner's name, the name of the scenario's file, and
+    /// what clients tell of themselves.
     #[must_use]
     pub fn into_anonymous_text(mut self) -> String {
         for input in self.entries.iter_mut().filter_map(|entry| entry.input.as_mut()) {
@@ -81,7 +84,9 @@ impl Attempt {
                     request.agent = request.agent.split('/').next().unwrap_or_default().into()
                 }
                 Input::Forward { request: Some(request), .. } => {
-                    request.headers.retain(|(name, _)| ["host", "accept", "content-type"].contains(&name.as_str()));
+                    request.headers.retain(|(name, _)| {
+                        ["host", "accept", "content-type"].contains(&name.as_str())
+                    });
                 }
                 _ => {}
             }

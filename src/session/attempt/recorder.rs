@@ -22,10 +22,12 @@ pub struct Recorder {
 
 /// What has happened since the last call of [`Recorder::record`].
 pub struct Change {
-    /// Whether `inputs` replaces all earlier ones: at first, after a rewind, and in another session.
+    /// Whether `inputs` replaces all earlier ones: at first, after a rewind, and in another
+    /// session.
     pub is_from_start: bool,
     pub inputs: String,
-    /// The last line of the attempt: the present instant and step. The next one makes it unnecessary.
+    /// The last line of the attempt: the present instant and step. The next one makes it
+    /// unnecessary.
     pub clock: String,
 }
 
@@ -79,7 +81,9 @@ impl Recorder {
 /// Takes out of an input what its line does not hold; returns the learner's files, if it had them.
 pub(super) fn take_files_and_cookies(input: &mut Input) -> Option<Files> {
     match input {
-        Input::Kubectl { files, .. } | Input::AtTerminal { files, .. } => Some(std::mem::take(files)),
+        Input::Kubectl { files, .. } | Input::AtTerminal { files, .. } => {
+            Some(std::mem::take(files))
+        }
         Input::Forward { request: Some(request), .. } => {
             // A browser sends a forwarded port the cookies of every other program on localhost.
             request.headers.retain(|(name, _)| name != "cookie");

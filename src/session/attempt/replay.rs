@@ -73,10 +73,13 @@ impl Replay {
 
     #[must_use]
     pub fn percent(&self) -> u64 {
-        (self.session.elapsed().as_micros() * 100).checked_div(self.duration.as_micros()).unwrap_or(100)
+        (self.session.elapsed().as_micros() * 100)
+            .checked_div(self.duration.as_micros())
+            .unwrap_or(100)
     }
 
-    /// If this podlab simulates the inputs differently from the one that recorded them: the last instant that is known to agree.
+    /// If this podlab simulates the inputs differently from the one that recorded them: the last
+    /// instant that is known to agree.
     #[must_use]
     pub fn diverged_after(&self) -> Option<SimDuration> {
         self.has_diverged.then_some(self.agrees_until)
@@ -113,7 +116,9 @@ impl Replay {
         let session = &mut self.session;
         session.advance(at);
         match entry.history.filter(|_| !self.has_diverged) {
-            Some(recorded) if recorded == self.fingerprint.before(&session.cluster, at) => self.agrees_until = entry.at,
+            Some(recorded) if recorded == self.fingerprint.before(&session.cluster, at) => {
+                self.agrees_until = entry.at
+            }
             Some(_) => self.has_diverged = true,
             None => {}
         }
@@ -126,7 +131,8 @@ impl Replay {
         }
         let Some(mut input) = entry.input else { return };
         match &mut input {
-            Input::Kubectl { invocation, files, .. } | Input::AtTerminal { invocation, files, .. } => {
+            Input::Kubectl { invocation, files, .. }
+            | Input::AtTerminal { invocation, files, .. } => {
                 *files = Arc::clone(&self.files);
                 session.next_invocation = invocation.saturating_add(1);
             }

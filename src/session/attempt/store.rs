@@ -24,7 +24,8 @@ pub trait AttemptStore {
     /// The text of a lesson's latest attempt.
     fn latest(&self, lesson: &str) -> Result<Option<String>, String>;
 
-    /// Chooses the attempt that is written from now on. One that is continued takes the place of the latest.
+    /// Chooses the attempt that is written from now on. One that is continued takes the place of
+    /// the latest.
     fn begin(&mut self, lesson: &str, is_continued: bool);
 
     /// After an error the store holds what it held before.
@@ -36,8 +37,8 @@ pub trait AttemptStore {
     /// Nothing more is written until the next `begin`.
     fn end(&mut self) {}
 
-    /// The latest attempt, whose text is `text`, is about to be replayed so that it can be continued. `begin` or `cancel_replay`
-    /// follows.
+    /// The latest attempt, whose text is `text`, is about to be replayed so that it can be
+    /// continued. `begin` or `cancel_replay` follows.
     fn begin_replay(&mut self, _lesson: &str, _text: &str) -> Ending {
         Ending::Closed
     }

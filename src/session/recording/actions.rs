@@ -1,4 +1,5 @@
-//! The inputs of a session as commands that work with any seed, and without an editor or a terminal.
+//! The inputs of a session as commands that work with any seed, and without an editor or a
+//! terminal.
 
 use std::collections::BTreeSet;
 
@@ -28,18 +29,28 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
     let (mut actions, mut omitted) = (Vec::new(), BTreeSet::new());
     let (mut past, mut known_files) = (session.clone(), session.scenario.files().clone());
     let steps = session.lesson.steps();
-    let mut answers = steps.iter().enumerate().filter_map(|(step, progress)| Some((step, progress.answer?.option)));
-    for entry in
-        session.learner_inputs().take_while(|entry| session.lesson.solved_at().is_none_or(|end| entry.at <= end))
+    let mut answers = steps
+        .iter()
+        .enumerate()
+        .filter_map(|(step, progress)| Some((step, progress.answer?.option)));
+    for entry in session
+        .learner_inputs()
+        .take_while(|entry| session.lesson.solved_at().is_none_or(|end| entry.at <= end))
     {
         let at = entry.at;
-        let step = steps.iter().rposition(|step| step.began_at.is_some_and(|began| began <= at)).unwrap_or(0);
+        let step = steps
+            .iter()
+            .rposition(|step| step.began_at.is_some_and(|began| began <= at))
+            .unwrap_or(0);
         let mut add = |command| actions.push(Action { at, step, command, is_answer: false });
         match &entry.input {
-            Input::Kubectl { invocation, line, files, .. } | Input::AtTerminal { invocation, line, files }
+            Input::Kubectl { invocation, line, files, .. }
+            | Input::AtTerminal { invocation, line, files }
                 if !is_read_only(line) && !was_refused(session, *invocation) =>
             {
-                for (name, text) in files.iter().filter(|(name, text)| known_files.get(*name) != Some(text)) {
+                for (name, text) in
+                    files.iter().filter(|(name, text)| known_files.get(*name) != Some(text))
+                {
                     add(format!("write {name}\n{text}"));
                 }
                 known_files.clone_from(files);
@@ -51,9 +62,14 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
             }
             Input::Fault(fault) => {
                 past.look_at(at);
-                add(format!("fault {}", fault_syntax::to_text(&by_label(past.cluster(), fault.clone()))));
+                add(format!(
+                    "fault {}",
+                    fault_syntax::to_text(&by_label(past.cluster(), fault.clone()))
+                ));
             }
-            Input::Api { request, .. } if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) => {
+            Input::Api { request, .. }
+                if !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) =>
+            {
                 omitted.insert("what other programs did through the API".to_owned());
             }
             input
@@ -90,7 +106,9 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
     for entry in session.learner_inputs() {
         match &entry.input {
             Input::Typed { invocation, bytes } if *invocation == number => typed.extend(bytes),
-            Input::Edited { invocation, text } if *invocation == number => edits.push(text.as_deref()),
+            Input::Edited { invocation, text } if *invocation == number => {
+                edits.push(text.as_deref())
+            }
             _ => {}
         }
     }
@@ -106,27 +124,40 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
     };
     let pods = cluster.all::<Pod>();
     let word = |word: &String| {
-        let pod = pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
-        let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else { return quoted(word) };
+        let pod =
+            pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
+        let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
+            return quoted(word);
+        };
         let reference = format!("{}/{selector}", pod.metadata.namespace());
-        quoted(word).replace(pod.metadata.name(), &format!("$(pod {})", reference.trim_start_matches("default/")))
+        quoted(word).replace(
+            pod.metadata.name(),
+            &format!("$(pod {})", reference.trim_start_matches("default/")),
+        )
     };
     Some(
         lines
             .iter()
-            .map(|words| Command::Kubectl(words.iter().map(word).collect::<Vec<_>>().join(" ")).to_string())
+            .map(|words| {
+                Command::Kubectl(words.iter().map(word).collect::<Vec<_>>().join(" ")).to_string()
+            })
             .collect(),
     )
 }
 
-/// `kubectl patch` for the text that `kubectl edit` saved; `None` if it is invalid or changes nothing.
+/// `kubectl patch` for the text that `kubectl edit` saved; `None` if it is invalid or changes
+/// nothing.
 fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     let edited = yaml::read("edited", text).ok()?.into_iter().next()?.value;
     let (version, name) = (edited["apiVersion"].as_str()?, edited["kind"].as_str()?);
     let custom = podlab_cluster::discovery::custom_kinds(cluster);
     let kind = Kind::all().chain(custom).find(|kind| kind.info().matches_gvk(version, name))?;
     let meta = &edited["metadata"];
-    let key = ObjectKey::new(kind, meta["namespace"].as_str().unwrap_or_default(), meta["name"].as_str()?);
+    let key = ObjectKey::new(
+        kind,
+        meta["namespace"].as_str().unwrap_or_default(),
+        meta["name"].as_str()?,
+    );
     let [before, after] = [cluster.object(&key)?.to_value(), edited].map(|mut object| {
         object["status"] = Value::Null;
         for field in ["resourceVersion", "managedFields"] {
@@ -148,7 +179,8 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     (patch != json!({})).then_some((key, words))
 }
 
-/// `exec -it POD -- sh` or `ssh NODE`, with its keys as a script; `None` for other programs, and for keys like tab and up.
+/// `exec -it POD -- sh` or `ssh NODE`, with its keys as a script; `None` for other programs, and
+/// for keys like tab and up.
 fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
     let mut script = String::new();
     for key in String::from_utf8_lossy(keys).chars() {
@@ -168,15 +200,19 @@ fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
     if !words.iter().any(|word| word == "exec") || !words.last()?.ends_with("sh") {
         return None;
     }
-    words.retain(|word| !matches!(word.as_str(), "-it" | "-ti" | "-i" | "-t" | "--stdin" | "--tty"));
+    words
+        .retain(|word| !matches!(word.as_str(), "-it" | "-ti" | "-i" | "-t" | "--stdin" | "--tty"));
     words.extend(["-c".to_owned(), script]);
     Some(words)
 }
 
 fn by_label(cluster: &Cluster, mut fault: Fault) -> Fault {
-    if let Fault::DeletePod { namespace, pod } | Fault::KillContainer { namespace, pod, .. } = &mut fault
-        && let Some(selector) =
-            cluster.find_pod(&format!("{namespace}/{pod}")).ok().and_then(|found| selector_of(&found))
+    if let Fault::DeletePod { namespace, pod } | Fault::KillContainer { namespace, pod, .. } =
+        &mut fault
+        && let Some(selector) = cluster
+            .find_pod(&format!("{namespace}/{pod}"))
+            .ok()
+            .and_then(|found| selector_of(&found))
     {
         *pod = selector;
     }
@@ -186,10 +222,11 @@ fn by_label(cluster: &Cluster, mut fault: Fault) -> Fault {
 /// The labels of a Pod whose name is random, without the generated ones.
 fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
-    let is_random =
-        pod.metadata.common().generate_name.is_some() && !labels.contains_key("statefulset.kubernetes.io/pod-name");
-    let stable =
-        labels.iter().filter(|(key, _)| !["-hash", "-uid", "-generation"].iter().any(|end| key.ends_with(end)));
+    let is_random = pod.metadata.common().generate_name.is_some()
+        && !labels.contains_key("statefulset.kubernetes.io/pod-name");
+    let stable = labels
+        .iter()
+        .filter(|(key, _)| !["-hash", "-uid", "-generation"].iter().any(|end| key.ends_with(end)));
     let terms: Vec<String> = stable.map(|(key, value)| format!("{key}={value}")).collect();
     (is_random && !terms.is_empty()).then(|| terms.join(","))
 }

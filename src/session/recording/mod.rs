@@ -71,8 +71,11 @@ impl Script {
     }
 
     fn wait_for_step(&mut self, step: usize) -> Result<(), RunError> {
-        let is_stuck =
-            |run: &Run| run.transcript().iter().any(|entry| entry.code != 0 && entry.command.starts_with("wait-goal"));
+        let is_stuck = |run: &Run| {
+            run.transcript()
+                .iter()
+                .any(|entry| entry.code != 0 && entry.command.starts_with("wait-goal"))
+        };
         while self.run.lesson().current() < step && !is_stuck(&self.run) {
             self.push(WAIT_FOR_GOAL.to_owned())?;
         }

@@ -13,7 +13,8 @@ use podlab_model::{Kind, Meta};
 use super::desired::DesiredVolume;
 use crate::volume_spec::attachment_name;
 
-/// How long to wait for an unhealthy node to unmount a disk. Source: `ReconcilerMaxWaitForUnmountDuration`.
+/// How long to wait for an unhealthy node to unmount a disk. Source:
+/// `ReconcilerMaxWaitForUnmountDuration`.
 const FORCE_DETACH_AFTER: SimDuration = SimDuration::from_secs(360);
 /// Source: `csiTimeout` in `pkg/volume/csi/csi_plugin.go`.
 const ATTACH_TIMEOUT: SimDuration = SimDuration::from_secs(120);
@@ -55,7 +56,14 @@ impl State {
 impl Attachment {
     pub(super) fn new(node: &str, device: &str, state: State) -> Self {
         let object_name = attachment_name(device, node);
-        Self { node: node.into(), device: device.into(), object_name, state, unneeded_since: None, is_mounted: false }
+        Self {
+            node: node.into(),
+            device: device.into(),
+            object_name,
+            state,
+            unneeded_since: None,
+            is_mounted: false,
+        }
     }
 
     fn object<'a>(&self, caches: &'a Caches) -> Option<&'a Arc<VolumeAttachment>> {
@@ -63,8 +71,11 @@ impl Attachment {
     }
 
     pub(super) fn is_gone(&self, caches: &Caches) -> bool {
-        let mut listed = caches.get::<Node>("", &self.node).into_iter().flat_map(|node| listed_volumes(node));
-        self.state == State::Detaching && self.object(caches).is_none() && listed.all(|one| one.name != self.device)
+        let mut listed =
+            caches.get::<Node>("", &self.node).into_iter().flat_map(|node| listed_volumes(node));
+        self.state == State::Detaching
+            && self.object(caches).is_none()
+            && listed.all(|one| one.name != self.device)
     }
 
     pub(super) fn advance(
@@ -74,8 +85,11 @@ impl Attachment {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Next {
-        if let Some(status) = caches.get::<Node>("", &self.node).and_then(|node| node.status.as_ref()) {
-            self.is_mounted = status.volumes_in_use.as_ref().is_some_and(|all| all.contains(&self.device));
+        if let Some(status) =
+            caches.get::<Node>("", &self.node).and_then(|node| node.status.as_ref())
+        {
+            self.is_mounted =
+                status.volumes_in_use.as_ref().is_some_and(|all| all.contains(&self.device));
         }
         match desired.filter(|_| self.state != State::Detaching) {
             Some(desired) => self.attach(desired, caches, recorder, ctx),
@@ -92,9 +106,15 @@ impl Attachment {
     ) -> Next {
         self.unneeded_since = None;
         let object = self.object(caches);
-        let status =
-            object.filter(|object| !object.metadata.is_terminating()).and_then(|object| object.status.as_ref());
-        let Some(csi) = desired.volume.spec.csi.as_ref().filter(|_| status.is_none_or(|status| !status.attached))
+        let status = object
+            .filter(|object| !object.metadata.is_terminating())
+            .and_then(|object| object.status.as_ref());
+        let Some(csi) = desired
+            .volume
+            .spec
+            .csi
+            .as_ref()
+            .filter(|_| status.is_none_or(|status| !status.attached))
         else {
             if std::mem::replace(&mut self.state, State::Attached) != State::Attached {
                 desired.report(Ok(()), recorder, ctx);
@@ -115,12 +135,15 @@ impl Attachment {
         if *deadline <= ctx.now {
             *deadline = ctx.now + ATTACH_TIMEOUT;
             let (driver, handle) = (&csi.driver, &csi.volume_handle);
-            let error =
-                format!("timed out waiting for external-attacher of {driver} CSI driver to attach volume {handle}");
+            let error = format!(
+                "timed out waiting for external-attacher of {driver} CSI driver to attach volume {handle}"
+            );
             desired.report(Err(&error), recorder, ctx);
         }
         let wake_at = Some(*deadline);
-        let request = object.is_none().then(|| ctx.request_with(Verb::Create, self.new_object(desired, &csi.driver)));
+        let request = object
+            .is_none()
+            .then(|| ctx.request_with(Verb::Create, self.new_object(desired, &csi.driver)));
         Next { request, wake_at }
     }
 
@@ -151,9 +174,15 @@ impl Attachment {
             return Next::default();
         }
         // The object may be too new for the cache.
-        let metadata = podlab_model::metav1::ObjectMeta { name: self.object_name.clone(), ..Default::default() };
+        let metadata = podlab_model::metav1::ObjectMeta {
+            name: self.object_name.clone(),
+            ..Default::default()
+        };
         Next {
-            request: metadata.name.is_some().then(|| ctx.deletion(Kind::VolumeAttachment, &metadata)),
+            request: metadata
+                .name
+                .is_some()
+                .then(|| ctx.deletion(Kind::VolumeAttachment, &metadata)),
             wake_at: None,
         }
     }
@@ -172,5 +201,8 @@ pub fn is_ready(node: &Node) -> bool {
 }
 
 fn is_out_of_service(node: &Node) -> bool {
-    node.spec.iter().flat_map(|spec| spec.taints.iter().flatten()).any(|taint| taint.key == OUT_OF_SERVICE)
+    node.spec
+        .iter()
+        .flat_map(|spec| spec.taints.iter().flatten())
+        .any(|taint| taint.key == OUT_OF_SERVICE)
 }

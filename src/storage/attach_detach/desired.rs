@@ -17,14 +17,33 @@ pub(super) struct DesiredVolume<'a> {
 
 impl DesiredVolume<'_> {
     /// Records the result of an attach on every Pod that needs the volume.
-    pub(super) fn report(&self, result: Result<(), &str>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+    pub(super) fn report(
+        &self,
+        result: Result<(), &str>,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) {
         let name = &self.volume.name;
         let (type_, reason, text) = match result {
-            Ok(()) => (EventType::Normal, "SuccessfulAttachVolume", format!("succeeded for volume \"{name}\" ")),
-            Err(error) => (EventType::Warning, "FailedAttachVolume", format!("failed for volume \"{name}\" : {error}")),
+            Ok(()) => (
+                EventType::Normal,
+                "SuccessfulAttachVolume",
+                format!("succeeded for volume \"{name}\" "),
+            ),
+            Err(error) => (
+                EventType::Warning,
+                "FailedAttachVolume",
+                format!("failed for volume \"{name}\" : {error}"),
+            ),
         };
         for pod in &self.pods {
-            recorder.event(ctx, &Object::Pod(Arc::clone(pod)), type_, reason, format!("AttachVolume.Attach {text}"));
+            recorder.event(
+                ctx,
+                &Object::Pod(Arc::clone(pod)),
+                type_,
+                reason,
+                format!("AttachVolume.Attach {text}"),
+            );
         }
     }
 }
@@ -42,15 +61,25 @@ pub(super) fn may_need_disks(pod: &Pod) -> bool {
 }
 
 /// By device name.
-pub(super) fn volumes_of<'a>(node: &'a str, caches: &'a Caches) -> BTreeMap<String, DesiredVolume<'a>> {
+pub(super) fn volumes_of<'a>(
+    node: &'a str,
+    caches: &'a Caches,
+) -> BTreeMap<String, DesiredVolume<'a>> {
     let mut desired = BTreeMap::new();
     for pod in caches.pods_on(node).filter(|pod| !pod.is_terminal()) {
-        for volume in pod.spec.volumes.iter().flatten().filter_map(|volume| resolve(pod, volume, caches)) {
-            let driver = volume.spec.csi.as_ref().and_then(|csi| caches.get::<CSIDriver>("", &csi.driver));
+        for volume in
+            pod.spec.volumes.iter().flatten().filter_map(|volume| resolve(pod, volume, caches))
+        {
+            let driver =
+                volume.spec.csi.as_ref().and_then(|csi| caches.get::<CSIDriver>("", &csi.driver));
             if let Some(device) = volume.device()
                 && driver.is_none_or(|driver| driver.spec.attach_required != Some(false))
             {
-                desired.entry(device).or_insert(DesiredVolume { volume, pods: Vec::new() }).pods.push(pod);
+                desired
+                    .entry(device)
+                    .or_insert(DesiredVolume { volume, pods: Vec::new() })
+                    .pods
+                    .push(pod);
             }
         }
     }
@@ -60,18 +89,32 @@ pub(super) fn volumes_of<'a>(node: &'a str, caches: &'a Caches) -> BTreeMap<Stri
 fn resolve(pod: &Pod, volume: &Volume, caches: &Caches) -> Option<VolumeSpec> {
     let Some(name) = claim::name_for(pod, volume) else { return VolumeSpec::inline(volume) };
     let claim = caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), &name)?;
-    Some(VolumeSpec::persistent(caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?))
+    Some(VolumeSpec::persistent(
+        caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?,
+    ))
 }
 
 /// Names the Pods of `namespace` that use a device on the node `holder`, and counts the others.
-pub(super) fn describe_users(device: &str, holder: &str, namespace: &str, caches: &Caches) -> String {
-    let users = volumes_of(holder, caches).remove(device).into_iter().flat_map(|volume| volume.pods);
-    let (near, far): (Vec<_>, Vec<_>) = users.partition(|pod| pod.metadata.namespace() == namespace);
+pub(super) fn describe_users(
+    device: &str,
+    holder: &str,
+    namespace: &str,
+    caches: &Caches,
+) -> String {
+    let users =
+        volumes_of(holder, caches).remove(device).into_iter().flat_map(|volume| volume.pods);
+    let (near, far): (Vec<_>, Vec<_>) =
+        users.partition(|pod| pod.metadata.namespace() == namespace);
     let names = near.iter().map(|pod| pod.metadata.name()).collect::<Vec<_>>().join(", ");
     match (near.len(), far.len()) {
-        (0, 0) => "Volume is already exclusively attached to one node and can't be attached to another".to_owned(),
+        (0, 0) => {
+            "Volume is already exclusively attached to one node and can't be attached to another"
+                .to_owned()
+        }
         (0, far) => format!("Volume is already used by {far} pod(s) in different namespaces"),
         (_, 0) => format!("Volume is already used by pod(s) {names}"),
-        (_, far) => format!("Volume is already used by pod(s) {names} and {far} pod(s) in different namespaces"),
+        (_, far) => format!(
+            "Volume is already used by pod(s) {names} and {far} pod(s) in different namespaces"
+        ),
     }
 }

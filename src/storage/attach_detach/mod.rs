@@ -1,5 +1,5 @@
-//! The attach/detach controller: asks drivers, by VolumeAttachments, to attach disks to the nodes whose Pods need them, and
-//! tells the kubelets in `node.status.volumesAttached`.
+//! The attach/detach controller: asks drivers, by VolumeAttachments, to attach disks to the nodes
+//! whose Pods need them, and tells the kubelets in `node.status.volumesAttached`.
 //!
 //! Models `pkg/controller/volume/attachdetach`.
 
@@ -23,15 +23,18 @@ use attachment::{Attachment, State};
 pub use attachment::{is_ready, listed_volumes};
 use desired::DesiredVolume;
 
-/// A node that waits for a disk is normally woken by its detach. This covers an attach that was given up before it showed.
+/// A node that waits for a disk is normally woken by its detach. This covers an attach that was
+/// given up before it showed.
 const BUSY_RETRY: SimDuration = SimDuration::from_secs(30);
 
 #[derive(Clone, Debug, Default)]
 pub struct AttachDetach {
-    /// By node and device. It is ahead of the caches, so that two nodes are never granted the same disk.
+    /// By node and device. It is ahead of the caches, so that two nodes are never granted the same
+    /// disk.
     actual: BTreeMap<Arc<str>, BTreeMap<String, Attachment>>,
     is_populated: bool,
-    /// By node: the Pod UIDs and devices that wait for another node, and have had their Multi-Attach Event.
+    /// By node: the Pod UIDs and devices that wait for another node, and have had their
+    /// Multi-Attach Event.
     waiting: BTreeMap<Arc<str>, BTreeSet<(String, String)>>,
 }
 
@@ -56,7 +59,8 @@ impl Controller for AttachDetach {
         let changed = match delta.object() {
             Object::Pod(pod) if desired::may_need_disks(pod) => return add(pod.node_name()),
             Object::Node(node)
-                if !listed_volumes(node).is_empty() || self.actual.contains_key(node.metadata.name()) =>
+                if !listed_volumes(node).is_empty()
+                    || self.actual.contains_key(node.metadata.name()) =>
             {
                 node.metadata.name()
             }
@@ -73,7 +77,13 @@ impl Controller for AttachDetach {
         self.waiting.keys().for_each(|node| add(node));
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
         if !std::mem::replace(&mut self.is_populated, true) {
             self.populate(caches, ctx);
         }
@@ -83,11 +93,14 @@ impl Controller for AttachDetach {
         own.retain(|_, attachment| !attachment.is_gone(caches));
         let new: Vec<_> = desired.iter().filter(|(device, _)| !own.contains_key(*device)).collect();
         own.extend(self.grant(key, new, caches, recorder, ctx));
-        let next: Vec<_> =
-            own.iter_mut().map(|(device, one)| one.advance(desired.get(device), caches, recorder, ctx)).collect();
+        let next: Vec<_> = own
+            .iter_mut()
+            .map(|(device, one)| one.advance(desired.get(device), caches, recorder, ctx))
+            .collect();
         let attached = own.iter().filter(|(_, attachment)| attachment.state == State::Attached);
-        let attached: Vec<_> =
-            attached.map(|(device, _)| AttachedVolume { name: device.clone(), device_path: String::new() }).collect();
+        let attached: Vec<_> = attached
+            .map(|(device, _)| AttachedVolume { name: device.clone(), device_path: String::new() })
+            .collect();
         if !own.is_empty() {
             self.actual.insert(Arc::clone(&key.name), own);
         }
@@ -97,8 +110,13 @@ impl Controller for AttachDetach {
             false => Plan::none(),
         };
         let timers = next.iter().filter_map(|next| next.wake_at).map(|at| at.since(ctx.now));
-        plan.requeue_after = timers.chain(self.waiting.contains_key(&key.name).then_some(BUSY_RETRY)).min();
-        plan.stage(next.into_iter().filter_map(|next| Some(Call { request: next.request?, tag: 0 })).collect())
+        plan.requeue_after =
+            timers.chain(self.waiting.contains_key(&key.name).then_some(BUSY_RETRY)).min();
+        plan.stage(
+            next.into_iter()
+                .filter_map(|next| Some(Call { request: next.request?, tag: 0 }))
+                .collect(),
+        )
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
@@ -110,21 +128,28 @@ impl AttachDetach {
     /// Recovers what the previous leader has attached, or begun to attach.
     fn populate(&mut self, caches: &Caches, ctx: &Ctx<'_>) {
         let mut add = |node: &str, device: &str, state| {
-            self.actual.entry(node.into()).or_default().insert(device.into(), Attachment::new(node, device, state));
+            self.actual
+                .entry(node.into())
+                .or_default()
+                .insert(device.into(), Attachment::new(node, device, state));
         };
         for object in caches.all::<VolumeAttachment>() {
-            if let Some(device) = VolumeSpec::of_attachment(object, caches).and_then(|volume| volume.device())
+            if let Some(device) =
+                VolumeSpec::of_attachment(object, caches).and_then(|volume| volume.device())
                 && attachment_name(&device, &object.spec.node_name) == object.metadata.name
             {
                 add(&object.spec.node_name, &device, State::attaching(ctx.now));
             }
         }
         for node in caches.all::<Node>() {
-            listed_volumes(node).iter().for_each(|volume| add(node.metadata.name(), &volume.name, State::Attached));
+            listed_volumes(node)
+                .iter()
+                .for_each(|volume| add(node.metadata.name(), &volume.name, State::Attached));
         }
     }
 
-    /// Begins to attach the volumes that no other node holds. For the others, records a Multi-Attach Event once per Pod.
+    /// Begins to attach the volumes that no other node holds. For the others, records a
+    /// Multi-Attach Event once per Pod.
     fn grant(
         &mut self,
         node: &ObjectKey,
@@ -136,17 +161,27 @@ impl AttachDetach {
         let reported = self.waiting.remove(&node.name).unwrap_or_default();
         let mut granted = Vec::new();
         for (device, desired) in new {
-            let holder = self.actual.iter().find(|(_, all)| all.get(device).is_some_and(|one| !one.is_gone(caches)));
+            let holder = self
+                .actual
+                .iter()
+                .find(|(_, all)| all.get(device).is_some_and(|one| !one.is_gone(caches)));
             let Some((holder, _)) = holder.filter(|_| !desired.volume.allows_multi_attach()) else {
                 ctx.record("attach disk", node.path(), device.as_str());
-                granted.push((device.clone(), Attachment::new(&node.name, device, State::attaching(ctx.now))));
+                granted.push((
+                    device.clone(),
+                    Attachment::new(&node.name, device, State::attaching(ctx.now)),
+                ));
                 continue;
             };
             for pod in &desired.pods {
                 let waiter = (pod.metadata.uid().to_owned(), device.clone());
                 if !reported.contains(&waiter) {
-                    let users = desired::describe_users(device, holder, pod.metadata.namespace(), caches);
-                    let message = format!("Multi-Attach error for volume \"{}\" {users}", desired.volume.name);
+                    let users =
+                        desired::describe_users(device, holder, pod.metadata.namespace(), caches);
+                    let message = format!(
+                        "Multi-Attach error for volume \"{}\" {users}",
+                        desired.volume.name
+                    );
                     ctx.record("disk is busy", format!("nodes/{holder}"), message.as_str());
                     recorder.event(
                         ctx,

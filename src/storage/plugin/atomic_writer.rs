@@ -1,4 +1,5 @@
-//! The atomic writer's layout: a directory per version, and symlinks through `..data` so that all files change at once.
+//! The atomic writer's layout: a directory per version, and symlinks through `..data` so that all
+//! files change at once.
 //!
 //! Models `pkg/volume/util/atomic_writer.go`.
 
@@ -67,7 +68,8 @@ fn write(payload: Payload, now: SimTime) -> Directory {
         };
         let meta = Meta { modified: now, ..Meta::root(mode) };
         let file = File { content: Content::Bytes(bytes, 0), meta };
-        let parts: Vec<&str> = path.split('/').filter(|copy_sub_path| !copy_sub_path.is_empty()).collect();
+        let parts: Vec<&str> =
+            path.split('/').filter(|copy_sub_path| !copy_sub_path.is_empty()).collect();
         // A path below another file cannot be made; the API refuses such volumes.
         version.put(&parts, Node::File(file)).unwrap_or_default();
     }
@@ -110,7 +112,10 @@ pub fn is_same(one: &Directory, two: &Directory) -> bool {
         for (name, node) in directory.iter() {
             match node {
                 Node::File(file) => {
-                    into.insert(format!("{prefix}/{name}"), (file.bytes().to_vec(), file.meta.mode));
+                    into.insert(
+                        format!("{prefix}/{name}"),
+                        (file.bytes().to_vec(), file.meta.mode),
+                    );
                 }
                 Node::Directory(inner) => flatten(&format!("{prefix}/{name}"), inner, into),
                 Node::Link(_) => {}

@@ -1,6 +1,7 @@
 //! persistentVolumeClaim: mounts the bound PersistentVolume according to its type.
 //!
-//! Models `pkg/kubelet/volumemanager/populator` and the mount part of `pkg/volume/util/operationexecutor`.
+//! Models `pkg/kubelet/volumemanager/populator` and the mount part of
+//! `pkg/volume/util/operationexecutor`.
 
 use std::sync::Arc;
 
@@ -8,7 +9,8 @@ use crate::disks::Disks;
 use crate::volume_spec::VolumeSpec;
 use podlab_machine::fs::path;
 use podlab_machine::{
-    Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects, VolumeRequest,
+    Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects,
+    VolumeRequest,
 };
 use podlab_model::core::{Node, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec};
 use podlab_model::node_selector::NodeTerms;
@@ -20,7 +22,8 @@ use super::{host_path, remote};
 /// Sets a claim's volume up.
 ///
 /// # Errors
-/// If the claim or its volume is missing, the disk is not attached, or the node affinity does not match.
+/// If the claim or its volume is missing, the disk is not attached, or the node affinity does not
+/// match.
 pub fn set_up(
     request: &VolumeRequest<'_>,
     name: &str,
@@ -31,8 +34,11 @@ pub fn set_up(
     let (_, volume) = resolve(request, name, objects)?;
     check_node_affinity(&volume.name, &volume.spec, request.node)?;
     let mut mounted = mount(&volume, request, objects, disks, machine)?;
-    mounted.read_only |=
-        request.volume.persistent_volume_claim.as_ref().is_some_and(|source| source.read_only == Some(true));
+    mounted.read_only |= request
+        .volume
+        .persistent_volume_claim
+        .as_ref()
+        .is_some_and(|source| source.read_only == Some(true));
     Ok(mounted)
 }
 
@@ -43,30 +49,42 @@ pub(crate) fn resolve(
     objects: &mut dyn VolumeObjects,
 ) -> Result<(Arc<PersistentVolumeClaim>, VolumeSpec), VolumeError> {
     let namespace = request.pod.metadata.namespace();
-    let claim_error = |text: &str| VolumeError::Process(format!("error processing PVC {namespace}/{name}: {text}"));
+    let claim_error = |text: &str| {
+        VolumeError::Process(format!("error processing PVC {namespace}/{name}: {text}"))
+    };
     let claim = match objects.lookup(Kind::PersistentVolumeClaim, namespace, name) {
         Lookup::Unknown => return Err(VolumeError::Wait),
         Lookup::Missing => {
-            let text = format!("failed to fetch PVC from API server: persistentvolumeclaims \"{name}\" not found");
+            let text = format!(
+                "failed to fetch PVC from API server: persistentvolumeclaims \"{name}\" not found"
+            );
             return Err(claim_error(&text));
         }
-        Lookup::Found(object) => object.get::<PersistentVolumeClaim>().map(Arc::clone).ok_or(VolumeError::Wait)?,
+        Lookup::Found(object) => {
+            object.get::<PersistentVolumeClaim>().map(Arc::clone).ok_or(VolumeError::Wait)?
+        }
     };
     if claim.metadata.deletion_timestamp.is_some() {
         return Err(claim_error("PVC is being deleted"));
     }
-    let phase = claim.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default();
-    let bound = claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
+    let phase =
+        claim.status.as_ref().and_then(|status| status.phase.as_deref()).unwrap_or_default();
+    let bound =
+        claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
     if phase != "Bound" || bound.is_empty() {
         return Err(claim_error("PVC is not bound"));
     }
     let volume = match objects.lookup(Kind::PersistentVolume, "", bound) {
         Lookup::Unknown => return Err(VolumeError::Wait),
         Lookup::Missing => {
-            let text = format!("failed to fetch PV {bound} from API server: persistentvolumes \"{bound}\" not found");
+            let text = format!(
+                "failed to fetch PV {bound} from API server: persistentvolumes \"{bound}\" not found"
+            );
             return Err(claim_error(&text));
         }
-        Lookup::Found(object) => object.get::<PersistentVolume>().map(Arc::clone).ok_or(VolumeError::Wait)?,
+        Lookup::Found(object) => {
+            object.get::<PersistentVolume>().map(Arc::clone).ok_or(VolumeError::Wait)?
+        }
     };
     Ok((claim, VolumeSpec::persistent(&volume)))
 }
@@ -75,10 +93,16 @@ fn operation_error(operation: &'static str, volume: &str, text: impl Into<String
     VolumeError::Operation(operation, volume.to_owned(), text.into())
 }
 
-fn check_node_affinity(name: &str, spec: &PersistentVolumeSpec, node: Option<&Node>) -> Result<(), VolumeError> {
+fn check_node_affinity(
+    name: &str,
+    spec: &PersistentVolumeSpec,
+    node: Option<&Node>,
+) -> Result<(), VolumeError> {
     let required = spec.node_affinity.as_ref().and_then(|affinity| affinity.required.as_ref());
     let (Some(required), Some(node)) = (required, node) else { return Ok(()) };
-    if NodeTerms::new(&required.node_selector_terms).matches(node.metadata.name(), node.metadata.label_map()) {
+    if NodeTerms::new(&required.node_selector_terms)
+        .matches(node.metadata.name(), node.metadata.label_map())
+    {
         return Ok(());
     }
     Err(operation_error("MountVolume.NodeAffinity check", name, "no matching NodeSelectorTerms"))
@@ -113,6 +137,9 @@ fn mount(
     if spec.csi.is_some() || spec.iscsi.is_some() || spec.nfs.is_some() {
         return remote::set_up(request, volume, objects, disks, machine);
     }
-    let text = format!("PersistentVolume \"{name}\" is of a type that is not modelled; the Pod waits for it");
-    Err(RemovedType::of_persistent(spec).map_or(VolumeError::NotModelled(text), |removed| removed.error(name)))
+    let text = format!(
+        "PersistentVolume \"{name}\" is of a type that is not modelled; the Pod waits for it"
+    );
+    Err(RemovedType::of_persistent(spec)
+        .map_or(VolumeError::NotModelled(text), |removed| removed.error(name)))
 }

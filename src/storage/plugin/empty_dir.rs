@@ -1,8 +1,11 @@
 //! emptyDir: a directory that lives as long as its Pod, on disk or in memory.
 //!
-//! Models `pkg/volume/emptydir/empty_dir.go`. On disk, the size limit is enforced by eviction, not by the file system.
+//! Models `pkg/volume/emptydir/empty_dir.go`. On disk, the size limit is enforced by eviction, not
+//! by the file system.
 
-use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeHandle, VolumeOptions, VolumeRequest};
+use podlab_machine::{
+    Machine, MountSource, MountedVolume, VolumeCleanup, VolumeHandle, VolumeOptions, VolumeRequest,
+};
 use podlab_model::core::EmptyDirVolumeSource;
 use podlab_model::{Meta, Quantity};
 
@@ -14,13 +17,26 @@ pub fn handle(request: &VolumeRequest<'_>) -> VolumeHandle {
     VolumeHandle::new(&[request.pod.metadata.uid(), &request.volume.name].join("/"))
 }
 
-pub fn set_up(request: &VolumeRequest<'_>, source: &EmptyDirVolumeSource, machine: &mut Machine) -> MountedVolume {
+pub fn set_up(
+    request: &VolumeRequest<'_>,
+    source: &EmptyDirVolumeSource,
+    machine: &mut Machine,
+) -> MountedVolume {
     let in_memory = source.medium.as_deref() == Some("Memory");
     let limit = source.size_limit.as_ref().and_then(|limit| Quantity::parse(&limit.0).ok());
-    let size_limit = limit.filter(|_| in_memory).map(|limit| limit.value().max(0) as u64).filter(|limit| *limit > 0);
+    let size_limit = limit
+        .filter(|_| in_memory)
+        .map(|limit| limit.value().max(0) as u64)
+        .filter(|limit| *limit > 0);
     let handle = handle(request);
     machine.create_volume(handle.clone(), VolumeOptions { size_limit, in_memory });
     fs_group::apply_to_volume(request, &handle, machine);
     let source = MountSource::Volume(handle.clone());
-    MountedVolume { source, read_only: false, is_live: false, device: None, cleanup: VolumeCleanup::Pod(handle) }
+    MountedVolume {
+        source,
+        read_only: false,
+        is_live: false,
+        device: None,
+        cleanup: VolumeCleanup::Pod(handle),
+    }
 }

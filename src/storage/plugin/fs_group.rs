@@ -1,4 +1,5 @@
-//! `fsGroup`: gives the Pod's group ownership of a volume, with read and, unless it is read-only, write access.
+//! `fsGroup`: gives the Pod's group ownership of a volume, with read and, unless it is read-only,
+//! write access.
 //!
 //! Models `pkg/volume/volume_linux.go`, `SetVolumeOwnership`.
 
@@ -34,12 +35,19 @@ pub fn apply_to_volume(request: &VolumeRequest<'_>, handle: &VolumeHandle, machi
     }
 }
 
-/// Like `apply_to_volume`, but `fsGroupChangePolicy: OnRootMismatch` skips a disk whose root directory is already right.
+/// Like `apply_to_volume`, but `fsGroupChangePolicy: OnRootMismatch` skips a disk whose root
+/// directory is already right.
 pub fn apply_to_disk(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine: &mut Machine) {
-    let policy =
-        request.pod.spec.security_context.as_ref().and_then(|context| context.fs_group_change_policy.as_deref());
-    let (root, bits) = (machine.volume(handle).map(|volume| &volume.directory.meta), READ_WRITE | DIRECTORY_BITS);
-    let root_matches = root.is_some_and(|root| Some(root.group) == group_of(request) && root.mode & bits == bits);
+    let policy = request
+        .pod
+        .spec
+        .security_context
+        .as_ref()
+        .and_then(|context| context.fs_group_change_policy.as_deref());
+    let (root, bits) =
+        (machine.volume(handle).map(|volume| &volume.directory.meta), READ_WRITE | DIRECTORY_BITS);
+    let root_matches =
+        root.is_some_and(|root| Some(root.group) == group_of(request) && root.mode & bits == bits);
     if policy != Some("OnRootMismatch") || !root_matches {
         apply_to_volume(request, handle, machine);
     }

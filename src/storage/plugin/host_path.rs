@@ -1,6 +1,7 @@
 //! hostPath: a file or directory of the node, checked against the declared type.
 //!
-//! Models `pkg/volume/hostpath/host_path.go`. **Not modelled:** sockets and devices; they are never found.
+//! Models `pkg/volume/hostpath/host_path.go`. **Not modelled:** sockets and devices; they are never
+//! found.
 
 use podlab_machine::fs::{Directory, File, Node, path};
 use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError};
@@ -20,13 +21,23 @@ pub fn set_up(
         VolumeError::Operation("MountVolume.SetUp", volume.to_owned(), text)
     })?;
     let source = MountSource::HostPath(path.to_owned());
-    Ok(MountedVolume { source, read_only: false, is_live: false, device: None, cleanup: VolumeCleanup::Nothing })
+    Ok(MountedVolume {
+        source,
+        read_only: false,
+        is_live: false,
+        device: None,
+        cleanup: VolumeCleanup::Nothing,
+    })
 }
 
 fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static str> {
     let parts = path::parts("/", path);
     if parts.is_empty() {
-        return if matches!(type_, "" | "Directory" | "DirectoryOrCreate") { Ok(()) } else { Err("a file") };
+        return if matches!(type_, "" | "Directory" | "DirectoryOrCreate") {
+            Ok(())
+        } else {
+            Err("a file")
+        };
     }
     match (type_, files.get(&parts)) {
         // Without a type nothing is checked, and the runtime creates a missing path as a directory.
@@ -35,8 +46,8 @@ fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static 
             created.map(|_| ()).map_err(|_| "a directory")
         }
         ("FileOrCreate", None) => {
-            let has_parent =
-                parts.len() == 1 || matches!(files.get(&parts[..parts.len() - 1]), Some(Node::Directory(_)));
+            let has_parent = parts.len() == 1
+                || matches!(files.get(&parts[..parts.len() - 1]), Some(Node::Directory(_)));
             let created = has_parent && files.put(&parts, Node::File(File::new("", 0o644))).is_ok();
             if created { Ok(()) } else { Err("a file") }
         }

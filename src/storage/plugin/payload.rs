@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
 use podlab_machine::{Lookup, VolumeError, VolumeObjects, VolumeRequest};
-use podlab_model::core::{ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection};
+use podlab_model::core::{
+    ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection,
+};
 use podlab_model::jwt::Key;
 use podlab_model::{Kind, Meta, downward};
 
@@ -46,11 +48,18 @@ pub fn build(
     let result = if let Some(source) = &volume.config_map {
         let mode = source.default_mode.unwrap_or(DEFAULT_MODE);
         let items = source.items.as_deref().unwrap_or_default();
-        let selection = Selection { name: &source.name, items, is_optional: source.optional == Some(true), mode };
+        let selection = Selection {
+            name: &source.name,
+            items,
+            is_optional: source.optional == Some(true),
+            mode,
+        };
         config_map(&selection, request, objects, &mut payload)
     } else if let Some(source) = &volume.secret {
-        let (name, mode) =
-            (source.secret_name.as_deref().unwrap_or_default(), source.default_mode.unwrap_or(DEFAULT_MODE));
+        let (name, mode) = (
+            source.secret_name.as_deref().unwrap_or_default(),
+            source.default_mode.unwrap_or(DEFAULT_MODE),
+        );
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection { name, items, is_optional: source.optional == Some(true), mode };
         secret(&selection, request, objects, &mut payload)
@@ -67,7 +76,9 @@ pub fn build(
     match result {
         Ok(()) => Ok(payload.payload),
         Err(PayloadError::Wait) => Err(VolumeError::Wait),
-        Err(PayloadError::Invalid(text)) => Err(VolumeError::Operation("MountVolume.SetUp", volume.name.clone(), text)),
+        Err(PayloadError::Invalid(text)) => {
+            Err(VolumeError::Operation("MountVolume.SetUp", volume.name.clone(), text))
+        }
         Err(PayloadError::NotModelled(text)) => Err(VolumeError::NotModelled(text)),
     }
 }
@@ -99,12 +110,22 @@ fn project(
 ) -> Result<(), PayloadError> {
     if let Some(source) = &source.config_map {
         let items = source.items.as_deref().unwrap_or_default();
-        let selection = Selection { name: &source.name, items, is_optional: source.optional == Some(true), mode };
+        let selection = Selection {
+            name: &source.name,
+            items,
+            is_optional: source.optional == Some(true),
+            mode,
+        };
         config_map(&selection, request, objects, payload)?;
     }
     if let Some(source) = &source.secret {
         let items = source.items.as_deref().unwrap_or_default();
-        let selection = Selection { name: &source.name, items, is_optional: source.optional == Some(true), mode };
+        let selection = Selection {
+            name: &source.name,
+            items,
+            is_optional: source.optional == Some(true),
+            mode,
+        };
         secret(&selection, request, objects, payload)?;
     }
     if let Some(source) = &source.downward_api {
@@ -132,7 +153,9 @@ fn config_map(
     let Some(map) = object.get::<ConfigMap>() else { return Ok(()) };
     let mut data: BTreeMap<&str, &[u8]> = BTreeMap::new();
     data.extend(map.data.iter().flatten().map(|(key, text)| (key.as_str(), text.as_bytes())));
-    data.extend(map.binary_data.iter().flatten().map(|(key, bytes)| (key.as_str(), bytes.0.as_slice())));
+    data.extend(
+        map.binary_data.iter().flatten().map(|(key, bytes)| (key.as_str(), bytes.0.as_slice())),
+    );
     let missing = |key: &str| format!("configmap references non-existent config key: {key}");
     select(selection, &data, missing, payload)
 }
@@ -146,7 +169,12 @@ fn secret(
     let found = lookup(Kind::Secret, "secret", selection, request, objects)?;
     let Some(object) = found else { return Ok(()) };
     let Some(secret) = object.get::<Secret>() else { return Ok(()) };
-    let data = secret.data.iter().flatten().map(|(key, bytes)| (key.as_str(), bytes.0.as_slice())).collect();
+    let data = secret
+        .data
+        .iter()
+        .flatten()
+        .map(|(key, bytes)| (key.as_str(), bytes.0.as_slice()))
+        .collect();
     let missing = |key: &str| format!("references non-existent secret key: {key}");
     select(selection, &data, missing, payload)
 }
@@ -162,7 +190,9 @@ fn lookup(
         Lookup::Found(object) => Ok(Some(object)),
         Lookup::Unknown => Err(PayloadError::Wait),
         Lookup::Missing if selection.is_optional => Ok(None),
-        Lookup::Missing => Err(PayloadError::Invalid(format!("{kind_name} \"{}\" not found", selection.name))),
+        Lookup::Missing => {
+            Err(PayloadError::Invalid(format!("{kind_name} \"{}\" not found", selection.name)))
+        }
     }
 }
 
@@ -204,13 +234,19 @@ fn downward_api(
             let name = resource.container_name.as_deref().unwrap_or_default();
             match downward::container(request.pod, name) {
                 Some(container) => {
-                    let allocatable = request.node.and_then(|node| node.status.as_ref()?.allocatable.as_ref());
+                    let allocatable =
+                        request.node.and_then(|node| node.status.as_ref()?.allocatable.as_ref());
                     let allocatable = allocatable
                         .into_iter()
                         .flatten()
                         .map(|(name, amount)| (name.clone(), amount.0.clone()))
                         .collect();
-                    downward::resource(container, &resource.resource, resource.divisor.as_ref(), &allocatable)
+                    downward::resource(
+                        container,
+                        &resource.resource,
+                        resource.divisor.as_ref(),
+                        &allocatable,
+                    )
                 }
                 None => Err(format!("container {name} not found")),
             }

@@ -1,9 +1,11 @@
 //! csi, iscsi and nfs: volumes whose data is outside the node.
 //!
-//! Models the mounters of `pkg/volume/{csi,iscsi,nfs}`. **Not modelled:** CHAP, multipath, and access control of exports.
+//! Models the mounters of `pkg/volume/{csi,iscsi,nfs}`. **Not modelled:** CHAP, multipath, and
+//! access control of exports.
 
 use podlab_machine::{
-    Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects, VolumeRequest,
+    Lookup, Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects,
+    VolumeRequest,
 };
 use podlab_model::core::NFSVolumeSource;
 use podlab_model::storage::CSIDriver;
@@ -30,21 +32,26 @@ pub fn set_up(
         return Err(VolumeError::Wait);
     }
     let error = |(operation, text)| VolumeError::Operation(operation, volume.name.clone(), text);
-    let disk = volume.disk().filter(|_| volume.driver().is_none_or(|driver| driver.runs_on(machine)));
+    let disk =
+        volume.disk().filter(|_| volume.driver().is_none_or(|driver| driver.runs_on(machine)));
     let disk = disk.ok_or_else(|| error(unregistered_driver(volume)))?;
-    // The size in a PersistentVolume does not limit an export, and the kubelet does not manage its ownership.
+    // The size in a PersistentVolume does not limit an export, and the kubelet does not manage its
+    // ownership.
     let is_block_device = disk.type_ != DiskType::Nfs;
     disks.open(&disk, volume.capacity().filter(|_| is_block_device), None);
     let user = empty_dir::handle(request).0;
-    let handle =
-        disks.connect(&disk, &user, machine).ok_or_else(|| error(missing_disk(request, volume, &disk, disks)))?;
+    let handle = disks
+        .connect(&disk, &user, machine)
+        .ok_or_else(|| error(missing_disk(request, volume, &disk, disks)))?;
     let claim = request.volume.persistent_volume_claim.as_ref();
-    let read_only = volume.is_read_only() || claim.is_some_and(|claim| claim.read_only == Some(true));
+    let read_only =
+        volume.is_read_only() || claim.is_some_and(|claim| claim.read_only == Some(true));
     if is_block_device && !read_only {
         fs_group::apply_to_disk(request, &handle, machine);
         disks.sync(machine);
     }
-    let (source, cleanup) = (MountSource::Volume(handle.clone()), VolumeCleanup::Disk(handle, user));
+    let (source, cleanup) =
+        (MountSource::Volume(handle.clone()), VolumeCleanup::Disk(handle, user));
     Ok(MountedVolume { source, read_only, is_live: false, device: device.map(Into::into), cleanup })
 }
 
@@ -59,11 +66,16 @@ fn skips_attach(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> bool {
     object.get::<CSIDriver>().is_some_and(|driver| driver.spec.attach_required == Some(false))
 }
 
-/// What to do about a driver that is not installed. Kubernetes itself says nothing until the attach times out.
+/// What to do about a driver that is not installed. Kubernetes itself says nothing until the attach
+/// times out.
 pub fn advice(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> Option<String> {
     let needs = format!("needs the CSI driver {}", volume.spec.csi.as_ref()?.driver);
-    let Some(driver) = volume.driver() else { return Some(format!("{needs}, which is not modelled")) };
-    let addon = driver.addon().filter(|_| matches!(driver_object(volume, objects), Some(Lookup::Missing)))?;
+    let Some(driver) = volume.driver() else {
+        return Some(format!("{needs}, which is not modelled"));
+    };
+    let addon = driver
+        .addon()
+        .filter(|_| matches!(driver_object(volume, objects), Some(Lookup::Missing)))?;
     Some(format!("{needs}, which is not installed; it comes with the add-on {addon}"))
 }
 
@@ -78,21 +90,36 @@ fn unregistered_driver(volume: &VolumeSpec) -> Failure {
     ("MountVolume.MountDevice", text)
 }
 
-fn missing_disk(request: &VolumeRequest<'_>, volume: &VolumeSpec, disk: &DiskId, disks: &Disks) -> Failure {
+fn missing_disk(
+    request: &VolumeRequest<'_>,
+    volume: &VolumeSpec,
+    disk: &DiskId,
+    disks: &Disks,
+) -> Failure {
     match &volume.spec.nfs {
         Some(source) => ("MountVolume.SetUp", missing_export(request, &volume.name, source, disks)),
-        None if disk.type_ == DiskType::Iscsi => ("MountVolume.WaitForAttach", missing_lun(disk, disks)),
+        None if disk.type_ == DiskType::Iscsi => {
+            ("MountVolume.WaitForAttach", missing_lun(disk, disks))
+        }
         None => ("MountVolume.MountDevice", not_found(&disk.name)),
     }
 }
 
-fn missing_export(request: &VolumeRequest<'_>, name: &str, source: &NFSVolumeSource, disks: &Disks) -> String {
+fn missing_export(
+    request: &VolumeRequest<'_>,
+    name: &str,
+    source: &NFSVolumeSource,
+    disks: &Disks,
+) -> String {
     let NFSVolumeSource { server, path, .. } = source;
     let output = match disks.has_name_starting_with(&format!("{server}:/")) {
         true => format!("access denied by server while mounting {server}:{path}"),
         false => "Connection timed out".to_owned(),
     };
-    let target = format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~nfs/{name}", request.pod.metadata.uid());
+    let target = format!(
+        "/var/lib/kubelet/pods/{}/volumes/kubernetes.io~nfs/{name}",
+        request.pod.metadata.uid()
+    );
     format!(
         "mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs {server}:{path} {target}\nOutput: mount.nfs: {output}"
     )

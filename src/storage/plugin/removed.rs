@@ -27,21 +27,44 @@ macro_rules! removed_type {
     ($source:expr) => {
         [
             ($source.rbd.is_some(), "rbd", "v1.31", Successor::CsiDriver("rbd.csi.ceph.com")),
-            ($source.cephfs.is_some(), "cephfs", "v1.31", Successor::CsiDriver("cephfs.csi.ceph.com")),
+            (
+                $source.cephfs.is_some(),
+                "cephfs",
+                "v1.31",
+                Successor::CsiDriver("cephfs.csi.ceph.com"),
+            ),
             ($source.glusterfs.is_some(), "glusterfs", "v1.26", Successor::OtherStorage),
             ($source.flocker.is_some(), "flocker", "v1.25", Successor::OtherStorage),
-            ($source.quobyte.is_some(), "quobyte", "v1.25", Successor::CsiDriver("csi.quobyte.com")),
+            (
+                $source.quobyte.is_some(),
+                "quobyte",
+                "v1.25",
+                Successor::CsiDriver("csi.quobyte.com"),
+            ),
             ($source.storageos.is_some(), "storageos", "v1.25", Successor::OtherStorage),
-            ($source.scale_io.is_some(), "scaleIO", "v1.22", Successor::CsiDriver("csi-vxflexos.dellemc.com")),
-            ($source.photon_persistent_disk.is_some(), "photonPersistentDisk", "v1.16", Successor::OtherStorage),
+            (
+                $source.scale_io.is_some(),
+                "scaleIO",
+                "v1.22",
+                Successor::CsiDriver("csi-vxflexos.dellemc.com"),
+            ),
+            (
+                $source.photon_persistent_disk.is_some(),
+                "photonPersistentDisk",
+                "v1.16",
+                Successor::OtherStorage,
+            ),
         ]
         .into_iter()
-        .find_map(|(is_set, name, since, successor)| is_set.then_some(RemovedType { name, since, successor }))
+        .find_map(|(is_set, name, since, successor)| {
+            is_set.then_some(RemovedType { name, since, successor })
+        })
     };
 }
 
 impl RemovedType {
-    const GIT_REPO: Self = Self { name: "gitRepo", since: "v1.33", successor: Successor::InitContainer };
+    const GIT_REPO: Self =
+        Self { name: "gitRepo", since: "v1.33", successor: Successor::InitContainer };
 
     #[must_use]
     pub fn of_inline(volume: &Volume) -> Option<Self> {
@@ -66,7 +89,9 @@ impl RemovedType {
     pub(crate) fn advice(self) -> String {
         let successor = match self.successor {
             Successor::CsiDriver(name) => format!("its successor is the CSI driver {name}"),
-            Successor::InitContainer => "clone the repository into an emptyDir with an init container".to_owned(),
+            Successor::InitContainer => {
+                "clone the repository into an emptyDir with an init container".to_owned()
+            }
             Successor::OtherStorage => "use nfs, or a claim of a CSI driver".to_owned(),
         };
         format!("is of type {}, which stopped working in {}; {successor}", self.name, self.since)

@@ -1,7 +1,7 @@
 //! The token of a service account, projected into a Pod.
 //!
-//! **Simplified:** it is signed on the node instead of by a TokenRequest, lacks the UID of its account, and is renewed only when
-//! its volume is refreshed for another reason.
+//! **Simplified:** it is signed on the node instead of by a TokenRequest, lacks the UID of its
+//! account, and is renewed only when its volume is refreshed for another reason.
 
 use std::sync::Arc;
 
@@ -79,7 +79,11 @@ impl BoundObject {
 
 impl Token {
     #[must_use]
-    pub fn new(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection, key: &Key) -> Self {
+    pub fn new(
+        request: &VolumeRequest<'_>,
+        source: &ServiceAccountTokenProjection,
+        key: &Key,
+    ) -> Self {
         Self {
             key: key.clone(),
             source: source.clone(),
@@ -94,16 +98,25 @@ impl Token {
     #[must_use]
     pub fn sign(&self) -> String {
         let (source, issued, namespace) = (&self.source, self.issued, &*self.namespace);
-        let account = self.spec.service_account_name.as_deref().filter(|name| !name.is_empty()).unwrap_or("default");
-        let audience = source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
+        let account = self
+            .spec
+            .service_account_name
+            .as_deref()
+            .filter(|name| !name.is_empty())
+            .unwrap_or("default");
+        let audience =
+            source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
         let expires = issued + source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
-        let is_extended = source.expiration_seconds == Some(AUTOMOUNT_TTL_SECONDS) && audience == ISSUER;
+        let is_extended =
+            source.expiration_seconds == Some(AUTOMOUNT_TTL_SECONDS) && audience == ISSUER;
         self.key.sign(&Claims {
             aud: [audience],
             exp: if is_extended { issued + EXTENDED_TTL_SECONDS } else { expires },
             iat: issued,
             iss: ISSUER,
-            jti: Seed(issued.unsigned_abs()).stream(&format!("{} {}", self.pod.uid, source.path)).uuid(),
+            jti: Seed(issued.unsigned_abs())
+                .stream(&format!("{} {}", self.pod.uid, source.path))
+                .uuid(),
             kubernetes: KubernetesClaims {
                 namespace,
                 node: self.node.as_ref().map(BoundObject::claim),

@@ -15,7 +15,8 @@ use crate::volume_spec::VolumeSpec;
 
 pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let Some(attachment) = scope.caches.get::<VolumeAttachment>("", &scope.key.name) else {
-        // Somebody may have removed the finalizer, and podlab has no cloud console to detach the disk with.
+        // Somebody may have removed the finalizer, and podlab has no cloud console to detach the
+        // disk with.
         scope.disks.detach(&scope.key.name);
         return None;
     };
@@ -25,7 +26,10 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         return (!metadata.is_terminating())
             .then(|| Plan::call(add_finalizer(scope.key, metadata, &finalizer, scope.ctx)));
     }
-    let requested_at = metadata.deletion_timestamp.as_ref().map_or(metadata.created_at(), |at| time::sim_time(at.0));
+    let requested_at = metadata
+        .deletion_timestamp
+        .as_ref()
+        .map_or(metadata.created_at(), |at| time::sim_time(at.0));
     let done_at = requested_at + scope.driver.latency();
     if now < done_at {
         return Some(Plan::after(done_at.since(now)));
@@ -37,7 +41,9 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     if attachment.status.as_ref().is_some_and(|status| status.attached) {
         return None;
     }
-    let error = attach(attachment, scope).err().map(|message| json!({"message": message, "time": time::time(now)}));
+    let error = attach(attachment, scope)
+        .err()
+        .map(|message| json!({"message": message, "time": time::time(now)}));
     let status = json!({"attached": error.is_none(), "attachError": error});
     // To wait as long as it has failed so far doubles the interval.
     let requeue_after = error.map(|_| now.since(done_at).clamp(RETRY_FIRST, RETRY_LONGEST));
@@ -50,13 +56,23 @@ fn attach(attachment: &VolumeAttachment, scope: &mut Scope<'_, '_>) -> Result<()
         let name = attachment.spec.source.persistent_volume_name.as_deref().unwrap_or_default();
         format!("persistentvolume \"{name}\" not found")
     })?;
-    let handle = &volume.spec.csi.as_ref().ok_or("pv contained non-csi source that was not migrated")?.volume_handle;
+    let handle = &volume
+        .spec
+        .csi
+        .as_ref()
+        .ok_or("pv contained non-csi source that was not migrated")?
+        .volume_handle;
     if !scope.is_registered_on(node) {
         return Err(format!("CSINode {node} does not contain driver {}", driver.name()));
     }
     let (disk, zone) = (driver.disk(handle), scope.zone_of(node));
     scope.disks.open(&disk, volume.capacity(), zone);
-    let is_read_only = volume.is_read_only() || volume.spec.access_modes.iter().flatten().eq(["ReadOnlyMany"]);
-    let attached = scope.disks.attach(&scope.key.name, Attachment { disk, node: node.clone(), is_read_only }, zone);
+    let is_read_only =
+        volume.is_read_only() || volume.spec.access_modes.iter().flatten().eq(["ReadOnlyMany"]);
+    let attached = scope.disks.attach(
+        &scope.key.name,
+        Attachment { disk, node: node.clone(), is_read_only },
+        zone,
+    );
     attached.map_err(|error| driver.attach_error(&error, handle, node, zone))
 }

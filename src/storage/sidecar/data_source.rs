@@ -17,16 +17,17 @@ pub(super) fn contents(
     scope: &Scope<'_, '_>,
 ) -> Result<Option<Directory>, String> {
     let source = claim.data_source.as_ref().map(|source| (&source.kind, &source.name));
-    let source = source.or(claim.data_source_ref.as_ref().map(|source| (&source.kind, &source.name)));
+    let source =
+        source.or(claim.data_source_ref.as_ref().map(|source| (&source.kind, &source.name)));
     let Some((kind, name)) = source else { return Ok(None) };
     let contents = match kind.as_str() {
         SNAPSHOT => of_snapshot(name, size, scope),
         "PersistentVolumeClaim" => of_claim(name, size, scope),
         _ => Err("podlab: volume populators are not modelled".to_owned()),
     };
-    contents
-        .map(Some)
-        .map_err(|error| format!("error getting handle for DataSource Type {kind} by Name {name}: {error}"))
+    contents.map(Some).map_err(|error| {
+        format!("error getting handle for DataSource Type {kind} by Name {name}: {error}")
+    })
 }
 
 fn of_snapshot(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, String> {
@@ -35,14 +36,16 @@ fn of_snapshot(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory
     })?;
     let content = text(snapshot, ".status.boundVolumeSnapshotContentName");
     let content = content.and_then(|content| snapshot::get(CONTENT, "", content, scope.caches));
-    let content = content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()));
+    let content =
+        content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()));
     let content = content.ok_or("snapshot in dataSource not bound or invalid")?;
-    let handle = text(content, ".status.snapshotHandle").ok_or_else(|| format!("snapshot {name} is not Ready"))?;
+    let handle = text(content, ".status.snapshotHandle")
+        .ok_or_else(|| format!("snapshot {name} is not Ready"))?;
     let disk = scope.disks.snapshots.get(handle).ok_or_else(|| not_found(handle))?;
     match disk.capacity.filter(|needed| size < *needed) {
-        Some(needed) => {
-            Err(format!("requested volume size {size} is less than the size {needed} for the source snapshot {name}"))
-        }
+        Some(needed) => Err(format!(
+            "requested volume size {size} is less than the size {needed} for the source snapshot {name}"
+        )),
         None => Ok(disk.contents.clone()),
     }
 }
@@ -52,9 +55,13 @@ fn of_claim(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, S
     let claim = scope.caches.get::<PersistentVolumeClaim>(namespace, name).ok_or_else(|| {
         format!("error getting PVC {name} (namespace \"{namespace}\") from api server: persistentvolumeclaim \"{name}\" not found")
     })?;
-    let volume =
-        claim.spec.as_ref().and_then(|spec| scope.caches.get::<PersistentVolume>("", spec.volume_name.as_ref()?));
-    let volume = volume.map(|volume| VolumeSpec::persistent(volume)).filter(|one| one.driver() == Some(scope.driver));
+    let volume = claim
+        .spec
+        .as_ref()
+        .and_then(|spec| scope.caches.get::<PersistentVolume>("", spec.volume_name.as_ref()?));
+    let volume = volume
+        .map(|volume| VolumeSpec::persistent(volume))
+        .filter(|one| one.driver() == Some(scope.driver));
     let disk = volume.and_then(|volume| scope.disks.disk(&volume.disk()?));
     let disk = disk.ok_or("claim in dataSource not bound or invalid")?;
     match disk.capacity.filter(|needed| size < *needed) {

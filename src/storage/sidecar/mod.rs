@@ -1,4 +1,5 @@
-//! The controller half of a CSI driver: the four sidecars that turn API objects into operations on disks.
+//! The controller half of a CSI driver: the four sidecars that turn API objects into operations on
+//! disks.
 
 mod attacher;
 mod data_source;
@@ -6,7 +7,9 @@ mod provisioner;
 mod resizer;
 mod snapshotter;
 
-use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict};
+use podlab_client::{
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+};
 use podlab_engine::SimDuration;
 use podlab_model::core::{Node, PersistentVolumeClaim};
 use podlab_model::csi_migration::ZONE_LABEL;
@@ -46,7 +49,8 @@ impl<'a> Scope<'a, '_> {
     }
 
     fn is_registered_on(&self, node: &str) -> bool {
-        let mut drivers = self.caches.get::<CSINode>("", node).into_iter().flat_map(|node| &node.spec.drivers);
+        let mut drivers =
+            self.caches.get::<CSINode>("", node).into_iter().flat_map(|node| &node.spec.drivers);
         self.driver == Driver::BuiltIn || drivers.any(|driver| driver.name == self.driver.name())
     }
 }
@@ -62,10 +66,14 @@ impl Sidecars {
         }
         // Its own report of an error must not cut the back-off short.
         let old = delta.old.as_ref().and_then(Object::get::<VolumeAttachment>);
-        if attachment.metadata.is_terminating() || old.is_none_or(|old| old.status == attachment.status) {
+        if attachment.metadata.is_terminating()
+            || old.is_none_or(|old| old.status == attachment.status)
+        {
             enqueue.add(delta.object().key());
         }
-        if let Some(volume) = attachment.spec.source.persistent_volume_name.as_deref().filter(|_| delta.is_removal()) {
+        if let Some(volume) =
+            attachment.spec.source.persistent_volume_name.as_deref().filter(|_| delta.is_removal())
+        {
             enqueue.add(ObjectKey::new(Kind::PersistentVolume, "", volume));
         }
     }
@@ -104,28 +112,47 @@ impl Controller for Sidecars {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
         match object {
-            Object::PersistentVolumeClaim(_) | Object::PersistentVolume(_) => enqueue.add(object.key()),
+            Object::PersistentVolumeClaim(_) | Object::PersistentVolume(_) => {
+                enqueue.add(object.key())
+            }
             Object::VolumeAttachment(attachment) => self.on_attachment(attachment, delta, enqueue),
             // Attachments may have waited for the node plugin.
             Object::CSINode(_) => {
-                let own = caches.all::<VolumeAttachment>().filter(|one| one.spec.attacher == self.driver.name());
+                let own = caches
+                    .all::<VolumeAttachment>()
+                    .filter(|one| one.spec.attacher == self.driver.name());
                 let on_node = own.filter(|one| one.spec.node_name == object.name());
-                on_node.for_each(|one| enqueue.add(ObjectKey::new(Kind::VolumeAttachment, "", one.metadata.name())));
+                on_node.for_each(|one| {
+                    enqueue.add(ObjectKey::new(Kind::VolumeAttachment, "", one.metadata.name()))
+                });
             }
-            Object::Custom(_) if object.kind().name() == snapshot::CONTENT => enqueue.add(object.key()),
+            Object::Custom(_) if object.kind().name() == snapshot::CONTENT => {
+                enqueue.add(object.key())
+            }
             // Claims may have waited for their class or their snapshot.
             Object::StorageClass(_) | Object::Custom(_) => {
-                let unbound = caches.all::<PersistentVolumeClaim>().filter(|claim| !provisioner::is_bound(claim));
+                let unbound = caches
+                    .all::<PersistentVolumeClaim>()
+                    .filter(|claim| !provisioner::is_bound(claim));
                 unbound.for_each(|claim| enqueue.add(Object::from(claim.clone()).key()));
             }
             _ => {}
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let scope = &mut Scope { driver: self.driver, disks: &mut self.disks, key, caches, recorder, ctx };
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let scope =
+            &mut Scope { driver: self.driver, disks: &mut self.disks, key, caches, recorder, ctx };
         let plan = match key.kind {
-            Kind::PersistentVolumeClaim => resizer::resize(scope).or_else(|| provisioner::provision(scope)),
+            Kind::PersistentVolumeClaim => {
+                resizer::resize(scope).or_else(|| provisioner::provision(scope))
+            }
             Kind::PersistentVolume => provisioner::delete_released(scope),
             Kind::VolumeAttachment => attacher::reconcile(scope),
             _ => snapshotter::reconcile(scope),
@@ -142,12 +169,16 @@ impl Controller for Sidecars {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         match outcome.as_ref().map(|response| response.object()) {
-            Ok(Some(Object::PersistentVolumeClaim(claim))) => resizer::on_written(claim, recorder, ctx),
+            Ok(Some(Object::PersistentVolumeClaim(claim))) => {
+                resizer::on_written(claim, recorder, ctx)
+            }
             Ok(Some(Object::PersistentVolume(volume))) if call.request.verb == Verb::Create => {
                 provisioner::on_created(volume, recorder, ctx);
             }
             Ok(_) => {}
-            Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => return Verdict::Drop,
+            Err(status) if status.is(Reason::AlreadyExists) || status.is(Reason::NotFound) => {
+                return Verdict::Drop;
+            }
             Err(status) => {
                 ctx.record("request failed", key.path(), status.message.as_str());
                 return Verdict::Retry;

@@ -1,16 +1,17 @@
-//! Dynamic provisioning: creates a disk and a `PersistentVolume` for each claim whose class names the driver, and deletes both
-//! after release.
+//! Dynamic provisioning: creates a disk and a `PersistentVolume` for each claim whose class names
+//! the driver, and deletes both after release.
 //!
-//! Models `kubernetes-csi/external-provisioner`. Binding is the business of the persistent volume controller.
+//! Models `kubernetes-csi/external-provisioner`. Binding is the business of the persistent volume
+//! controller.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
 use podlab_model::core::{
-    AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource, Node, NodeSelector,
-    NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec,
-    TopologySelectorTerm, VolumeNodeAffinity,
+    AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
+    Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume,
+    PersistentVolumeClaim, PersistentVolumeSpec, TopologySelectorTerm, VolumeNodeAffinity,
 };
 use podlab_model::csi_migration::{ZONE_LABEL, disk_name, driver_of};
 use podlab_model::storage::StorageClass;
@@ -28,38 +29,66 @@ const MIGRATED_TO: &str = "pv.kubernetes.io/migrated-to";
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
-    claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).is_some_and(|name| !name.is_empty())
+    claim
+        .spec
+        .as_ref()
+        .and_then(|spec| spec.volume_name.as_deref())
+        .is_some_and(|name| !name.is_empty())
 }
 
-fn class_of<'a>(claim: &PersistentVolumeClaim, caches: &'a Caches) -> Option<&'a Arc<StorageClass>> {
+fn class_of<'a>(
+    claim: &PersistentVolumeClaim,
+    caches: &'a Caches,
+) -> Option<&'a Arc<StorageClass>> {
     match claim.spec.as_ref()?.storage_class_name.as_deref() {
         Some(name) => caches.get::<StorageClass>("", name),
-        // The API fills the default class in; a claim that was made before there was one gets it here.
-        None => caches.all::<StorageClass>().find(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")),
+        // The API fills the default class in; a claim that was made before there was one gets it
+        // here.
+        None => caches
+            .all::<StorageClass>()
+            .find(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")),
     }
 }
 
 pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let claim = scope.caches.get::<PersistentVolumeClaim>(&scope.key.namespace, &scope.key.name)?;
-    let class = class_of(claim, scope.caches).filter(|class| driver_of(&class.provisioner) == scope.driver.name())?;
+    let class = class_of(claim, scope.caches)
+        .filter(|class| driver_of(&class.provisioner) == scope.driver.name())?;
     let node = claim.metadata.annotation(SELECTED_NODE).filter(|node| !node.is_empty());
-    let waits = node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
+    let waits =
+        node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
     let name = format!("pvc-{}", claim.metadata.uid());
     let exists = scope.caches.get::<PersistentVolume>("", &name).is_some();
     if is_bound(claim) || claim.metadata.is_terminating() || waits || exists {
         return None;
     }
     let (object, class_name) = (Object::from(Arc::clone(claim)), class.metadata.name());
-    let message = format!("External provisioner is provisioning volume for claim \"{}\"", scope.key.namespaced_name());
+    let message = format!(
+        "External provisioner is provisioning volume for claim \"{}\"",
+        scope.key.namespaced_name()
+    );
     scope.recorder.event(scope.ctx, &object, EventType::Normal, "Provisioning", message);
-    match choose_zone(&name, class, node, scope).and_then(|zone| create_volume(name, claim, class, zone, scope)) {
+    match choose_zone(&name, class, node, scope)
+        .and_then(|zone| create_volume(name, claim, class, zone, scope))
+    {
         Ok(volume) => {
-            scope.ctx.record("provision", scope.key.path(), format!("a disk of class {class_name}"));
+            scope.ctx.record(
+                "provision",
+                scope.key.path(),
+                format!("a disk of class {class_name}"),
+            );
             Some(Plan::call(scope.ctx.request_with(Verb::Create, volume)))
         }
         Err(error) => {
-            let message = format!("failed to provision volume with StorageClass \"{class_name}\": {error}");
-            scope.recorder.event(scope.ctx, &object, EventType::Warning, "ProvisioningFailed", message);
+            let message =
+                format!("failed to provision volume with StorageClass \"{class_name}\": {error}");
+            scope.recorder.event(
+                scope.ctx,
+                &object,
+                EventType::Warning,
+                "ProvisioningFailed",
+                message,
+            );
             Some(Plan::failed())
         }
     }
@@ -72,7 +101,8 @@ pub(super) fn on_created(volume: &PersistentVolume, recorder: &mut Recorder, ctx
     }
 }
 
-/// The zone of the selected node. Without one, a cloud takes any zone that the class allows, wherever the Pod may run later.
+/// The zone of the selected node. Without one, a cloud takes any zone that the class allows,
+/// wherever the Pod may run later.
 fn choose_zone<'a>(
     volume: &str,
     class: &StorageClass,
@@ -86,8 +116,10 @@ fn choose_zone<'a>(
         None if scope.driver == Driver::BuiltIn => return Ok(None),
         None => {}
     }
-    let nodes =
-        scope.caches.all::<Node>().filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
+    let nodes = scope
+        .caches
+        .all::<Node>()
+        .filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
     let zones: BTreeSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
     let index = volume.bytes().map(usize::from).sum::<usize>();
     zones.iter().copied().cycle().nth(index).ok_or_else(|| error("no available topology found"))
@@ -96,9 +128,14 @@ fn choose_zone<'a>(
 fn allows(class: &StorageClass, node: &Node) -> bool {
     let matches = |term: &TopologySelectorTerm| {
         let mut expressions = term.match_label_expressions.iter().flatten();
-        expressions.all(|one| node.metadata.label_map().get(&one.key).is_some_and(|value| one.values.contains(value)))
+        expressions.all(|one| {
+            node.metadata.label_map().get(&one.key).is_some_and(|value| one.values.contains(value))
+        })
     };
-    class.allowed_topologies.as_ref().is_none_or(|terms| terms.is_empty() || terms.iter().any(matches))
+    class
+        .allowed_topologies
+        .as_ref()
+        .is_none_or(|terms| terms.is_empty() || terms.iter().any(matches))
 }
 
 /// Creates the disk, and returns the PersistentVolume that describes it.
@@ -110,10 +147,13 @@ fn create_volume(
     scope: &mut Scope<'_, '_>,
 ) -> Result<PersistentVolume, String> {
     let (driver, spec) = (scope.driver, claim.spec.clone().unwrap_or_default());
-    if let Some(error) = spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode)) {
+    if let Some(error) =
+        spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode))
+    {
         return Err(error);
     }
-    let requested = spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()?.get("storage"));
+    let requested =
+        spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()?.get("storage"));
     let size = driver.round_up(requested.ok_or("the claim requests no storage")?);
     let handle = driver.volume_handle(&name, zone);
     let id = driver.disk(&handle);
@@ -130,7 +170,9 @@ fn create_volume(
         claim_ref: Some(reference(&Object::from(Arc::clone(claim)))),
         mount_options: class.mount_options.clone(),
         node_affinity: zone.map(|zone| zone_affinity(driver.topology_key(), zone)),
-        persistent_volume_reclaim_policy: Some(class.reclaim_policy.clone().unwrap_or_else(|| "Delete".to_owned())),
+        persistent_volume_reclaim_policy: Some(
+            class.reclaim_policy.clone().unwrap_or_else(|| "Delete".to_owned()),
+        ),
         storage_class_name: class.metadata.name.clone(),
         volume_mode: spec.volume_mode,
         ..source
@@ -144,12 +186,19 @@ fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentV
     let (mut spec, fs_type) = (PersistentVolumeSpec::default(), Some("ext4".to_owned()));
     if provisioner == driver.name() {
         let driver = provisioner.to_owned();
-        spec.csi = Some(CSIPersistentVolumeSource { driver, volume_handle: handle, fs_type, ..Default::default() });
+        spec.csi = Some(CSIPersistentVolumeSource {
+            driver,
+            volume_handle: handle,
+            fs_type,
+            ..Default::default()
+        });
     } else if driver == Driver::GcePd {
         let pd_name = disk_name(&handle).to_owned();
-        spec.gce_persistent_disk = Some(GCEPersistentDiskVolumeSource { pd_name, fs_type, ..Default::default() });
+        spec.gce_persistent_disk =
+            Some(GCEPersistentDiskVolumeSource { pd_name, fs_type, ..Default::default() });
     } else {
-        let source = AWSElasticBlockStoreVolumeSource { volume_id: handle, fs_type, ..Default::default() };
+        let source =
+            AWSElasticBlockStoreVolumeSource { volume_id: handle, fs_type, ..Default::default() };
         spec.aws_elastic_block_store = Some(source);
     }
     if spec.csi.is_none() {
@@ -161,8 +210,11 @@ fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentV
 }
 
 fn zone_affinity(key: &str, zone: &str) -> VolumeNodeAffinity {
-    let requirement =
-        NodeSelectorRequirement { key: key.into(), operator: "In".into(), values: Some(vec![zone.into()]) };
+    let requirement = NodeSelectorRequirement {
+        key: key.into(),
+        operator: "In".into(),
+        values: Some(vec![zone.into()]),
+    };
     let term = NodeSelectorTerm { match_expressions: Some(vec![requirement]), match_fields: None };
     VolumeNodeAffinity { required: Some(NodeSelector { node_selector_terms: vec![term] }) }
 }
@@ -178,14 +230,27 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     }
     let disk = VolumeSpec::persistent(volume).disk()?;
     if let Some(attachment) = scope.disks.attachments_of(&disk).next() {
-        let message = format!("persistentvolume {} is still attached to node {}", scope.key.name, attachment.node);
-        scope.recorder.event(scope.ctx, &Arc::clone(volume).into(), EventType::Warning, "VolumeFailedDelete", message);
+        let message = format!(
+            "persistentvolume {} is still attached to node {}",
+            scope.key.name, attachment.node
+        );
+        scope.recorder.event(
+            scope.ctx,
+            &Arc::clone(volume).into(),
+            EventType::Warning,
+            "VolumeFailedDelete",
+            message,
+        );
         return Some(Plan::failed());
     }
     scope.disks.destroy(disk);
     if volume.metadata.is_terminating() {
         return None;
     }
-    scope.ctx.record("destroy disk", scope.key.path(), "its claim is gone and its policy is Delete");
+    scope.ctx.record(
+        "destroy disk",
+        scope.key.path(),
+        "its claim is gone and its policy is Delete",
+    );
     Some(Plan::call(scope.ctx.deletion(Kind::PersistentVolume, &volume.metadata)))
 }

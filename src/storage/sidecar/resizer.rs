@@ -1,5 +1,5 @@
-//! Grows the disk of a claim that asks for more: marks the claim, enlarges the volume, then reports the new capacity. The file
-//! system of a cloud disk is left to the kubelet that mounts it.
+//! Grows the disk of a claim that asks for more: marks the claim, enlarges the volume, then reports
+//! the new capacity. The file system of a cloud disk is left to the kubelet that mounts it.
 //!
 //! Models `kubernetes-csi/external-resizer`.
 
@@ -10,7 +10,8 @@ use podlab_client::{Ctx, EventType, Plan, Recorder, Subresource, Verb};
 use podlab_engine::SimTime;
 use podlab_model::claim::pending_size;
 use podlab_model::core::{
-    PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimCondition, PersistentVolumeClaimStatus,
+    PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimCondition,
+    PersistentVolumeClaimStatus,
 };
 use podlab_model::{Meta, time};
 
@@ -27,15 +28,23 @@ const FILE_SYSTEM_PENDING: &str = "FileSystemResizePending";
 pub(super) fn resize(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let claim = scope.caches.get::<PersistentVolumeClaim>(&scope.key.namespace, &scope.key.name)?;
     let size = scope.driver.round_up(pending_size(claim)?);
-    let volume = scope.caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?;
-    let spec = Some(VolumeSpec::persistent(volume)).filter(|spec| spec.driver() == Some(scope.driver))?;
+    let volume =
+        scope.caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?;
+    let spec =
+        Some(VolumeSpec::persistent(volume)).filter(|spec| spec.driver() == Some(scope.driver))?;
     let mut changed = PersistentVolumeClaim::clone(claim);
     let status = changed.status.get_or_insert_default();
     let allocated = status.allocated_resources.as_ref().and_then(|all| all.get("storage"));
     let mut plan = Plan::none();
     if allocated.is_none_or(|allocated| bytes(allocated) < bytes(&size)) {
         let text = format!("External resizer is resizing volume {}", volume.metadata.name());
-        scope.recorder.event(scope.ctx, &Arc::clone(claim).into(), EventType::Normal, RESIZING, text);
+        scope.recorder.event(
+            scope.ctx,
+            &Arc::clone(claim).into(),
+            EventType::Normal,
+            RESIZING,
+            text,
+        );
         status.allocated_resources = Some(BTreeMap::from([("storage".to_owned(), size)]));
         set_stage(status, RESIZING, scope.ctx.now);
     } else if waits_for_node(claim) {
@@ -52,7 +61,8 @@ pub(super) fn resize(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     Some(plan.then(scope.ctx.request_with(Verb::Update, changed).part(Subresource::Status)))
 }
 
-/// `NodeExpandVolume`. Returns the claim with its new status, or `None` if it does not wait for a node.
+/// `NodeExpandVolume`. Returns the claim with its new status, or `None` if it does not wait for a
+/// node.
 pub(crate) fn finish_on_node(
     claim: &PersistentVolumeClaim,
     volume: &VolumeSpec,
@@ -63,7 +73,11 @@ pub(crate) fn finish_on_node(
     Some(changed)
 }
 
-fn grow_file_system(status: &mut PersistentVolumeClaimStatus, volume: &VolumeSpec, disks: &mut Disks) -> Option<()> {
+fn grow_file_system(
+    status: &mut PersistentVolumeClaimStatus,
+    volume: &VolumeSpec,
+    disks: &mut Disks,
+) -> Option<()> {
     disks.grow(&volume.disk()?, bytes(status.allocated_resources.as_ref()?.get("storage")?));
     status.capacity.clone_from(&status.allocated_resources);
     clear_stage(status);
@@ -80,7 +94,8 @@ fn waits_for_node(claim: &PersistentVolumeClaim) -> bool {
 
 fn clear_stage(status: &mut PersistentVolumeClaimStatus) {
     let mut conditions = status.conditions.take().unwrap_or_default();
-    conditions.retain(|condition| ![RESIZING, FILE_SYSTEM_PENDING].contains(&condition.type_.as_str()));
+    conditions
+        .retain(|condition| ![RESIZING, FILE_SYSTEM_PENDING].contains(&condition.type_.as_str()));
     status.conditions = Some(conditions).filter(|all| !all.is_empty());
     status.allocated_resource_statuses = None;
 }
@@ -91,7 +106,9 @@ fn set_stage(status: &mut PersistentVolumeClaimStatus, condition: &str, now: Sim
         RESIZING => ("ControllerResizeInProgress", None),
         _ => (
             "NodeResizePending",
-            Some("Waiting for user to (re-)start a pod to finish file system resize of volume on node."),
+            Some(
+                "Waiting for user to (re-)start a pod to finish file system resize of volume on node.",
+            ),
         ),
     };
     status.allocated_resource_statuses = Some([("storage".into(), stage.into())].into());
@@ -104,7 +121,11 @@ fn set_stage(status: &mut PersistentVolumeClaimStatus, condition: &str, now: Sim
     });
 }
 
-pub(super) fn on_written(claim: &Arc<PersistentVolumeClaim>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
+pub(super) fn on_written(
+    claim: &Arc<PersistentVolumeClaim>,
+    recorder: &mut Recorder,
+    ctx: &mut Ctx<'_>,
+) {
     let (reason, text) = match pending_size(claim) {
         None => ("VolumeResizeSuccessful", "Resize volume succeeded"),
         Some(_) if waits_for_node(claim) => {

@@ -1,4 +1,5 @@
-//! Takes the snapshot that a VolumeSnapshotContent asks for, and deletes it with the object if its policy says so.
+//! Takes the snapshot that a VolumeSnapshotContent asks for, and deletes it with the object if its
+//! policy says so.
 //!
 //! Models `pkg/sidecar-controller` of `kubernetes-csi/external-snapshotter`.
 
@@ -16,7 +17,8 @@ const FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshotcontent-bo
 
 pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let content = snapshot::get(CONTENT, "", &scope.key.name, scope.caches);
-    let content = content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()))?;
+    let content =
+        content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()))?;
     let metadata = &content.metadata;
     let request = match (metadata.has_finalizer(FINALIZER), metadata.is_terminating()) {
         (false, false) => add_finalizer(scope.key, metadata, FINALIZER, scope.ctx),
@@ -28,7 +30,9 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
             patch_status(scope.key, &status, scope.ctx)
         }
         (true, true) => {
-            if let Some(handle) = text(content, ".status.snapshotHandle").filter(|_| snapshot::deletes(content)) {
+            if let Some(handle) =
+                text(content, ".status.snapshotHandle").filter(|_| snapshot::deletes(content))
+            {
                 scope.disks.snapshots.remove(handle);
             }
             remove_finalizer(scope.key, metadata, FINALIZER, scope.ctx)
@@ -43,12 +47,15 @@ fn take(content: &CustomObject, scope: &mut Scope<'_, '_>) -> Result<Value, Stri
     let mut handle = text(content, ".spec.source.snapshotHandle").unwrap_or_default().to_owned();
     if let Some(volume) = text(content, ".spec.source.volumeHandle") {
         let disk = scope.disks.disk(&scope.driver.disk(volume)).cloned();
-        let disk =
-            disk.ok_or_else(|| format!("failed to take snapshot of the volume {volume}: {:?}", not_found(volume)))?;
+        let disk = disk.ok_or_else(|| {
+            format!("failed to take snapshot of the volume {volume}: {:?}", not_found(volume))
+        })?;
         handle = scope.driver.snapshot_handle(&scope.key.name.replace("snapcontent-", "snapshot-"));
         scope.disks.snapshots.entry(handle.clone()).or_insert(disk);
     }
     let size = scope.disks.snapshots.get(&handle).ok_or_else(|| not_found(&handle))?.capacity;
     let nanoseconds = time::timestamp(scope.ctx.now).as_second().saturating_mul(1_000_000_000);
-    Ok(json!({"readyToUse": true, "snapshotHandle": handle, "restoreSize": size, "creationTime": nanoseconds}))
+    Ok(
+        json!({"readyToUse": true, "snapshotHandle": handle, "restoreSize": size, "creationTime": nanoseconds}),
+    )
 }

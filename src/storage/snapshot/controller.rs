@@ -1,13 +1,17 @@
-//! The snapshot controller: gives each VolumeSnapshot a VolumeSnapshotContent for its driver to act on, and reports its status.
+//! The snapshot controller: gives each VolumeSnapshot a VolumeSnapshotContent for its driver to act
+//! on, and reports its status.
 //!
-//! Models `pkg/common-controller` of `kubernetes-csi/external-snapshotter`. **Not modelled:** group snapshots, and the finalizers
-//! that protect a source while it is being copied, which takes no time here.
+//! Models `pkg/common-controller` of `kubernetes-csi/external-snapshotter`. **Not modelled:** group
+//! snapshots, and the finalizers that protect a source while it is being copied, which takes no
+//! time here.
 
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder, Verb, reference};
+use podlab_client::{
+    Caches, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder, Verb, reference,
+};
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{CustomObject, Kind, Meta, Object, ObjectKey, Quantity, time};
 
@@ -41,14 +45,25 @@ impl Controller for SnapshotController {
         if changed.kind().name() == SNAPSHOT {
             return enqueue.add(changed.key());
         }
-        for snapshot in all(SNAPSHOT, caches).filter(|one| !is_ready(one) || content_name(one) == changed.name()) {
+        for snapshot in all(SNAPSHOT, caches)
+            .filter(|one| !is_ready(one) || content_name(one) == changed.name())
+        {
             enqueue.add(Object::from(Arc::clone(snapshot)).key());
         }
     }
 
-    fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(snapshot) = get(SNAPSHOT, &key.namespace, &key.name, caches) else { return Plan::none() };
-        let content = get(CONTENT, "", &content_name(snapshot), caches).filter(|content| is_for(content, snapshot));
+    fn reconcile(
+        &mut self,
+        key: &ObjectKey,
+        caches: &Caches,
+        recorder: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let Some(snapshot) = get(SNAPSHOT, &key.namespace, &key.name, caches) else {
+            return Plan::none();
+        };
+        let content = get(CONTENT, "", &content_name(snapshot), caches)
+            .filter(|content| is_for(content, snapshot));
         match (snapshot.metadata.has_finalizer(FINALIZER), snapshot.metadata.is_terminating()) {
             (false, true) => Plan::none(),
             (false, false) => Plan::call(add_finalizer(key, &snapshot.metadata, FINALIZER, ctx)),
@@ -83,7 +98,8 @@ fn content_name(snapshot: &CustomObject) -> String {
 fn is_for(content: &CustomObject, snapshot: &CustomObject) -> bool {
     text(content, ".spec.volumeSnapshotRef.name") == Some(snapshot.metadata.name())
         && text(content, ".spec.volumeSnapshotRef.namespace") == Some(snapshot.metadata.namespace())
-        && text(content, ".spec.volumeSnapshotRef.uid").is_none_or(|uid| uid == snapshot.metadata.uid())
+        && text(content, ".spec.volumeSnapshotRef.uid")
+            .is_none_or(|uid| uid == snapshot.metadata.uid())
 }
 
 fn create_content(
@@ -98,12 +114,15 @@ fn create_content(
         return Err(("SnapshotContentMissing", "VolumeSnapshotContent is missing".to_owned()));
     };
     let (driver, handle) = source_volume(snapshot, claim, caches).map_err(|error| {
-        ("SnapshotContentCreationFailed", format!("Failed to create snapshot content with error {error}"))
+        (
+            "SnapshotContentCreationFailed",
+            format!("Failed to create snapshot content with error {error}"),
+        )
     })?;
-    let (class, object) = (class_of(snapshot, &driver, caches)?, Object::from(Arc::clone(snapshot)));
+    let (class, object) =
+        (class_of(snapshot, &driver, caches)?, Object::from(Arc::clone(snapshot)));
     if text(snapshot, ".spec.volumeSnapshotClassName").is_none() {
-        let spec =
-            json!({"source": snapshot.get_path(".spec.source"), "volumeSnapshotClassName": class.metadata.name()});
+        let spec = json!({"source": snapshot.get_path(".spec.source"), "volumeSnapshotClassName": class.metadata.name()});
         let mut defaulted = CustomObject::clone(snapshot);
         defaulted.fields.insert("spec".into(), spec);
         return Ok(Plan::call(ctx.request_with(Verb::Update, defaulted)));
@@ -115,41 +134,63 @@ fn create_content(
         "volumeSnapshotClassName": class.metadata.name(), "volumeSnapshotRef": reference(&object),
     });
     content.fields.insert("spec".into(), spec);
-    let message = format!("Waiting for a snapshot {} to be created by the CSI driver.", object.key().namespaced_name());
+    let message = format!(
+        "Waiting for a snapshot {} to be created by the CSI driver.",
+        object.key().namespaced_name()
+    );
     recorder.event(ctx, &object, EventType::Normal, "CreatingSnapshot", message);
     Ok(Plan::call(ctx.request_with(Verb::Create, content)))
 }
 
 /// The driver and handle. As upstream, a migrated in-tree volume does not count.
-fn source_volume(snapshot: &CustomObject, name: &str, caches: &Caches) -> Result<(String, String), String> {
+fn source_volume(
+    snapshot: &CustomObject,
+    name: &str,
+    caches: &Caches,
+) -> Result<(String, String), String> {
     let claim = caches.get::<PersistentVolumeClaim>(snapshot.metadata.namespace(), name).ok_or_else(|| {
         format!(
             "snapshot controller failed to update {} on API server: cannot get claim from snapshot",
             snapshot.metadata.name()
         )
     })?;
-    let volume = claim.spec.as_ref().and_then(|spec| caches.get::<PersistentVolume>("", spec.volume_name.as_ref()?));
-    let volume = volume
-        .ok_or_else(|| format!("the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot"))?;
+    let volume = claim
+        .spec
+        .as_ref()
+        .and_then(|spec| caches.get::<PersistentVolume>("", spec.volume_name.as_ref()?));
+    let volume = volume.ok_or_else(|| {
+        format!("the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot")
+    })?;
     let source = volume.spec.as_ref().and_then(|spec| spec.csi.clone());
     let source = source.map(|source| (source.driver, source.volume_handle));
-    source.ok_or_else(|| format!("cannot find CSI PersistentVolumeSource for volume {}", volume.metadata.name()))
+    source.ok_or_else(|| {
+        format!("cannot find CSI PersistentVolumeSource for volume {}", volume.metadata.name())
+    })
 }
 
-fn class_of<'a>(snapshot: &CustomObject, driver: &str, caches: &'a Caches) -> Result<&'a Arc<CustomObject>, Failure> {
+fn class_of<'a>(
+    snapshot: &CustomObject,
+    driver: &str,
+    caches: &'a Caches,
+) -> Result<&'a Arc<CustomObject>, Failure> {
     if let Some(name) = text(snapshot, ".spec.volumeSnapshotClassName") {
-        let message =
-            format!("Failed to get snapshot class with error volumesnapshotclass.{GROUP} \"{name}\" not found");
+        let message = format!(
+            "Failed to get snapshot class with error volumesnapshotclass.{GROUP} \"{name}\" not found"
+        );
         return get(CLASS, "", name, caches).ok_or(("GetSnapshotClassFailed", message));
     }
     let own = all(CLASS, caches).filter(|class| text(class, ".driver") == Some(driver));
-    let defaults: Vec<_> = own.filter(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")).collect();
+    let defaults: Vec<_> =
+        own.filter(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")).collect();
     let error = match defaults[..] {
         [class] => return Ok(class),
         [] => "cannot find default snapshot class".to_owned(),
         _ => format!("{} default snapshot classes were found", defaults.len()),
     };
-    Err(("SetDefaultSnapshotClassFailed", format!("Failed to set default snapshot class with error {error}")))
+    Err((
+        "SetDefaultSnapshotClassFailed",
+        format!("Failed to set default snapshot class with error {error}"),
+    ))
 }
 
 /// Copies the status of the content to the snapshot.
@@ -162,18 +203,23 @@ fn report(
     if let Some(error) = text(content, ".status.error.message") {
         return Err(("SnapshotContentCheckandUpdateFailed", error.to_owned()));
     }
-    if text(snapshot, ".status.boundVolumeSnapshotContentName").is_some() && is_ready(snapshot) == is_ready(content) {
+    if text(snapshot, ".status.boundVolumeSnapshotContentName").is_some()
+        && is_ready(snapshot) == is_ready(content)
+    {
         return Ok(Plan::none());
     }
     let (object, name) = (Object::from(Arc::clone(snapshot)), content.metadata.name());
     let mut status = json!({"boundVolumeSnapshotContentName": name, "readyToUse": is_ready(content), "error": null});
     if is_ready(content) {
         let size = content.get_path(".status.restoreSize").and_then(Value::as_u64);
-        status["restoreSize"] =
-            json!(size.and_then(|size| Quantity::canonical(&format!("{}Ki", size.div_ceil(1024))).ok()));
+        status["restoreSize"] = json!(
+            size.and_then(|size| Quantity::canonical(&format!("{}Ki", size.div_ceil(1024))).ok())
+        );
         status["creationTime"] = json!(time::time(ctx.now));
-        let events =
-            [("SnapshotCreated", "was successfully created by the CSI driver"), ("SnapshotReady", "is ready to use")];
+        let events = [
+            ("SnapshotCreated", "was successfully created by the CSI driver"),
+            ("SnapshotReady", "is ready to use"),
+        ];
         for (reason, text) in events {
             let message = format!("Snapshot {} {text}.", object.key().namespaced_name());
             recorder.event(ctx, &object, EventType::Normal, reason, message);
@@ -182,13 +228,19 @@ fn report(
     Ok(Plan::call(patch_status(&object.key(), &status, ctx)))
 }
 
-fn report_failure(snapshot: &Arc<CustomObject>, failure: Failure, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
+fn report_failure(
+    snapshot: &Arc<CustomObject>,
+    failure: Failure,
+    recorder: &mut Recorder,
+    ctx: &mut Ctx<'_>,
+) -> Plan {
     let (reason, message) = failure;
     if text(snapshot, ".status.error.message") == Some(&message) {
         return Plan::none();
     }
     let object = Object::from(Arc::clone(snapshot));
-    let status = json!({"readyToUse": false, "error": {"message": message, "time": time::time(ctx.now)}});
+    let status =
+        json!({"readyToUse": false, "error": {"message": message, "time": time::time(ctx.now)}});
     recorder.event(ctx, &object, EventType::Warning, reason, message);
     Plan::call(patch_status(&object.key(), &status, ctx))
 }

@@ -19,7 +19,9 @@ const CLASS: &str = "VolumeSnapshotClass";
 /// `None` while the kind is not defined.
 fn kind_named(name: &str, caches: &Caches) -> Option<Kind> {
     let mut definitions = caches.all::<CustomResourceDefinition>();
-    kinds_of(definitions.find(|one| one.spec.group == GROUP && one.spec.names.kind == name)?).into_iter().next()
+    kinds_of(definitions.find(|one| one.spec.group == GROUP && one.spec.names.kind == name)?)
+        .into_iter()
+        .next()
 }
 
 fn all<'a>(kind: &'static str, caches: &'a Caches) -> impl Iterator<Item = &'a Arc<CustomObject>> {
@@ -27,7 +29,12 @@ fn all<'a>(kind: &'static str, caches: &'a Caches) -> impl Iterator<Item = &'a A
     store.into_iter().flat_map(Store::iter).filter_map(Object::get::<CustomObject>)
 }
 
-pub(crate) fn get<'a>(kind: &str, namespace: &str, name: &str, caches: &'a Caches) -> Option<&'a Arc<CustomObject>> {
+pub(crate) fn get<'a>(
+    kind: &str,
+    namespace: &str,
+    name: &str,
+    caches: &'a Caches,
+) -> Option<&'a Arc<CustomObject>> {
     caches.store(kind_named(kind, caches)?)?.get(namespace, name)?.get()
 }
 

@@ -52,7 +52,10 @@ impl Screen for MessageLine {
                 return vec![UiCommand::ShowMessage(context.text("class-too-long"))];
             }
             Action::Enter if !line.is_empty() => {
-                return vec![UiCommand::Close, UiCommand::Class(ClassCommand::Order(Order::Message(line)))];
+                return vec![
+                    UiCommand::Close,
+                    UiCommand::Class(ClassCommand::Order(Order::Message(line))),
+                ];
             }
             Action::Enter | Action::Back | Action::Interrupt => return vec![UiCommand::Close],
             Action::Key(key) => _ = self.input.key(key),

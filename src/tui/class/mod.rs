@@ -1,4 +1,5 @@
-//! The app in a class, as a seat or as the teacher. Both get a bar below all screens, and a menu on `ctrl-o`.
+//! The app in a class, as a seat or as the teacher. Both get a bar below all screens, and a menu on
+//! `ctrl-o`.
 
 mod message;
 pub(crate) mod roster;
@@ -29,7 +30,8 @@ pub use seat::SaveSeat;
 use seat::Seat;
 use teacher::Teacher;
 
-/// How often the passing of time is sent while somebody looks on, and otherwise. Inputs are sent at once.
+/// How often the passing of time is sent while somebody looks on, and otherwise. Inputs are sent at
+/// once.
 const WATCHED_CLOCK_MICROS: u64 = 250_000;
 const CLOCK_MICROS: u64 = 10_000_000;
 const BAR_ROWS_MAX: usize = 5;
@@ -38,7 +40,8 @@ pub struct ClassLink {
     role: Role,
     /// The attempt that the app's session belongs to.
     shown: Option<AttemptId>,
-    /// Of a session that follows another client: the end of its journal and its present, as long as the user leaves it alone.
+    /// Of a session that follows another client: the end of its journal and its present, as long as
+    /// the user leaves it alone.
     followed: Option<(usize, SimTime)>,
     loading_percent: Option<u64>,
     unsent_micros: u64,
@@ -114,11 +117,14 @@ impl App {
             Role::Teacher(teacher) => teacher.client.receive(),
         };
         self.is_dirty |= has_news || link.loading_percent.take().is_some();
-        if let Some((id, update)) = link.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?))) {
+        if let Some((id, update)) =
+            link.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?)))
+        {
             self.apply_update(id, update);
         }
         self.follow_renumbering();
-        while let Some(instruction) = self.link().attempt().and_then(AttemptCopy::take_instruction) {
+        while let Some(instruction) = self.link().attempt().and_then(AttemptCopy::take_instruction)
+        {
             self.follow_instruction(instruction);
             self.record_for_class(CLOCK_MICROS);
         }
@@ -137,8 +143,10 @@ impl App {
         let (Some(link), Some(active)) = (&mut self.class, &self.active) else { return false };
         let is_watched = !matches!(&link.role, Role::Seat(seat) if !seat.client.state.is_watched);
         link.unsent_micros += wall_micros;
-        let is_due = link.unsent_micros >= if is_watched { WATCHED_CLOCK_MICROS } else { CLOCK_MICROS };
-        let has_recorded = link.attempt().is_some_and(|attempt| attempt.record(&active.session, is_due));
+        let is_due =
+            link.unsent_micros >= if is_watched { WATCHED_CLOCK_MICROS } else { CLOCK_MICROS };
+        let has_recorded =
+            link.attempt().is_some_and(|attempt| attempt.record(&active.session, is_due));
         if has_recorded {
             link.unsent_micros = 0;
         }
@@ -156,12 +164,14 @@ impl App {
         let is_same_attempt = self.link().shown == Some(id);
         match update {
             Update::Loading(percent) => self.link().loading_percent = Some(percent),
-            Update::Damaged(error) => {
-                self.notify(self.locale.with("class-damaged", &[("error", error.into())]), Meaning::Bad)
-            }
-            Update::Texts(scenario) => {
-                self.session_mut().into_iter().for_each(|session| session.set_texts(scenario.clone()))
-            }
+            Update::Damaged(error) => self.notify(
+                self.locale.with("class-damaged", &[("error", error.into())]),
+                Meaning::Bad,
+            ),
+            Update::Texts(scenario) => self
+                .session_mut()
+                .into_iter()
+                .for_each(|session| session.set_texts(scenario.clone())),
             Update::Play(mut session) => {
                 (self.link().shown, self.link().followed) = (Some(id), None);
                 session.cancel_all_requests();
@@ -175,7 +185,9 @@ impl App {
             Update::Show(mut session) => {
                 (self.link().shown, self.link().followed) = (Some(id), Some(end_of(&session)));
                 session.pace_mut().pause();
-                let last_command = |app: &Self| app.active.as_ref().and_then(|active| active.console.last_invocation());
+                let last_command = |app: &Self| {
+                    app.active.as_ref().and_then(|active| active.console.last_invocation())
+                };
                 let before = last_command(self);
                 match self.active.as_mut().filter(|_| is_same_attempt) {
                     Some(active) => active.replace(*session),
@@ -183,7 +195,8 @@ impl App {
                 }
                 self.attempts.is_viewing = true;
                 // The onlooker sees commands as the one who types them does.
-                if last_command(self) != before && matches!(self.front().name(), ScreenName::Lesson | ScreenName::Tasks)
+                if last_command(self) != before
+                    && matches!(self.front().name(), ScreenName::Lesson | ScreenName::Tasks)
                 {
                     self.stack.push(Box::new(Prompt::new("")));
                 }
@@ -198,12 +211,19 @@ impl App {
                 let (caption, target) = (fault::caption(&fault), fault.target());
                 // This seat's cluster may lack the target.
                 let Ok(()) = session.fault(fault) else { return };
-                self.locale.with("class-fault", &[("fault", format!("{} {target}", self.locale.text(caption)).into())])
+                self.locale.with(
+                    "class-fault",
+                    &[("fault", format!("{} {target}", self.locale.text(caption)).into())],
+                )
             }
             Instruction::RestartStep => {
                 let lesson = session.present_lesson();
-                let began_at =
-                    lesson.steps().iter().take(lesson.current() + 1).filter_map(|step| step.began_at).next_back();
+                let began_at = lesson
+                    .steps()
+                    .iter()
+                    .take(lesson.current() + 1)
+                    .filter_map(|step| step.began_at)
+                    .next_back();
                 // Inputs of that very instant stay, so the step before remains done.
                 session.run_for(SimDuration::from_micros(1));
                 session.look_at(began_at.unwrap_or(session.arrived_at()));
@@ -240,7 +260,11 @@ impl App {
         }
         let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl;
         if is_for_menu {
-            self.execute(if is_menu_open { UiCommand::Close } else { UiCommand::Class(ClassCommand::Menu) });
+            self.execute(if is_menu_open {
+                UiCommand::Close
+            } else {
+                UiCommand::Class(ClassCommand::Menu)
+            });
         }
         is_for_menu
     }
@@ -262,21 +286,30 @@ impl App {
     pub(crate) fn class_status(&self) -> Vec<(String, Meaning)> {
         let Some(link) = &self.class else { return Vec::new() };
         let (problem, mut lines) = match &link.role {
-            Role::Seat(seat) => (seat.client.problem(), seat.status(&self.locale, link.followed.is_some())),
-            Role::Teacher(teacher) => {
-                (teacher.client.problem(), vec![teacher.status(&self.locale, self.is_on_own_copy())])
+            Role::Seat(seat) => {
+                (seat.client.problem(), seat.status(&self.locale, link.followed.is_some()))
             }
+            Role::Teacher(teacher) => (
+                teacher.client.problem(),
+                vec![teacher.status(&self.locale, self.is_on_own_copy())],
+            ),
         };
         match problem {
-            Some(Problem::Offline) => lines.insert(0, (self.locale.text("class-offline"), Meaning::Warning)),
+            Some(Problem::Offline) => {
+                lines.insert(0, (self.locale.text("class-offline"), Meaning::Warning))
+            }
             Some(Problem::Refused(message)) => lines.insert(0, (message, Meaning::Bad)),
             None => {}
         }
         // The texts come from the network, and the plain mode prints them as they are.
-        lines.into_iter().map(|(line, meaning)| (line.replace(char::is_control, " "), meaning)).collect()
+        lines
+            .into_iter()
+            .map(|(line, meaning)| (line.replace(char::is_control, " "), meaning))
+            .collect()
     }
 
-    /// Draws the bar; returns the area that is left for the app, or `None` if the teacher's screen has taken it.
+    /// Draws the bar; returns the area that is left for the app, or `None` if the teacher's screen
+    /// has taken it.
     pub(crate) fn draw_class(&self, area: Rect, buffer: &mut Buffer) -> Option<Rect> {
         let Some(link) = &self.class else { return Some(area) };
         let mut status = self.class_status();
@@ -288,17 +321,27 @@ impl App {
             text::wrap(line, columns).into_iter().zip(std::iter::repeat(*meaning))
         };
         let mut rest = area;
-        for (row, meaning) in status.iter().flat_map(wrapped).collect::<Vec<_>>().iter().rev().take(BAR_ROWS_MAX) {
+        for (row, meaning) in
+            status.iter().flat_map(wrapped).collect::<Vec<_>>().iter().rev().take(BAR_ROWS_MAX)
+        {
             rest.height = rest.height.saturating_sub(1);
             let style = self.theme.style(*meaning).add_modifier(Modifier::REVERSED);
-            text::put_at(buffer, area, (0, rest.height), &format!(" {} ", text::fit(row, columns, "")), style);
+            text::put_at(
+                buffer,
+                area,
+                (0, rest.height),
+                &format!(" {} ", text::fit(row, columns, "")),
+                style,
+            );
         }
         match &link.role {
             Role::Seat(seat) if let Some(screen) = seat.shared_screen() => {
                 shared_screen::draw(screen, rest, buffer);
                 None
             }
-            Role::Teacher(teacher) if teacher.sharing.is_some() => Some(rest.intersection(shared_screen::AREA)),
+            Role::Teacher(teacher) if teacher.sharing.is_some() => {
+                Some(rest.intersection(shared_screen::AREA))
+            }
             _ => Some(rest),
         }
     }

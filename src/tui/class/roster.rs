@@ -1,4 +1,5 @@
-//! The teacher's list of seats, with those who need help on top. A seat shows this screen, empty, until its lesson has come.
+//! The teacher's list of seats, with those who need help on top. A seat shows this screen, empty,
+//! until its lesson has come.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
@@ -17,8 +18,15 @@ use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 
-const CAPTIONS: [&str; 7] =
-    ["class-name", "class-state", "class-step", "class-idle", "class-hints", "class-mistakes", "class-lesson"];
+const CAPTIONS: [&str; 7] = [
+    "class-name",
+    "class-state",
+    "class-step",
+    "class-idle",
+    "class-hints",
+    "class-mistakes",
+    "class-lesson",
+];
 
 #[derive(Default)]
 pub(crate) struct Roster {
@@ -44,10 +52,16 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
     };
     let lesson = client.lessons.get(seat.lesson);
     let steps = lesson.map_or(0, |lesson| lesson.spec().steps.len());
-    let wrong = seat.mistakes.iter().filter_map(|index| Some(lesson?.spec().wrong.get(*index)?.name.as_str()));
+    let wrong = seat
+        .mistakes
+        .iter()
+        .filter_map(|index| Some(lesson?.spec().wrong.get(*index)?.name.as_str()));
     let idle = minutes_and_seconds(SimDuration::from_secs(client.seconds_without_progress(seat)));
     let cells = [
-        (format!("{} {}", if teacher.marked.contains(&id) { "*" } else { " " }, seat.name), Meaning::Text),
+        (
+            format!("{} {}", if teacher.marked.contains(&id) { "*" } else { " " }, seat.name),
+            Meaning::Text,
+        ),
         (context.text(state), meaning),
         (format!("{}/{steps}", (seat.steps_done + 1).min(steps)), Meaning::Text),
         (if seat.is_finished { String::new() } else { idle }, meaning),
@@ -71,7 +85,9 @@ impl Screen for Roster {
         let Some(teacher) = context.class.and_then(ClassLink::teacher) else { return Vec::new() };
         let ranking = teacher.client.ranking();
         let cursor = Roster::cursor(self, &ranking);
-        if let Some(moved) = scroll::moved(cursor, action, ranking.len(), usize::from(context.body.height) / 2) {
+        if let Some(moved) =
+            scroll::moved(cursor, action, ranking.len(), usize::from(context.body.height) / 2)
+        {
             self.selected = ranking.get(moved).filter(|_| moved > 0).map(|(seat, _)| *seat);
             return vec![UiCommand::Handled];
         }
@@ -79,7 +95,8 @@ impl Screen for Roster {
             (Action::Enter, Some((seat, _))) => vec![UiCommand::Class(ClassCommand::Watch(*seat))],
             (Action::Mark, Some((seat, _))) => vec![UiCommand::Class(ClassCommand::Mark(*seat))],
             (Action::Back, _) => {
-                let unmarked = teacher.marked.iter().map(|seat| UiCommand::Class(ClassCommand::Mark(*seat)));
+                let unmarked =
+                    teacher.marked.iter().map(|seat| UiCommand::Class(ClassCommand::Mark(*seat)));
                 // Also gives up on a seat that is slow to open.
                 unmarked.chain([UiCommand::Leave]).collect()
             }
@@ -90,14 +107,20 @@ impl Screen for Roster {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let loading = context.class.and_then(|link| link.loading_percent);
-        let teacher = context.class.and_then(ClassLink::teacher).filter(|teacher| !teacher.client.lessons.is_empty());
+        let teacher = context
+            .class
+            .and_then(ClassLink::teacher)
+            .filter(|teacher| !teacher.client.lessons.is_empty());
         let Some(teacher) = teacher.filter(|_| loading.is_none()) else {
-            let waiting = loading.map_or_else(|| context.text("class-connecting"), |percent| format!("{percent} %"));
+            let waiting = loading
+                .map_or_else(|| context.text("class-connecting"), |percent| format!("{percent} %"));
             return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
         };
         let (client, ranking) = (&teacher.client, teacher.client.ranking());
-        let lesson =
-            client.lessons.get(client.class.lesson).map_or("", |lesson| lesson.spec().title.get(context.language()));
+        let lesson = client
+            .lessons
+            .get(client.class.lesson)
+            .map_or("", |lesson| lesson.spec().title.get(context.language()));
         let caption = format!("{} {}: {lesson}", self.title(context), client.class.code);
         let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
         let values = [
@@ -106,19 +129,31 @@ impl Screen for Roster {
             ("median", minutes_and_seconds(SimDuration::from_secs(client.median_seconds())).into()),
             ("code", client.class.code.as_str().into()),
         ];
-        let summary = context.locale.with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
+        let summary = context
+            .locale
+            .with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
         text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
-        let table = Rect { height: inside.height.saturating_sub(1), ..inside.inner(Margin::new(0, 1)) };
-        let (cursor, height) = (Roster::cursor(self, &ranking), usize::from(table.height.saturating_sub(1)));
+        let table =
+            Rect { height: inside.height.saturating_sub(1), ..inside.inner(Margin::new(0, 1)) };
+        let (cursor, height) =
+            (Roster::cursor(self, &ranking), usize::from(table.height.saturating_sub(1)));
         let first = scroll::first(cursor, ranking.len(), height);
-        let rows: Vec<_> = ranking.iter().skip(first).take(height).map(|seat| cells(context, teacher, *seat)).collect();
+        let rows: Vec<_> = ranking
+            .iter()
+            .skip(first)
+            .take(height)
+            .map(|seat| cells(context, teacher, *seat))
+            .collect();
         let mut captions = CAPTIONS.map(|id| context.text(id));
         captions[0].insert_str(0, "  ");
-        Grid { captions: &captions, rows: &rows, selected: cursor.checked_sub(first), shift: 0, keep: 0 }.draw(
-            context.theme,
-            table,
-            buffer,
-        );
+        Grid {
+            captions: &captions,
+            rows: &rows,
+            selected: cursor.checked_sub(first),
+            shift: 0,
+            keep: 0,
+        }
+        .draw(context.theme, table, buffer);
         scroll::bar(buffer, table, context.theme, first, ranking.len() + 1);
     }
 }

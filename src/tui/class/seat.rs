@@ -50,8 +50,11 @@ impl Seat {
 
     pub(super) fn status(&self, locale: &Locale, is_following: bool) -> Vec<(String, Meaning)> {
         let state = &self.client.state;
-        let is_handed_in =
-            self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_finished() && attempt.is_handed_in());
+        let is_handed_in = self
+            .client
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| attempt.is_finished() && attempt.is_handed_in());
         let (id, meaning) = match () {
             () if state.name.is_empty() => ("class-connecting", Meaning::Muted),
             () if state.has_ended => ("class-seat-ended", Meaning::Warning),
@@ -65,8 +68,9 @@ impl Seat {
             () => ("class-seat", Meaning::Muted),
         };
         let message = state.message.iter().filter(|(version, _)| *version != self.read_message);
-        let mut lines: Vec<_> =
-            message.map(|(_, text)| (locale.with("class-says", &[("text", text.into())]), Meaning::Key)).collect();
+        let mut lines: Vec<_> = message
+            .map(|(_, text)| (locale.with("class-says", &[("text", text.into())]), Meaning::Key))
+            .collect();
         lines.extend(self.save_error.clone().map(|error| (error, Meaning::Bad)));
         lines.push((locale.with(id, &[("name", state.name.as_str().into())]), meaning));
         lines
@@ -75,21 +79,32 @@ impl Seat {
 
 impl App {
     pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {
-        let seat = Seat { client, save, hides_screen: false, save_error: None, read_message: 0, is_paused: false };
+        let seat = Seat {
+            client,
+            save,
+            hides_screen: false,
+            save_error: None,
+            read_message: 0,
+            is_paused: false,
+        };
         self.enter_class(Role::Seat(Box::new(seat)));
     }
 
     /// Whether this is a seat with inputs that the server has not got yet.
     #[must_use]
     pub fn has_unsent_inputs(&self) -> bool {
-        let Some(Role::Seat(seat)) = self.class.as_ref().map(|link| &link.role) else { return false };
-        !seat.client.state.has_ended && seat.client.attempt.as_ref().is_some_and(|attempt| !attempt.is_handed_in())
+        let Some(Role::Seat(seat)) = self.class.as_ref().map(|link| &link.role) else {
+            return false;
+        };
+        !seat.client.state.has_ended
+            && seat.client.attempt.as_ref().is_some_and(|attempt| !attempt.is_handed_in())
     }
 
     /// For the plain mode: the code of this seat, and the teacher's screen as text.
     pub(crate) fn seat_texts(&self) -> Option<(String, Option<String>)> {
         let Role::Seat(seat) = &self.class.as_ref()?.role else { return None };
-        let code = self.locale.with("class-seat-code", &[("code", grouped(seat.client.secret()).into())]);
+        let code =
+            self.locale.with("class-seat-code", &[("code", grouped(seat.client.secret()).into())]);
         Some((code, seat.shared_screen().map(super::shared_screen::plain_text)))
     }
 
@@ -102,16 +117,20 @@ impl App {
             ClassCommand::ToggleHand => seat.client.set_hand(!is_hand_up),
             ClassCommand::Claim => seat.client.claim(),
             ClassCommand::Menu => {
-                seat.read_message = seat.client.state.message.as_ref().map_or(0, |(version, _)| *version);
+                seat.read_message =
+                    seat.client.state.message.as_ref().map_or(0, |(version, _)| *version);
                 let hand = if is_hand_up { "class-lower-hand" } else { "class-raise-hand" };
-                let claim = is_following.then_some(("class-claim", UiCommand::Class(ClassCommand::Claim)));
+                let claim =
+                    is_following.then_some(("class-claim", UiCommand::Class(ClassCommand::Claim)));
                 let items = claim.into_iter().chain([
                     (hand, UiCommand::Class(ClassCommand::ToggleHand)),
                     ("class-language", UiCommand::Open(Box::new(languages::menu(&self.locale)))),
                     ("class-quit", UiCommand::Quit),
                 ]);
                 let items = items.map(|(id, command)| (self.locale.text(id), command)).collect();
-                self.stack.push(Box::new(Menu::new(self.locale.text("class-title"), items).with_note(code)));
+                self.stack.push(Box::new(
+                    Menu::new(self.locale.text("class-title"), items).with_note(code),
+                ));
             }
             // The teacher's keys, on the screen of a seat that waits for its lesson.
             _ => {}

@@ -16,10 +16,16 @@ pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
         let (mut pieces, mut x) = (Vec::<StyledText>::new(), area.x);
         while x < area.right() {
             let cell = &buffer[(x, y)];
-            let piece =
-                StyledText(cell.symbol().to_owned(), cell.fg.to_string(), cell.bg.to_string(), cell.modifier.bits());
+            let piece = StyledText(
+                cell.symbol().to_owned(),
+                cell.fg.to_string(),
+                cell.bg.to_string(),
+                cell.modifier.bits(),
+            );
             match pieces.last_mut() {
-                Some(last) if (&last.1, &last.2, last.3) == (&piece.1, &piece.2, piece.3) => last.0 += &piece.0,
+                Some(last) if (&last.1, &last.2, last.3) == (&piece.1, &piece.2, piece.3) => {
+                    last.0 += &piece.0
+                }
                 _ => pieces.push(piece),
             }
             x += text::width(cell.symbol()).max(1) as u16;
@@ -31,15 +37,19 @@ pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
 
 pub(super) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
     let span = |StyledText(text, foreground, background, modifier): &StyledText| {
-        let style = Style::new().fg(foreground.parse().unwrap_or_default()).bg(background.parse().unwrap_or_default());
+        let style = Style::new()
+            .fg(foreground.parse().unwrap_or_default())
+            .bg(background.parse().unwrap_or_default());
         (text.clone(), style.add_modifier(Modifier::from_bits_truncate(*modifier)))
     };
-    let lines: Vec<_> = screen.iter().map(|row| text::spans(row.iter().map(span).collect())).collect();
+    let lines: Vec<_> =
+        screen.iter().map(|row| text::spans(row.iter().map(span).collect())).collect();
     text::put_lines(buffer, area, &lines);
 }
 
 pub(super) fn plain_text(screen: &SharedScreen) -> String {
-    let row =
-        |row: &Vec<StyledText>| row.iter().map(|piece| piece.0.replace(char::is_control, " ")).collect::<String>();
+    let row = |row: &Vec<StyledText>| {
+        row.iter().map(|piece| piece.0.replace(char::is_control, " ")).collect::<String>()
+    };
     screen.iter().map(row).collect::<Vec<_>>().join("\n")
 }

@@ -74,8 +74,10 @@ impl Teacher {
     }
 
     pub(super) fn status(&self, locale: &Locale, is_on_own_copy: bool) -> (String, Meaning) {
-        let (class, hands) =
-            (&self.client.class, self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count());
+        let (class, hands) = (
+            &self.client.class,
+            self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count(),
+        );
         let (id, meaning) = match self.watched() {
             _ if class.code.is_empty() => ("class-connecting", Meaning::Muted),
             _ if self.sharing.is_some() => ("class-sharing", Meaning::Warning),
@@ -88,20 +90,28 @@ impl Teacher {
             None if class.now >= class.ends_at => ("class-ended", Meaning::Warning),
             None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
         };
-        (locale.with(id, &[("name", self.targets_text(locale).into()), ("hands", hands.into())]), meaning)
+        (
+            locale.with(id, &[("name", self.targets_text(locale).into()), ("hands", hands.into())]),
+            meaning,
+        )
     }
 }
 
 impl App {
     pub fn teach_class(&mut self, client: TeacherClient) {
-        self.enter_class(Role::Teacher(Box::new(Teacher { client, marked: BTreeSet::new(), sharing: None })));
+        self.enter_class(Role::Teacher(Box::new(Teacher {
+            client,
+            marked: BTreeSet::new(),
+            sharing: None,
+        })));
     }
 
     /// After a loss in the class's database, the number of a marked seat may be somebody else's.
     pub(super) fn follow_renumbering(&mut self) {
         let Role::Teacher(teacher) = &mut self.link().role else { return };
         let Some(numbers) = teacher.client.take_renumbering() else { return };
-        teacher.marked = teacher.marked.iter().filter_map(|seat| numbers.get(seat).copied()).collect();
+        teacher.marked =
+            teacher.marked.iter().filter_map(|seat| numbers.get(seat).copied()).collect();
         self.notify(self.locale.text("class-fell-back"), Meaning::Warning);
     }
 
@@ -115,15 +125,26 @@ impl App {
 
     pub(super) fn teacher_command(&mut self, command: ClassCommand) {
         let is_on_own_copy = self.is_on_own_copy();
-        let Some(Role::Teacher(teacher)) = self.class.as_mut().map(|link| &mut link.role) else { return };
+        let Some(Role::Teacher(teacher)) = self.class.as_mut().map(|link| &mut link.role) else {
+            return;
+        };
         let (locale, session) = (&self.locale, self.active.as_ref().map(|active| &active.session));
         match command {
-            ClassCommand::Menu => {
-                self.stack.push(Box::new(teacher_menus::main(teacher, locale, session, is_on_own_copy)))
+            ClassCommand::Menu => self.stack.push(Box::new(teacher_menus::main(
+                teacher,
+                locale,
+                session,
+                is_on_own_copy,
+            ))),
+            ClassCommand::ChooseFault => {
+                self.stack.push(Box::new(teacher_menus::faults(teacher, locale, session)))
             }
-            ClassCommand::ChooseFault => self.stack.push(Box::new(teacher_menus::faults(teacher, locale, session))),
-            ClassCommand::ChooseLesson => self.stack.push(Box::new(teacher_menus::lessons(teacher, locale))),
-            ClassCommand::WriteMessage => self.stack.push(Box::new(MessageLine::new(teacher.targets_text(locale)))),
+            ClassCommand::ChooseLesson => {
+                self.stack.push(Box::new(teacher_menus::lessons(teacher, locale)))
+            }
+            ClassCommand::WriteMessage => {
+                self.stack.push(Box::new(MessageLine::new(teacher.targets_text(locale))))
+            }
             ClassCommand::Watch(seat) => {
                 teacher.client.watch(Some(seat));
                 teacher.client.order(Some(vec![seat]), Order::LowerHand);
@@ -134,7 +155,8 @@ impl App {
             }
             ClassCommand::Order(order) => {
                 teacher.client.order(teacher.targets(), order);
-                let sent = locale.with("class-sent", &[("name", teacher.targets_text(locale).into())]);
+                let sent =
+                    locale.with("class-sent", &[("name", teacher.targets_text(locale).into())]);
                 self.notify(sent, Meaning::Good);
             }
             ClassCommand::ToggleSharing => {

@@ -27,20 +27,34 @@ fn present_lesson(teacher: &Teacher) -> usize {
     teacher.first_target().map_or(teacher.client.class.lesson, |seat| seat.lesson)
 }
 
-pub(super) fn main(teacher: &Teacher, locale: &Locale, session: Option<&Session>, is_on_own_copy: bool) -> Menu {
+pub(super) fn main(
+    teacher: &Teacher,
+    locale: &Locale,
+    session: Option<&Session>,
+    is_on_own_copy: bool,
+) -> Menu {
     let confirmed = |id: &str, command| {
         let question = locale.with(id, &[("name", teacher.targets_text(locale).into())]);
         UiCommand::Open(Box::new(Confirm::new(question, command)))
     };
     let (is_watching, is_taken) = (teacher.watched().is_some(), teacher.has_taken_over());
     let is_sharing = teacher.sharing.is_some() || teacher.client.class.is_screen_shared;
-    let own_lesson = teacher.client.lessons.get(present_lesson(teacher)).filter(|_| session.is_none() && !is_watching);
+    let own_lesson = teacher
+        .client
+        .lessons
+        .get(present_lesson(teacher))
+        .filter(|_| session.is_none() && !is_watching);
     let pause = if teacher.are_targets_paused() { "class-resume" } else { "class-pause" };
     let items = [
         is_sharing.then_some(("class-stop-sharing", UiCommand::Class(ClassCommand::ToggleSharing))),
-        is_on_own_copy.then_some(("class-follow-again", UiCommand::Class(ClassCommand::FollowAgain))),
-        is_watching
-            .then(|| (if is_taken { "class-give-back" } else { "class-take-over" }, order(Order::TakeOver(!is_taken)))),
+        is_on_own_copy
+            .then_some(("class-follow-again", UiCommand::Class(ClassCommand::FollowAgain))),
+        is_watching.then(|| {
+            (
+                if is_taken { "class-give-back" } else { "class-take-over" },
+                order(Order::TakeOver(!is_taken)),
+            )
+        }),
         own_lesson.map(|lesson| ("class-play-own", UiCommand::Begin(Arc::clone(lesson)))),
         (!is_sharing).then_some(("class-share", UiCommand::Class(ClassCommand::ToggleSharing))),
         Some(("class-write", UiCommand::Class(ClassCommand::WriteMessage))),
@@ -55,10 +69,13 @@ pub(super) fn main(teacher: &Teacher, locale: &Locale, session: Option<&Session>
         Some(match teacher.targets() {
             _ if session.is_some() || is_watching => ("class-back", UiCommand::Leave),
             Some(_) => ("class-remove", confirmed("class-confirm-remove", order(Order::Remove))),
-            None => ("class-end", confirmed("class-confirm-end", UiCommand::Class(ClassCommand::End))),
+            None => {
+                ("class-end", confirmed("class-confirm-end", UiCommand::Class(ClassCommand::End)))
+            }
         }),
     ];
-    let items = items.into_iter().flatten().map(|(id, command)| (locale.text(id), command)).collect();
+    let items =
+        items.into_iter().flatten().map(|(id, command)| (locale.text(id), command)).collect();
     let code = teacher.watched().filter(|_| !is_sharing).map(|seat| grouped(&seat.secret));
     let note = code.map(|code| locale.with("class-seat-code", &[("code", code.into())]));
     Menu::new(titled("class-title", teacher, locale), items).with_note(note.unwrap_or_default())
@@ -66,8 +83,15 @@ pub(super) fn main(teacher: &Teacher, locale: &Locale, session: Option<&Session>
 
 /// The next lesson is selected.
 pub(super) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
-    let titles = teacher.client.lessons.iter().map(|lesson| lesson.spec().title.get(locale.language())).enumerate();
-    let items = titles.map(|(index, title)| (format!("{}. {title}", index + 1), order(Order::Lesson(index)))).collect();
+    let titles = teacher
+        .client
+        .lessons
+        .iter()
+        .map(|lesson| lesson.spec().title.get(locale.language()))
+        .enumerate();
+    let items = titles
+        .map(|(index, title)| (format!("{}. {title}", index + 1), order(Order::Lesson(index))))
+        .collect();
     let menu = Menu::new(titled("class-send-lesson", teacher, locale), items);
     menu.with_cursor(present_lesson(teacher) + 1).with_note(locale.text("class-lesson-note"))
 }
@@ -75,18 +99,32 @@ pub(super) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
 /// What every cluster of the lesson has, after whatever was broken in the open one.
 pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Session>) -> Menu {
     let inputs = session.into_iter().flat_map(Session::learner_inputs).map(|entry| &entry.input);
-    let mut faults: Vec<Fault> =
-        inputs.filter_map(|input| if let Input::Fault(fault) = input { Some(fault.clone()) } else { None }).collect();
+    let mut faults: Vec<Fault> = inputs
+        .filter_map(
+            |input| if let Input::Fault(fault) = input { Some(fault.clone()) } else { None },
+        )
+        .collect();
     faults.reverse();
     let lesson = teacher.client.lessons.get(present_lesson(teacher));
-    for node in lesson.into_iter().flat_map(|lesson| lesson.spec().cluster.worker_names()).take(NODES_OFFERED) {
-        let (down, up) = (Fault::NodeDown { node: node.clone() }, Fault::NodeUp { node: node.clone() });
+    for node in lesson
+        .into_iter()
+        .flat_map(|lesson| lesson.spec().cluster.worker_names())
+        .take(NODES_OFFERED)
+    {
+        let (down, up) =
+            (Fault::NodeDown { node: node.clone() }, Fault::NodeUp { node: node.clone() });
         faults.extend([down, up, Fault::Partition { nodes: vec![node] }]);
     }
-    faults.extend([Fault::Heal, Fault::RegistryDown { registry: None }, Fault::RegistryUp { registry: None }]);
+    faults.extend([
+        Fault::Heal,
+        Fault::RegistryDown { registry: None },
+        Fault::RegistryUp { registry: None },
+    ]);
     for component in ComponentName::ALL {
-        faults
-            .extend([Fault::StopComponent { component, node: None }, Fault::StartComponent { component, node: None }]);
+        faults.extend([
+            Fault::StopComponent { component, node: None },
+            Fault::StartComponent { component, node: None },
+        ]);
     }
     let item = |fault: Fault| {
         (

@@ -14,7 +14,9 @@ impl From<source::Event> for Event {
             source::Event::Mouse(mouse) => match mouse.kind {
                 MouseEventKind::ScrollUp => Self::ScrollUp,
                 MouseEventKind::ScrollDown => Self::ScrollDown,
-                MouseEventKind::Down(MouseButton::Left) => Self::Click { column: mouse.column, row: mouse.row },
+                MouseEventKind::Down(MouseButton::Left) => {
+                    Self::Click { column: mouse.column, row: mouse.row }
+                }
                 _ => Self::Ignored,
             },
             source::Event::Resize(columns, rows) => Self::Resize(columns, rows),
@@ -47,6 +49,7 @@ fn key_event(key: source::KeyEvent) -> Option<KeyEvent> {
         shift: key.modifiers.contains(source::KeyModifiers::SHIFT),
     };
     // Windows reports AltGr as ctrl and alt. Many keyboards need it for `[`, `{` and `|`.
-    let is_alt_gr = cfg!(windows) && modifiers.ctrl && modifiers.alt && matches!(code, KeyCode::Char(_));
+    let is_alt_gr =
+        cfg!(windows) && modifiers.ctrl && modifiers.alt && matches!(code, KeyCode::Char(_));
     Some(KeyEvent::new(code, if is_alt_gr { KeyModifiers::NONE } else { modifiers }))
 }

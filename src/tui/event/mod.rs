@@ -1,4 +1,5 @@
-//! Input events of the app. They are independent of any terminal library, so that the app also runs in a browser.
+//! Input events of the app. They are independent of any terminal library, so that the app also runs
+//! in a browser.
 
 #[cfg(feature = "crossterm")]
 mod crossterm;

@@ -34,7 +34,8 @@ pub struct Entry {
     pub scope: Scope,
     /// Whether it may cost something.
     pub danger: Danger,
-    /// The order in the footer, which ends where there is no more space: 0 first; 9 is in the help only.
+    /// The order in the footer, which ends where there is no more space: 0 first; 9 is in the help
+    /// only.
     pub rank: u8,
 }
 
@@ -42,7 +43,10 @@ impl Entry {
     #[must_use]
     pub fn holds_on(&self, screen: ScreenName) -> bool {
         // On screens that take text, letters are text.
-        if screen.takes_text() && matches!(self.chord.code, KeyCode::Char(_)) && self.chord.ctrl == Ctrl::Free {
+        if screen.takes_text()
+            && matches!(self.chord.code, KeyCode::Char(_))
+            && self.chord.ctrl == Ctrl::Free
+        {
             return false;
         }
         match self.scope {
@@ -64,10 +68,22 @@ impl Entry {
     }
 }
 
-pub(super) fn entry(chord: Chord, action: Action, hint: &'static str, scope: Scope, rank: u8) -> Entry {
+pub(super) fn entry(
+    chord: Chord,
+    action: Action,
+    hint: &'static str,
+    scope: Scope,
+    rank: u8,
+) -> Entry {
     Entry { chord, action, hint, scope, danger: Danger::None, rank }
 }
 
-pub(super) fn risky(chord: Chord, action: Action, hint: &'static str, scope: Scope, rank: u8) -> Entry {
+pub(super) fn risky(
+    chord: Chord,
+    action: Action,
+    hint: &'static str,
+    scope: Scope,
+    rank: u8,
+) -> Entry {
     Entry { chord, action, hint, scope, danger: Danger::Changes, rank }
 }

@@ -52,7 +52,13 @@ pub(super) fn texts() -> Vec<Entry> {
         entry(letter('F'), Action::Follow, "key-follow", text, 3),
         entry(letter('z'), Action::Wrap, "key-wrap", text, 4),
         risky(key(KeyCode::Enter), Action::Enter, "key-do", Scope::On(&[S::Fault]), 0),
-        entry(key(KeyCode::Enter), Action::Enter, "key-choose", Scope::On(&[S::Namespaces, S::Menu]), 0),
+        entry(
+            key(KeyCode::Enter),
+            Action::Enter,
+            "key-choose",
+            Scope::On(&[S::Namespaces, S::Menu]),
+            0,
+        ),
         entry(key(KeyCode::Enter), Action::Enter, "key-yes", Scope::On(&[S::Confirm]), 0),
         entry(letter('y'), Action::Enter, "key-yes", Scope::On(&[S::Confirm]), 9),
         entry(letter('n'), Action::Back, "key-no", Scope::On(&[S::Confirm]), 9),
@@ -64,7 +70,16 @@ pub(super) fn texts() -> Vec<Entry> {
 
 pub(super) fn moving() -> Vec<Entry> {
     let scope = Scope::Lists;
-    let wide = Scope::On(&[S::Topology, S::Hall, S::Lesson, S::Table, S::Scheduler, S::Home, S::Text, S::Releases]);
+    let wide = Scope::On(&[
+        S::Topology,
+        S::Hall,
+        S::Lesson,
+        S::Table,
+        S::Scheduler,
+        S::Home,
+        S::Text,
+        S::Releases,
+    ]);
     vec![
         entry(key(KeyCode::Up), Action::Up, "key-up", scope, 9),
         entry(key(KeyCode::Down), Action::Down, "key-down", scope, 9),

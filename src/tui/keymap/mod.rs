@@ -1,5 +1,5 @@
-//! The keymap: one table of what each key does on each screen. The event handling, the hints in the footer, the help and the
-//! tests use it.
+//! The keymap: one table of what each key does on each screen. The event handling, the hints in the
+//! footer, the help and the tests use it.
 //!
 //! | file | what it holds |
 //! |---|---|

@@ -69,7 +69,9 @@ pub(super) const BASES: &[S] = &[
 
 /// Whether a screen has lines to move over.
 pub(super) fn is_list(screen: ScreenName) -> bool {
-    matches!(screen, S::Home | S::Roster) || is_base(screen) || (FRONT.contains(&screen) && screen != S::Confirm)
+    matches!(screen, S::Home | S::Roster)
+        || is_base(screen)
+        || (FRONT.contains(&screen) && screen != S::Confirm)
 }
 
 #[must_use]

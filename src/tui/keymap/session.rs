@@ -26,7 +26,11 @@ pub(super) fn session() -> Vec<Entry> {
         entry(key(KeyCode::Esc), Action::Back, "key-back", Scope::On(BASES), 0),
     ];
     let digits = ('1'..='9').zip(View::TABS);
-    all.extend(digits.map(|(digit, view)| entry(letter(digit), Action::View(view), view.caption(), scope, 9)));
+    all.extend(
+        digits.map(|(digit, view)| {
+            entry(letter(digit), Action::View(view), view.caption(), scope, 9)
+        }),
+    );
     all
 }
 

@@ -43,14 +43,21 @@ pub fn has_prompt(screen: ScreenName) -> bool {
 /// Whether an entry is useful while the past is viewed; the footer shows it first then.
 #[must_use]
 pub fn is_of_the_past(entry: &Entry) -> bool {
-    let time = [Action::PreviousAction, Action::ScrubBack, Action::ScrubForward, Action::Rewind, Action::Fork];
+    let time = [
+        Action::PreviousAction,
+        Action::ScrubBack,
+        Action::ScrubForward,
+        Action::Rewind,
+        Action::Fork,
+    ];
     time.contains(&entry.action) || entry.action == Action::Back
 }
 
 /// The entries of a screen, by rank.
 #[must_use]
 pub fn on(screen: ScreenName) -> Vec<Entry> {
-    let mut held: Vec<Entry> = entries().into_iter().filter(|entry| entry.holds_on(screen)).collect();
+    let mut held: Vec<Entry> =
+        entries().into_iter().filter(|entry| entry.holds_on(screen)).collect();
     held.sort_by_key(|entry| entry.rank);
     held
 }
@@ -65,7 +72,11 @@ mod tests {
         for screen in ScreenName::ALL {
             let mut seen: Vec<Chord> = Vec::new();
             for entry in on(screen) {
-                assert!(!seen.contains(&entry.chord), "{} is bound twice on {screen:?}", entry.chord.caption());
+                assert!(
+                    !seen.contains(&entry.chord),
+                    "{} is bound twice on {screen:?}",
+                    entry.chord.caption()
+                );
                 seen.push(entry.chord);
             }
         }
@@ -81,8 +92,11 @@ mod tests {
 
     #[test]
     fn what_changes_the_cluster_is_marked() {
-        let marked =
-            |wanted: Action| entries().iter().any(|entry| entry.action == wanted && entry.danger == Danger::Changes);
-        assert!([Action::Delete, Action::Edit, Action::Fault, Action::Rewind].into_iter().all(marked));
+        let marked = |wanted: Action| {
+            entries().iter().any(|entry| entry.action == wanted && entry.danger == Danger::Changes)
+        };
+        assert!(
+            [Action::Delete, Action::Edit, Action::Fault, Action::Rewind].into_iter().all(marked)
+        );
     }
 }

@@ -18,12 +18,24 @@ pub(super) fn typing() -> Vec<Entry> {
     let editor = Scope::On(&[S::Editor]);
     vec![
         entry(key(KeyCode::Enter), Action::Enter, "key-run", typed, 0),
-        entry(key(KeyCode::Tab), Action::Complete, "key-complete", Scope::On(&[S::Prompt, S::Command]), 1),
+        entry(
+            key(KeyCode::Tab),
+            Action::Complete,
+            "key-complete",
+            Scope::On(&[S::Prompt, S::Command]),
+            1,
+        ),
         entry(key(KeyCode::Up), Action::Up, "key-history", prompt, 2),
         entry(key(KeyCode::Down), Action::Down, "key-from-story", prompt, 2),
         entry(key(KeyCode::PageUp), Action::PageUp, "key-page-up", prompt, 3),
         entry(key(KeyCode::PageDown), Action::PageDown, "key-page-down", prompt, 9),
-        entry(ctrl('c'), Action::Interrupt, "key-interrupt", Scope::On(&[S::Prompt, S::Command, S::Filter]), 4),
+        entry(
+            ctrl('c'),
+            Action::Interrupt,
+            "key-interrupt",
+            Scope::On(&[S::Prompt, S::Command, S::Filter]),
+            4,
+        ),
         entry(ctrl('l'), Action::Wide, "key-clear", prompt, 5),
         entry(key(KeyCode::Esc), Action::Back, "key-close", typed, 1),
         risky(ctrl('s'), Action::Save, "key-save", editor, 0),

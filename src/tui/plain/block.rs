@@ -45,7 +45,8 @@ impl fmt::Display for Block {
             Self::Choice { line, label } => format!("  {line}: {label}"),
             Self::Echo(line) => format!("$ {line}"),
         };
-        let is_control = |character: char| character.is_control() && !matches!(character, '\n' | '\t');
+        let is_control =
+            |character: char| character.is_control() && !matches!(character, '\n' | '\t');
         writeln!(f, "{}", text.trim_end_matches('\n').replace(is_control, ""))
     }
 }
@@ -59,12 +60,18 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
         let paragraph = std::mem::take(text);
         (!paragraph.trim().is_empty()).then(|| Block::Text(paragraph.trim().to_owned()))
     };
-    for event in Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators) {
+    for event in
+        Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
+    {
         match event {
             Event::Text(piece) | Event::Html(piece) | Event::InlineHtml(piece) => text += &piece,
             Event::Code(code) => text += &format!("`{code}`"),
             // Chinese has no spaces between words.
-            Event::SoftBreak if text.chars().next_back().and_then(UnicodeWidthChar::width) != Some(2) => text.push(' '),
+            Event::SoftBreak
+                if text.chars().next_back().and_then(UnicodeWidthChar::width) != Some(2) =>
+            {
+                text.push(' ')
+            }
             Event::Start(Tag::TableCell) if !text.is_empty() => text += " | ",
             Event::Start(Tag::List(first)) => {
                 blocks.extend(flush(&mut text));
@@ -78,12 +85,19 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
                 }
                 _ => text = "- ".to_owned(),
             },
-            Event::End(TagEnd::Heading(_)) => blocks.push(Block::Heading(std::mem::take(&mut text))),
+            Event::End(TagEnd::Heading(_)) => {
+                blocks.push(Block::Heading(std::mem::take(&mut text)))
+            }
             Event::End(TagEnd::CodeBlock) => blocks.extend(from_code(&std::mem::take(&mut text))),
             Event::HardBreak
             | Event::Start(Tag::CodeBlock(_))
-            | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableHead | TagEnd::TableRow | TagEnd::HtmlBlock) =>
-            {
+            | Event::End(
+                TagEnd::Paragraph
+                | TagEnd::Item
+                | TagEnd::TableHead
+                | TagEnd::TableRow
+                | TagEnd::HtmlBlock,
+            ) => {
                 blocks.extend(flush(&mut text));
             }
             _ => {}

@@ -29,8 +29,10 @@ impl PlainMode {
     pub fn enter(&mut self, app: &mut App, line: &str) -> Vec<Block> {
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
-        let terminal = app.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
-        let stays_on_screen = std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
+        let terminal =
+            app.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
+        let stays_on_screen =
+            std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
         if app.active.is_some() && !stays_on_screen {
             app.show(View::Lesson);
         }
@@ -44,22 +46,32 @@ impl PlainMode {
             ("help" | "?", "") => blocks = from_markdown(&app.locale.text("plain-help")),
             ("quit", "") => app.execute(UiCommand::Quit),
             ("home" | "language", "") => {
-                app.execute(if word == "home" { UiCommand::Leave } else { UiCommand::NextLanguage });
+                app.execute(if word == "home" {
+                    UiCommand::Leave
+                } else {
+                    UiCommand::NextLanguage
+                });
                 self.place = None;
             }
             ("hand", "") if app.class.is_some() => app.class_command(ClassCommand::ToggleHand),
             ("claim", "") if app.class.is_some() => app.class_command(ClassCommand::Claim),
-            ("look", "") if let Some((_, screen)) = app.seat_texts() => blocks.extend(screen.map(Block::Code)),
+            ("look", "") if let Some((_, screen)) = app.seat_texts() => {
+                blocks.extend(screen.map(Block::Code))
+            }
             ("keys", keys) if app.class.is_some() => blocks.push(press_keys(app, keys)),
             _ if app.active.is_none() && app.class.is_some() => blocks.push(press_keys(app, "")),
             _ if app.active.is_none() => match app.lesson_list.find(line) {
-                Err(_) if app.lesson_list.unfinished(line).is_some() => app.execute(UiCommand::Resume(line.to_owned())),
+                Err(_) if app.lesson_list.unfinished(line).is_some() => {
+                    app.execute(UiCommand::Resume(line.to_owned()))
+                }
                 Ok(scenario) => app.execute(UiCommand::Play(scenario)),
                 Err(error) => blocks.push(Block::Text(error)),
             },
             ("restart", "") => app.execute(UiCommand::Restart),
             ("finish", "") => app.execute(UiCommand::Lesson(LessonAction::HandIn)),
-            _ if is_forbidden(session(app), word) => blocks.push(Block::Text(app.locale.text("exam-not-now"))),
+            _ if is_forbidden(session(app), word) => {
+                blocks.push(Block::Text(app.locale.text("exam-not-now")))
+            }
             ("story", "") => self.printed_parts.clear(),
             ("keys", keys) => blocks.push(press_keys(app, keys)),
             ("why", object) => blocks = why(app, object),
@@ -73,8 +85,12 @@ impl PlainMode {
 }
 
 fn is_forbidden(session: &Session, word: &str) -> bool {
-    let actions =
-        [("why", Action::Why), ("fault", Action::Fault), ("pause", Action::TogglePause), ("rewind", Action::Rewind)];
+    let actions = [
+        ("why", Action::Why),
+        ("fault", Action::Fault),
+        ("pause", Action::TogglePause),
+        ("rewind", Action::Rewind),
+    ];
     actions.iter().any(|(name, action)| *name == word && assessment::forbids(session, action))
 }
 
@@ -88,7 +104,9 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
     let options = lesson.shown_question().map_or(0, |question| question.options.len());
     match (word, rest) {
         ("next", "") if options > 0 => return Some(app.locale.text("plain-answer-first")),
-        ("next", "") if let Some(next) = lesson.next_action() => app.execute(UiCommand::Lesson(next)),
+        ("next", "") if let Some(next) = lesson.next_action() => {
+            app.execute(UiCommand::Lesson(next))
+        }
         ("next", "") if lesson.is_sandbox() || lesson.is_finished() => {}
         ("next", "") => return Some(app.locale.text("plain-goal-first")),
         ("hint", "") if lesson.hints_left() == 0 || lesson.is_behind() => {
@@ -107,7 +125,8 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
         _ if change_time(app, word, rest) => return Some(clock(app)),
         _ => {
             // A command that never ends, such as `get pods -w`, gives way to the next one.
-            let is_queued = app.active.as_ref().is_some_and(|active| active.console.is_busy(&active.session));
+            let is_queued =
+                app.active.as_ref().is_some_and(|active| active.console.is_busy(&active.session));
             if app.is_command_running() && !is_queued {
                 app.interrupt();
             }
@@ -154,9 +173,15 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
     match Keys::parse(keys) {
         Ok(keys) => {
             // A screen reader would name every piece of a frame.
-            let text =
-                picture::text(&run_keys(app, keys, SCREEN_SIZE)).replace(|sign| ('─'..='╿').contains(&sign), " ");
-            Block::Code(text.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n"))
+            let text = picture::text(&run_keys(app, keys, SCREEN_SIZE))
+                .replace(|sign| ('─'..='╿').contains(&sign), " ");
+            Block::Code(
+                text.lines()
+                    .map(str::trim_end)
+                    .filter(|line| !line.is_empty())
+                    .collect::<Vec<_>>()
+                    .join("\n"),
+            )
         }
         Err(error) => Block::Text(error.to_string()),
     }
@@ -168,18 +193,21 @@ fn why(app: &App, object: &str) -> Vec<Block> {
     let cluster = context.cluster().expect("a session is open");
     let (object, namespace) = object.split_once(" -n ").unwrap_or((object, cluster.namespace()));
     let (kind, name) = object.split_once(['/', ' ']).unwrap_or(("pod", object));
-    let key =
-        Kind::from_word(kind).map(|kind| ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name));
+    let key = Kind::from_word(kind)
+        .map(|kind| ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name));
     if let Some(key) = key.filter(|key| cluster.object(key).is_some()) {
-        let lines = WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
+        let lines =
+            WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
         return lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect();
     }
-    let pods = context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
+    let pods =
+        context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
     let offers = pods.map(|pod| Block::command(format!("why pod/{}", pod.name())));
     std::iter::once(Block::Text(context.text("plain-why-which"))).chain(offers).collect()
 }
 
-/// Injects the fault of the palette that has exactly this name, or else lists those that contain the words.
+/// Injects the fault of the palette that has exactly this name, or else lists those that contain
+/// the words.
 fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
     let context = app.context(ScreenName::Lesson);
     let mut names = Vec::new();
@@ -190,7 +218,8 @@ fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
             app.execute(UiCommand::InjectFault(option.fault));
             return Vec::new();
         }
-        let offer = Block::command(format!("fault {}", if words.is_empty() { caption } else { name }));
+        let offer =
+            Block::command(format!("fault {}", if words.is_empty() { caption } else { name }));
         if !names.contains(&offer) {
             names.push(offer);
         }

@@ -1,6 +1,8 @@
-//! The plain line mode: lines in, [`Block`]s of text out, and nothing is ever redrawn. It is for screen readers and small screens.
+//! The plain line mode: lines in, [`Block`]s of text out, and nothing is ever redrawn. It is for
+//! screen readers and small screens.
 //!
-//! It drives the same [`App`] as the screens do, so a user can change between the two in the middle of a lesson.
+//! It drives the same [`App`] as the screens do, so a user can change between the two in the middle
+//! of a lesson.
 
 mod block;
 mod commands;
@@ -48,39 +50,54 @@ impl PlainMode {
         if app.loading_percent().is_some() {
             return Vec::new();
         }
-        let place = if app.active.is_some() { Place::Session(app.sessions_opened) } else { Place::Home };
+        let place =
+            if app.active.is_some() { Place::Session(app.sessions_opened) } else { Place::Home };
         let is_new = self.place != Some(place);
         if is_new {
             *self = Self { place: Some(place), ..Self::default() };
         }
         // Persistent messages point to the story, which is printed here anyway.
         let message = app.notification.take().filter(|notification| !notification.is_persistent);
-        let mut blocks: Vec<Block> = message.map(|message| Block::Text(message.text)).into_iter().collect();
+        let mut blocks: Vec<Block> =
+            message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));
         let context = app.context(ScreenName::Lesson);
         let Some(active) = &app.active else {
-            blocks.extend((is_new && app.class.is_none()).then(|| story::home(&context)).into_iter().flatten());
+            blocks.extend(
+                (is_new && app.class.is_none())
+                    .then(|| story::home(&context))
+                    .into_iter()
+                    .flatten(),
+            );
             return blocks;
         };
         let lesson = active.session.lesson();
         let parts = story::parts(lesson);
         let new_parts = parts.iter().filter(|part| !self.printed_parts.contains(part));
-        let story: Vec<Block> = new_parts.flat_map(|part| story::blocks(*part, lesson, &context)).collect();
+        let story: Vec<Block> =
+            new_parts.flat_map(|part| story::blocks(*part, lesson, &context)).collect();
         self.printed_parts = parts.into_iter().collect();
         blocks.extend(self.new_output(active));
         blocks.extend(story);
 
         let limits = active.session.cluster().exceeded_limits();
         for exceeded in limits.iter().skip(self.printed_limits) {
-            blocks.push(Block::Text(exceeded_limit::plain_text(exceeded, &active.session, &app.locale)));
+            blocks.push(Block::Text(exceeded_limit::plain_text(
+                exceeded,
+                &active.session,
+                &app.locale,
+            )));
         }
         self.printed_limits = limits.len();
         blocks
     }
 
     fn new_class_status(&mut self, app: &App) -> Vec<Block> {
-        let mut status: Vec<String> = app.class_status().into_iter().map(|(line, _)| line).collect();
-        status.extend(app.seat_texts().map(|(code, _)| format!("{} {code}", app.locale.text("plain-class"))));
+        let mut status: Vec<String> =
+            app.class_status().into_iter().map(|(line, _)| line).collect();
+        status.extend(
+            app.seat_texts().map(|(code, _)| format!("{} {code}", app.locale.text("plain-class"))),
+        );
         let before = std::mem::replace(&mut self.printed_class_status, status.clone());
         status.into_iter().filter(|line| !before.contains(line)).map(Block::Text).collect()
     }
@@ -94,7 +111,11 @@ impl PlainMode {
                 ConsoleOutput::Undone(_) => continue,
                 ConsoleOutput::Invocation(invocation) => (
                     if podlab_session::is_ssh(&entry.line) { "" } else { "kubectl " },
-                    active.session.cluster().invocation(*invocation).map_or("", |running| running.output()),
+                    active
+                        .session
+                        .cluster()
+                        .invocation(*invocation)
+                        .map_or("", |running| running.output()),
                 ),
             };
             let printed = match self.printed_output {
@@ -108,7 +129,9 @@ impl PlainMode {
             match output.get(printed..).unwrap_or_default() {
                 "" => {}
                 new if terminal_io::uses_terminal_codes(new) => {
-                    blocks.push(Block::Output(TerminalBuffer::of(new).lines().collect::<Vec<_>>().join("\n")));
+                    blocks.push(Block::Output(
+                        TerminalBuffer::of(new).lines().collect::<Vec<_>>().join("\n"),
+                    ));
                 }
                 new => blocks.push(Block::Output(new.to_owned())),
             }
@@ -119,7 +142,8 @@ impl PlainMode {
 }
 
 impl App {
-    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls [`App::close_editor`].
+    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls
+    /// [`App::close_editor`].
     #[must_use]
     pub fn edited_text(&self) -> Option<String> {
         self.front().unsaved_edit()?.text
@@ -137,6 +161,8 @@ impl App {
     #[must_use]
     pub fn is_command_running(&self) -> bool {
         let Some(ActiveSession { console, session, .. }) = &self.active else { return false };
-        console.running(session).is_some() && console.at_terminal(session).is_none() && self.edited_text().is_none()
+        console.running(session).is_some()
+            && console.at_terminal(session).is_none()
+            && self.edited_text().is_none()
     }
 }

@@ -39,14 +39,18 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
     let mut parts = vec![Part::Title];
     if let Some(assessment) = lesson.assessment() {
         parts.push(Part::HandIn);
-        for (index, _, state) in lesson.goals().filter(|(_, _, state)| **state != GoalState::Ahead) {
-            let is_resolved = assessment.kind == AssessmentKind::OnCall && matches!(state, GoalState::Reached { .. });
+        for (index, _, state) in lesson.goals().filter(|(_, _, state)| **state != GoalState::Ahead)
+        {
+            let is_resolved = assessment.kind == AssessmentKind::OnCall
+                && matches!(state, GoalState::Reached { .. });
             parts.push(if is_resolved { Part::Resolved(index) } else { Part::Task(index) });
         }
         parts.extend((lesson.is_finished() && !is_withheld(&spec.debrief)).then_some(Part::Report));
         return parts;
     }
-    for (index, (step, state)) in spec.steps.iter().zip(lesson.steps()).enumerate().take(lesson.shown() + 1) {
+    for (index, (step, state)) in
+        spec.steps.iter().zip(lesson.steps()).enumerate().take(lesson.shown() + 1)
+    {
         let is_present = index == lesson.shown();
         parts.push(Part::Step(index));
         let is_reached = index < lesson.current();
@@ -55,7 +59,8 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
             parts.push(Part::Options(index));
         } else {
             parts.extend(step.predict.as_ref().map(|_| Part::Explanation(index)));
-            let end = if lesson.next_action().is_some() { Part::Next(index) } else { Part::Goal(index) };
+            let end =
+                if lesson.next_action().is_some() { Part::Next(index) } else { Part::Goal(index) };
             parts.extend(is_present.then_some(end));
         }
         parts.extend((0..state.hints.len()).map(|hint| Part::Hint(index, hint)));
@@ -63,12 +68,16 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
     let missed = lesson.goals().filter(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
     parts.extend(missed.map(|(index, ..)| Part::Missed(index)));
     for (wrong, _) in lesson.mistakes().filter(|(_, mistake)| mistake.is_present) {
-        parts.extend(spec.wrong.iter().position(|known| known.name == wrong.name).map(Part::Mistake));
+        parts.extend(
+            spec.wrong.iter().position(|known| known.name == wrong.name).map(Part::Mistake),
+        );
     }
     parts.extend(lesson.solved_at().filter(|_| lesson.is_finished()).map(|_| Part::Debrief));
     // In a class these are printed when they have come.
     parts.retain(|part| match *part {
-        Part::Explanation(step) => !spec.steps[step].predict.iter().any(|question| is_withheld(&question.because)),
+        Part::Explanation(step) => {
+            !spec.steps[step].predict.iter().any(|question| is_withheld(&question.because))
+        }
         Part::Hint(step, hint) => !is_withheld(&lesson.steps()[step].hints[hint]),
         Part::Mistake(index) => !is_withheld(&spec.wrong[index].because),
         Part::Debrief => !is_withheld(&spec.debrief),
@@ -79,22 +88,33 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
 
 pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -> Vec<Block> {
     let (spec, language) = (lesson.scenario().spec(), context.language());
-    let section = |heading: String, markdown: &str| [vec![Block::Heading(heading)], from_markdown(markdown)].concat();
-    let question = |step: usize| spec.steps[step].predict.as_ref().expect("`parts` has seen the question");
+    let section = |heading: String, markdown: &str| {
+        [vec![Block::Heading(heading)], from_markdown(markdown)].concat()
+    };
+    let question =
+        |step: usize| spec.steps[step].predict.as_ref().expect("`parts` has seen the question");
     let about_goal = |id: &str, step: usize| {
         let title = spec.steps[step].goal.as_ref()?.title.get(language);
         Some(Block::Text(context.locale.with(id, &[("title", title.into())])))
     };
     let session = context.session().expect("a lesson is open");
     let task_title = |step: usize| {
-        format!("{}. {}", step + 1, spec.steps[step].goal.as_ref().map_or("", |goal| goal.title.get(language)))
+        format!(
+            "{}. {}",
+            step + 1,
+            spec.steps[step].goal.as_ref().map_or("", |goal| goal.title.get(language))
+        )
     };
-    let choice = |line: &str, id: &str| Block::Choice { line: line.to_owned(), label: context.text(id) };
+    let choice =
+        |line: &str, id: &str| Block::Choice { line: line.to_owned(), label: context.text(id) };
     match part {
         Part::Title => section(spec.title.get(language).to_owned(), &context.text("plain-lesson")),
-        Part::Step(step) if lesson.is_sandbox() => from_markdown(spec.steps[step].say.get(language)),
+        Part::Step(step) if lesson.is_sandbox() => {
+            from_markdown(spec.steps[step].say.get(language))
+        }
         Part::Step(step) => {
-            let heading = format!("{} {}/{}", context.text("lesson-step"), step + 1, spec.steps.len());
+            let heading =
+                format!("{} {}/{}", context.text("lesson-step"), step + 1, spec.steps.len());
             let mut blocks = section(heading, spec.steps[step].say.get(language));
             if let Some(question) = &spec.steps[step].predict {
                 blocks.extend(section(context.text("lesson-predict"), question.ask.get(language)));
@@ -102,8 +122,12 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             blocks
         }
         Part::Options(step) => {
-            let labels = question(step).options.iter().map(|option| option.get(language).replace('`', ""));
-            labels.zip(1..).map(|(label, number)| Block::Choice { line: format!("{number}"), label }).collect()
+            let labels =
+                question(step).options.iter().map(|option| option.get(language).replace('`', ""));
+            labels
+                .zip(1..)
+                .map(|(label, number)| Block::Choice { line: format!("{number}"), label })
+                .collect()
         }
         Part::Explanation(step) => {
             let question = question(step);
@@ -112,7 +136,8 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
                 Some(_) => "plain-wrong",
                 None => "plain-answer",
             };
-            let right = question.options.get(question.answer).map_or("", |option| option.get(language));
+            let right =
+                question.options.get(question.answer).map_or("", |option| option.get(language));
             let verdict = Block::Text(context.locale.with(id, &[("answer", right.into())]));
             [vec![verdict], from_markdown(question.because.get(language))].concat()
         }
@@ -127,14 +152,25 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             GoalState::Missed { why: Miss::Broken(error), .. } => vec![Block::Text(error.clone())],
             _ => about_goal("plain-missed", step).into_iter().collect(),
         },
-        Part::Mistake(index) => section(context.text("lesson-mistake"), spec.wrong[index].because.get(language)),
-        Part::HandIn => from_markdown(&format!("{} {}", spec.summary.get(language), context.text("plain-hand-in"))),
+        Part::Mistake(index) => {
+            section(context.text("lesson-mistake"), spec.wrong[index].because.get(language))
+        }
+        Part::HandIn => from_markdown(&format!(
+            "{} {}",
+            spec.summary.get(language),
+            context.text("plain-hand-in")
+        )),
         Part::Task(step) => section(task_title(step), spec.steps[step].say.get(language)),
-        Part::Resolved(step) => section(task_title(step), &assessment::incident_state(context, session, step)),
+        Part::Resolved(step) => {
+            section(task_title(step), &assessment::incident_state(context, session, step))
+        }
         Part::Report => section(context.text("exam-report"), &assessment::report(context, session)),
         Part::Debrief => {
             let home = context.class.is_none().then(|| choice("home", "home-title"));
-            section(solved_sentence(context, lesson), spec.debrief.get(language)).into_iter().chain(home).collect()
+            section(solved_sentence(context, lesson), spec.debrief.get(language))
+                .into_iter()
+                .chain(home)
+                .collect()
         }
     }
 }
@@ -145,15 +181,26 @@ pub(super) fn home(context: &ScreenContext<'_>) -> Vec<Block> {
         Block::Heading(format!("podlab: {}", context.text("home-tagline"))),
         Block::Text(context.text("plain-home")),
     ];
-    let mut others = other_entries(context).into_iter().map(|(line, label)| Block::Choice { line, label });
+    let mut others =
+        other_entries(context).into_iter().map(|(line, label)| Block::Choice { line, label });
     blocks.extend(list.last_unfinished().and_then(|_| others.next()));
     for track in list.tracks() {
         blocks.push(Block::Heading(track_title(context, track.name)));
         for scenario in track.scenarios.iter().map(|index| &list.scenarios[*index]) {
-            let id = if list.is_solved(scenario.name()) { "plain-listed-solved" } else { "plain-listed" };
+            let id = if list.is_solved(scenario.name()) {
+                "plain-listed-solved"
+            } else {
+                "plain-listed"
+            };
             let spec = scenario.spec();
-            let values = [("title", spec.title.get(context.language()).into()), ("minutes", spec.minutes.into())];
-            blocks.push(Block::Choice { line: scenario.name().to_owned(), label: context.locale.with(id, &values) });
+            let values = [
+                ("title", spec.title.get(context.language()).into()),
+                ("minutes", spec.minutes.into()),
+            ];
+            blocks.push(Block::Choice {
+                line: scenario.name().to_owned(),
+                label: context.locale.with(id, &values),
+            });
         }
     }
     blocks.extend([Block::Heading(context.text("track-practice"))].into_iter().chain(others));

@@ -15,8 +15,10 @@ struct Learner {
 
 impl Learner {
     fn new() -> Self {
-        let (lessons, start) = (LessonList::built_in(None).unwrap(), Start { seed: 1, speed: 1_000 });
-        let mut app = App::new(lessons, Theme::detect(|_| None), Locale::new(Language::English), start);
+        let (lessons, start) =
+            (LessonList::built_in(None).unwrap(), Start { seed: 1, speed: 1_000 });
+        let mut app =
+            App::new(lessons, Theme::detect(|_| None), Locale::new(Language::English), start);
         let mut plain = PlainMode::default();
         plain.poll(&mut app);
         Self { app, plain }
@@ -80,6 +82,11 @@ fn shells_editors_faults_and_screens_are_within_reach() {
 
 #[test]
 fn markup_and_control_characters_of_a_scenario_stay_text() {
-    let blocks = block::from_markdown("<b>bold</b> \u{1b}]0;title\u{7} [link](javascript:x)\n\n1. one\n2. two");
-    assert_eq!(blocks.iter().map(Block::to_string).collect::<String>(), "<b>bold</b> ]0;title link\n1. one\n2. two\n");
+    let blocks = block::from_markdown(
+        "<b>bold</b> \u{1b}]0;title\u{7} [link](javascript:x)\n\n1. one\n2. two",
+    );
+    assert_eq!(
+        blocks.iter().map(Block::to_string).collect::<String>(),
+        "<b>bold</b> ]0;title link\n1. one\n2. two\n"
+    );
 }

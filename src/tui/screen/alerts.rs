@@ -29,15 +29,24 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
         let (id, meaning) = match active.next() {
             Some(alert) if alert.is_firing() => ("alerts-rings", Meaning::Bad),
             Some(_) => ("alerts-waits", Meaning::Busy),
-            None if monitor.has_empty_selector(rule, context.now()) => ("alerts-blind", Meaning::Warning),
+            None if monitor.has_empty_selector(rule, context.now()) => {
+                ("alerts-blind", Meaning::Warning)
+            }
             None => ("alerts-quiet", Meaning::Good),
         };
-        let head = format!("  {} {}", context.theme.symbol(meaning), text::fit(&context.text(id), STATE, ""));
+        let head = format!(
+            "  {} {}",
+            context.theme.symbol(meaning),
+            text::fit(&context.text(id), STATE, "")
+        );
         let asked = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
         let available = width.saturating_sub(text::width(&head) + NAME + 1);
         for (row, part) in text::wrap(&asked, available).into_iter().enumerate() {
-            let (head, name) =
-                if row == 0 { (head.clone(), &*rule.name) } else { (" ".repeat(text::width(&head)), "") };
+            let (head, name) = if row == 0 {
+                (head.clone(), &*rule.name)
+            } else {
+                (" ".repeat(text::width(&head)), "")
+            };
             lines.push(text::spans(vec![
                 (head, context.style(meaning)),
                 (text::fit(name, NAME, "~"), context.style(Meaning::Text)),
@@ -53,7 +62,8 @@ fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Lin
     let fired = alert.fired_at.unwrap_or(alert.since);
     let lasted = alert.ended_at.unwrap_or_else(|| context.now()).since(fired).as_secs();
     let meaning = if alert.is_firing() { Meaning::Bad } else { Meaning::Gone };
-    let head = format!("  {} {:>9} {:>5}s  ", context.theme.symbol(meaning), context.clock(fired), lasted);
+    let head =
+        format!("  {} {:>9} {:>5}s  ", context.theme.symbol(meaning), context.clock(fired), lasted);
     let available = width.saturating_sub(text::width(&head) + NAME + 1);
     text::spans(vec![
         (head, context.style(meaning)),
@@ -67,11 +77,13 @@ fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Lin
 
 fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
     let Some(cluster) = context.cluster() else { return Vec::new() };
-    let muted = |id: &str| text::line(format!("  {}", context.text(id)), context.style(Meaning::Muted));
+    let muted =
+        |id: &str| text::line(format!("  {}", context.text(id)), context.style(Meaning::Muted));
     let headed = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
     let mut lines = Vec::new();
     for monitor in cluster.monitors() {
-        let known = context.locale.with("alerts-series", &[("count", monitor.series_count().into())]);
+        let known =
+            context.locale.with("alerts-series", &[("count", monitor.series_count().into())]);
         lines.push(text::spans(vec![
             (context.text("alerts-rules"), context.style(Meaning::Accent)),
             (format!("  {known}"), context.style(Meaning::Muted)),
@@ -121,7 +133,13 @@ impl Screen for AlertsScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-alerts"), pane::Focus::Here);
+        let inside = pane::frame(
+            buffer,
+            area,
+            context.theme,
+            &context.text("view-alerts"),
+            pane::Focus::Here,
+        );
         let all = lines(context, usize::from(inside.width));
         let top = self.top.min(all.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &all[top..]);

@@ -26,7 +26,8 @@ pub struct CommandLine {
 #[must_use]
 pub fn words() -> Vec<String> {
     let views = View::all().filter(|view| !matches!(view, View::Table(_))).map(View::word);
-    let kinds = Kind::all().map(Kind::plural).filter(|plural| !views.clone().any(|word| word == *plural));
+    let kinds =
+        Kind::all().map(Kind::plural).filter(|plural| !views.clone().any(|word| word == *plural));
     let mut words: Vec<String> = views.clone().chain(kinds).map(str::to_owned).collect();
     words.sort();
     words.extend(["home", "quit", "restart", "help"].map(str::to_owned));
@@ -57,7 +58,10 @@ impl CommandLine {
             "home" => return vec![UiCommand::Leave],
             "restart" => return vec![UiCommand::Restart],
             "help" => {
-                return vec![UiCommand::Close, UiCommand::Open(Box::new(super::help::Help::new(ScreenName::Table)))];
+                return vec![
+                    UiCommand::Close,
+                    UiCommand::Open(Box::new(super::help::Help::new(ScreenName::Table))),
+                ];
             }
             _ => {}
         }
@@ -65,9 +69,12 @@ impl CommandLine {
             Some(view) => vec![UiCommand::View(view)],
             None => {
                 let known = words();
-                let close = suggest::closest(&typed, known.iter().map(String::as_str)).unwrap_or("pods");
-                let text =
-                    context.locale.with("said-no-view", &[("word", typed.into()), ("close", close.to_owned().into())]);
+                let close =
+                    suggest::closest(&typed, known.iter().map(String::as_str)).unwrap_or("pods");
+                let text = context.locale.with(
+                    "said-no-view",
+                    &[("word", typed.into()), ("close", close.to_owned().into())],
+                );
                 vec![UiCommand::Close, UiCommand::ShowMessage(text)]
             }
         }
@@ -114,7 +121,8 @@ impl Screen for CommandLine {
             Span::raw("   "),
         ]);
         for (number, offer) in self.offers().into_iter().enumerate() {
-            let meaning = if number == 0 && !typed.is_empty() { Meaning::Accent } else { Meaning::Muted };
+            let meaning =
+                if number == 0 && !typed.is_empty() { Meaning::Accent } else { Meaning::Muted };
             line.push_span(Span::styled(format!("{offer}  "), context.style(meaning)));
         }
         text::put(buffer, area, 0, &line);

@@ -26,12 +26,24 @@ pub struct Compare {
 type States = BTreeMap<String, (String, Meaning)>;
 
 /// Kinds that change all the time, or whose state is shown by another row.
-const IGNORED_KINDS: &[Kind] =
-    &[Kind::Pod, Kind::Node, Kind::Event, Kind::Lease, Kind::EndpointSlice, Kind::ServiceAccount, Kind::Namespace];
+const IGNORED_KINDS: &[Kind] = &[
+    Kind::Pod,
+    Kind::Node,
+    Kind::Event,
+    Kind::Lease,
+    Kind::EndpointSlice,
+    Kind::ServiceAccount,
+    Kind::Namespace,
+];
 
-/// The shortest name of an object: Pods without their kind, and no namespace if it is that of the context.
+/// The shortest name of an object: Pods without their kind, and no namespace if it is that of the
+/// context.
 fn short_name(key: &ObjectKey, cluster: &Cluster) -> String {
-    let kind = if key.kind == Kind::Pod { String::new() } else { format!("{}/", key.kind.info().singular) };
+    let kind = if key.kind == Kind::Pod {
+        String::new()
+    } else {
+        format!("{}/", key.kind.info().singular)
+    };
     let is_usual = key.namespace.is_empty() || *key.namespace == *cluster.namespace();
     let namespace = if is_usual { String::new() } else { format!("{}/", key.namespace) };
     format!("{kind}{namespace}{}", key.name)
@@ -44,12 +56,17 @@ fn row(object: &Object, cluster: &Cluster) -> String {
     text.map(|(_, cell)| cell).collect::<Vec<_>>().join(" ")
 }
 
-/// The rows to compare: Pods with status and node, nodes, lost requests, and the `kubectl get` columns of other objects.
+/// The rows to compare: Pods with status and node, nodes, lost requests, and the `kubectl get`
+/// columns of other objects.
 fn states(cluster: &Cluster) -> States {
     let mut states = States::new();
     for pod in cluster.all::<Pod>().into_iter().filter(|pod| !status::is_static_pod(pod)) {
         let (status, meaning) = status::pod_status(&pod);
-        let node = if pod.node_name().is_empty() { String::new() } else { format!(" {}", pod.node_name()) };
+        let node = if pod.node_name().is_empty() {
+            String::new()
+        } else {
+            format!(" {}", pod.node_name())
+        };
         let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
         states.insert(short_name(&key, cluster), (format!("{status}{node}"), meaning));
     }
@@ -58,13 +75,17 @@ fn states(cluster: &Cluster) -> States {
     }
     for kind in Kind::all().filter(|kind| !IGNORED_KINDS.contains(kind)) {
         for object in cluster.objects(kind) {
-            states.insert(short_name(&object.key(), cluster), (row(&object, cluster), Meaning::Text));
+            states
+                .insert(short_name(&object.key(), cluster), (row(&object, cluster), Meaning::Text));
         }
     }
     for load in cluster.loads() {
         let (sent, lost) = (load.total().total(), load.total().lost());
         let meaning = if lost == 0 { Meaning::Good } else { Meaning::Bad };
-        states.insert(format!("load/{}", load.spec.name), (format!("{lost} of {sent} lost"), meaning));
+        states.insert(
+            format!("load/{}", load.spec.name),
+            (format!("{lost} of {sent} lost"), meaning),
+        );
     }
     states
 }
@@ -78,13 +99,15 @@ impl Compare {
         let mut rows: Vec<(String, bool)> = names
             .into_iter()
             .map(|name| {
-                let differs = here.get(name).map(|(state, _)| state) != there.get(name).map(|(state, _)| state);
+                let differs = here.get(name).map(|(state, _)| state)
+                    != there.get(name).map(|(state, _)| state);
                 (name.clone(), differs)
             })
             .collect();
         // Equal rows are left out, except those of Pods, nodes and clients.
-        let has_no_status =
-            |name: &String| here.get(name).or(there.get(name)).is_some_and(|(_, meaning)| *meaning == Meaning::Text);
+        let has_no_status = |name: &String| {
+            here.get(name).or(there.get(name)).is_some_and(|(_, meaning)| *meaning == Meaning::Text)
+        };
         rows.retain(|(name, differs)| *differs || !has_no_status(name));
         rows.sort_by_key(|(_, differs)| !differs);
         rows
@@ -101,8 +124,10 @@ fn column(
 ) {
     let inside = pane::frame(buffer, area, context.theme, caption, focus);
     for (row, (name, differs)) in (0..inside.height).zip(rows.iter().skip(top)) {
-        let (state, meaning) =
-            own.get(name).cloned().unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
+        let (state, meaning) = own
+            .get(name)
+            .cloned()
+            .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
         let symbol = if *differs { context.theme.pick("≠", "!") } else { " " };
         let ellipsis = context.theme.pick("…", "~");
         // The name gets at least half of the line.
@@ -112,9 +137,15 @@ fn column(
         let name_meaning = if *differs { Meaning::Text } else { Meaning::Muted };
         let line: Line<'_> = text::spans(vec![
             (format!("{symbol} "), context.style(Meaning::Warning)),
-            (text::fit(&text::squeeze(name, available, ellipsis), available, ""), context.style(name_meaning)),
             (
-                format!(" {} {state}", if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) }),
+                text::fit(&text::squeeze(name, available, ellipsis), available, ""),
+                context.style(name_meaning),
+            ),
+            (
+                format!(
+                    " {} {state}",
+                    if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) }
+                ),
                 context.style(meaning),
             ),
         ]);
@@ -139,8 +170,12 @@ impl Screen for Compare {
             Some((here, there)) => Self::rows(&states(here), &states(there)).len(),
             None => 0,
         };
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(context.body.height).saturating_sub(4))
-        {
+        if let Some(top) = scroll::scrolled(
+            self.top,
+            action,
+            count,
+            usize::from(context.body.height).saturating_sub(4),
+        ) {
             self.top = top;
             return vec![UiCommand::Handled];
         }
@@ -160,16 +195,19 @@ impl Screen for Compare {
         let text = context.locale.with("compare-count", &[("count", differs.into())]);
         text::put_at(buffer, area, (1, 0), &text, context.style(Meaning::Accent));
         let area = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
-        let top = self.top.min(rows.len().saturating_sub(usize::from(area.height).saturating_sub(2)));
+        let top =
+            self.top.min(rows.len().saturating_sub(usize::from(area.height).saturating_sub(2)));
         let left = Rect { width: area.width / 2, ..area };
         let right = Rect { x: left.right(), width: area.width - left.width, ..area };
-        let caption = |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
+        let caption =
+            |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
         let (a, b) = (
             caption("A", if active.is_fork { other } else { &active.session }),
             caption("B", if active.is_fork { &active.session } else { other }),
         );
         let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };
-        let focus = |is_here: bool| if is_here { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus =
+            |is_here: bool| if is_here { pane::Focus::Here } else { pane::Focus::Elsewhere };
         column(context, &a, (&rows, state_a), (top, focus(!active.is_fork)), left, buffer);
         column(context, &b, (&rows, state_b), (top, focus(active.is_fork)), right, buffer);
     }

@@ -20,7 +20,11 @@ pub struct DnsScreen {
 }
 
 /// The status of a DNS server, and its counters in a second line.
-fn server(context: &ScreenContext<'_>, state: &NameServerState, is_selected: bool) -> [Line<'static>; 2] {
+fn server(
+    context: &ScreenContext<'_>,
+    state: &NameServerState,
+    is_selected: bool,
+) -> [Line<'static>; 2] {
     let (id, meaning) = match (state.is_up, state.is_ready) {
         (false, _) => ("dns-down", Meaning::Bad),
         (true, false) => ("dns-unready", Meaning::Warning),
@@ -39,13 +43,19 @@ fn server(context: &ScreenContext<'_>, state: &NameServerState, is_selected: boo
             ("cached", share(done.cache_hits).to_string().into()),
         ],
     );
-    let waits =
-        if wait >= 5 { context.locale.with("dns-wait", &[("millis", wait.to_string().into())]) } else { String::new() };
+    let waits = if wait >= 5 {
+        context.locale.with("dns-wait", &[("millis", wait.to_string().into())])
+    } else {
+        String::new()
+    };
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     let stands = text::spans(vec![
         (format!("{symbol} {name} "), style),
-        (format!("{} {}  ", context.theme.symbol(meaning), context.text(id)), context.style(meaning)),
+        (
+            format!("{} {}  ", context.theme.symbol(meaning), context.text(id)),
+            context.style(meaning),
+        ),
         (waits, context.style(Meaning::Bad)),
     ]);
     [stands, text::line(format!("    {numbers}"), context.style(Meaning::Muted))]
@@ -70,7 +80,12 @@ fn lines(
 ) -> Vec<Line<'static>> {
     let caption = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
     let mut lines = vec![caption("dns-servers")];
-    lines.extend(servers.iter().enumerate().flat_map(|(index, state)| server(context, state, index == cursor)));
+    lines.extend(
+        servers
+            .iter()
+            .enumerate()
+            .flat_map(|(index, state)| server(context, state, index == cursor)),
+    );
     if servers.is_empty() {
         let id = if cluster.uses_built_in_dns() { "dns-built-in" } else { "dns-nobody" };
         let meaning = if cluster.uses_built_in_dns() { Meaning::Muted } else { Meaning::Bad };
@@ -124,13 +139,20 @@ impl Screen for DnsScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
-        servers.get(self.cursor).map_or_else(Vec::new, |state| object_actions::commands(action, &state.pod, context))
+        servers
+            .get(self.cursor)
+            .map_or_else(Vec::new, |state| object_actions::commands(action, &state.pod, context))
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-dns"), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &context.text("view-dns"), pane::Focus::Here);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         let Some(cluster) = context.cluster() else { return };
-        text::put_lines(buffer, inside, &lines(context, cluster, &cluster.name_servers(), self.cursor));
+        text::put_lines(
+            buffer,
+            inside,
+            &lines(context, cluster, &cluster.name_servers(), self.cursor),
+        );
     }
 }

@@ -15,7 +15,8 @@ use crate::widget::{pane, text};
 
 /// Spaces per level of indentation.
 const LEVEL: usize = 2;
-/// Comments that kubectl puts above an object are wrapped at this column, so that they fit beside a story.
+/// Comments that kubectl puts above an object are wrapped at this column, so that they fit beside a
+/// story.
 const REMARK_WIDTH: usize = 55;
 
 pub struct Editor {
@@ -34,10 +35,15 @@ impl Editor {
     #[must_use]
     pub fn new(target: EditTarget, text: &str, theme: Theme) -> Self {
         let is_file = matches!(target, EditTarget::File(_));
-        let before = if is_file { text.lines().map(str::to_owned).collect() } else { with_short_remarks(text) };
+        let before = if is_file {
+            text.lines().map(str::to_owned).collect()
+        } else {
+            with_short_remarks(text)
+        };
         let mut area = TextArea::new(before.clone());
         area.set_tab_length(LEVEL as u8);
-        // Objects have an annotation with their last manifest, one very long line. It is cut, not wrapped.
+        // Objects have an annotation with their last manifest, one very long line. It is cut, not
+        // wrapped.
         area.set_wrap_mode(if is_file { WrapMode::WordOrGlyph } else { WrapMode::None });
         area.set_style(theme.style(Meaning::Text));
         area.set_line_number_style(theme.style(Meaning::Muted));
@@ -45,8 +51,9 @@ impl Editor {
         Self { target, area, opened: text.to_owned(), before, is_leaving: false, is_aside: false }
     }
 
-    /// The indentation of a new line: that of the present line, and one level more after the first field of a list element, after
-    /// a field without a value, and inside a block. If the text after the cursor begins with spaces, it keeps those.
+    /// The indentation of a new line: that of the present line, and one level more after the first
+    /// field of a list element, after a field without a value, and inside a block. If the text
+    /// after the cursor begins with spaces, it keeps those.
     fn indentation(&self) -> String {
         let DataCursor(row, column) = self.area.cursor();
         let (before, behind) = text::split(&self.area.lines()[row], column);
@@ -57,12 +64,16 @@ impl Editor {
         let is_element = text.starts_with("- ") && text.contains(':');
         let field = before.len() - text.len() + if is_element { LEVEL } else { 0 };
         let opens = ["{", " do", " then", "else", " |"].iter().any(|end| text.ends_with(end));
-        let columns =
-            if text.ends_with(':') { self.below_field(row, field) } else { field + if opens { LEVEL } else { 0 } };
+        let columns = if text.ends_with(':') {
+            self.below_field(row, field)
+        } else {
+            field + if opens { LEVEL } else { 0 }
+        };
         " ".repeat(columns)
     }
 
-    /// The indentation below a field: that of existing lines, else one level. A list may begin in the column of its field.
+    /// The indentation below a field: that of existing lines, else one level. A list may begin in
+    /// the column of its field.
     fn below_field(&self, row: usize, field: usize) -> usize {
         let next = self.area.lines()[row + 1..].iter().find(|line| !line.trim().is_empty());
         let (blanks, is_element) = next.map_or((0, false), |line| {
@@ -142,7 +153,8 @@ impl Editor {
         self.area.lines() != self.before && !(is_empty(&self.before) && is_empty(self.area.lines()))
     }
 
-    /// Handles the answer to the question about unsaved changes. The keys `:wq` and `:q!` work as in vi.
+    /// Handles the answer to the question about unsaved changes. The keys `:wq` and `:q!` work as
+    /// in vi.
     fn leave(&mut self, action: &Action) -> Vec<UiCommand> {
         match action {
             Action::Save => return self.save(),
@@ -175,10 +187,16 @@ fn text_area_input(event: &KeyEvent) -> Input {
         KeyCode::PageUp => Key::PageUp,
         KeyCode::PageDown => Key::PageDown,
     };
-    Input { key, ctrl: event.modifiers.ctrl, alt: event.modifiers.alt, shift: event.modifiers.shift }
+    Input {
+        key,
+        ctrl: event.modifiers.ctrl,
+        alt: event.modifiers.alt,
+        shift: event.modifiers.shift,
+    }
 }
 
-/// The lines of an object for `kubectl edit`, with its leading comments wrapped. kubectl ignores those comments.
+/// The lines of an object for `kubectl edit`, with its leading comments wrapped. kubectl ignores
+/// those comments.
 fn with_short_remarks(object: &str) -> Vec<String> {
     let mut is_head = true;
     let mut lines = Vec::new();
@@ -186,7 +204,9 @@ fn with_short_remarks(object: &str) -> Vec<String> {
         is_head &= line.starts_with('#');
         match line.strip_prefix("# ").filter(|_| is_head) {
             Some(remark) => {
-                lines.extend(text::wrap(remark, REMARK_WIDTH).into_iter().map(|part| format!("# {part}")));
+                lines.extend(
+                    text::wrap(remark, REMARK_WIDTH).into_iter().map(|part| format!("# {part}")),
+                );
             }
             None => lines.push(line.to_owned()),
         }
@@ -194,8 +214,8 @@ fn with_short_remarks(object: &str) -> Vec<String> {
     lines
 }
 
-/// Indents pasted lines to the column of the first one, because columns matter in YAML. Lines that already have that indentation
-/// stay as they are.
+/// Indents pasted lines to the column of the first one, because columns matter in YAML. Lines that
+/// already have that indentation stay as they are.
 fn indented(pasted: &str, column: usize) -> String {
     let text = pasted.replace("\r\n", "\n").replace('\r', "\n");
     let blanks = |line: &str| line.len() - line.trim_start_matches(' ').len();
@@ -208,7 +228,9 @@ fn indented(pasted: &str, column: usize) -> String {
     // An empty last line is indented too, because the cursor is there.
     let is_moved = |(row, line): &(usize, &str)| *row > 0 && (!line.is_empty() || *row == last);
     let lines = text.split('\n').enumerate();
-    let moved = lines.map(|line| if is_moved(&line) { format!("{indentation}{}", line.1) } else { line.1.to_owned() });
+    let moved = lines.map(|line| {
+        if is_moved(&line) { format!("{indentation}{}", line.1) } else { line.1.to_owned() }
+    });
     moved.collect::<Vec<_>>().join("\n")
 }
 
@@ -261,7 +283,13 @@ impl Screen for Editor {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
         if self.is_aside {
-            text::put_at(buffer, inside, (1, 0), &context.text("editor-aside"), context.style(Meaning::Key));
+            text::put_at(
+                buffer,
+                inside,
+                (1, 0),
+                &context.text("editor-aside"),
+                context.style(Meaning::Key),
+            );
             return;
         }
         (&self.area).render(inside, buffer);
@@ -300,12 +328,22 @@ mod tests {
             editor.area.move_cursor(CursorMove::End);
             editor.indentation().len()
         };
-        assert_eq!(["spec:", "    image: nginx", "  - name: web", "  - get", "  - |"].map(after), [2, 4, 4, 2, 4]);
+        assert_eq!(
+            ["spec:", "    image: nginx", "  - name: web", "  - get", "  - |"].map(after),
+            [2, 4, 4, 2, 4]
+        );
         assert_eq!(["  - httpGet:", "    env:", "  - run: |"].map(after), [6, 6, 6]);
-        assert_eq!([after("    while true; do"), after("  function shutdown {"), after("    done")], [6, 4, 4]);
+        assert_eq!(
+            [after("    while true; do"), after("  function shutdown {"), after("    done")],
+            [6, 4, 4]
+        );
         // In the column of the existing elements.
         assert_eq!([after("  env:\n  - name: PORT"), after("  env:\n    - name: PORT")], [2, 4]);
         // Before an existing line with its indentation.
-        assert!(Editor::new(EditTarget::File("a.yaml".into()), "  - name: web", theme).indentation().is_empty());
+        assert!(
+            Editor::new(EditTarget::File("a.yaml".into()), "  - name: web", theme)
+                .indentation()
+                .is_empty()
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! etcd and leases: members with their Raft state, the tail of the log, leases and their holders, API servers and the load
-//! balancer.
+//! etcd and leases: members with their Raft state, the tail of the log, leases and their holders,
+//! API servers and the load balancer.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -31,11 +31,23 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     let control_planes = cluster.control_plane_nodes();
     let summary = cluster.etcd_summary();
     let (has, quorum) = (summary.connected, summary.configuration.quorum());
-    let (meaning, id) = if has >= quorum { (Meaning::Good, "etcd-quorum") } else { (Meaning::Bad, "etcd-no-quorum") };
-    let text = context
-        .locale
-        .with(id, &[("up", has.into()), ("all", summary.configuration.voters.len().into()), ("quorum", quorum.into())]);
-    let mut lines = vec![text::line(format!("{} {text}", context.theme.symbol(meaning)), context.style(meaning))];
+    let (meaning, id) = if has >= quorum {
+        (Meaning::Good, "etcd-quorum")
+    } else {
+        (Meaning::Bad, "etcd-no-quorum")
+    };
+    let text = context.locale.with(
+        id,
+        &[
+            ("up", has.into()),
+            ("all", summary.configuration.voters.len().into()),
+            ("quorum", quorum.into()),
+        ],
+    );
+    let mut lines = vec![text::line(
+        format!("{} {text}", context.theme.symbol(meaning)),
+        context.style(meaning),
+    )];
     let captions = [
         "etcd-member",
         "etcd-role",
@@ -49,10 +61,15 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     let widths = [12, 13, 6, 9, 9, 9, 10, 10];
     let mut head = Line::default();
     for (id, width) in captions.into_iter().zip(widths) {
-        head.push_span(Span::styled(text::fit(&context.text(id), width, ""), context.style(Meaning::Muted)));
+        head.push_span(Span::styled(
+            text::fit(&context.text(id), width, ""),
+            context.style(Meaning::Muted),
+        ));
     }
     lines.push(head);
-    lines.extend(control_planes.iter().map(|control_plane| member(context, cluster, control_plane, &widths)));
+    lines.extend(
+        control_planes.iter().map(|control_plane| member(context, cluster, control_plane, &widths)),
+    );
     lines
 }
 
@@ -89,7 +106,11 @@ fn member(
     } else {
         (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
     };
-    let cut = if cluster.is_partitioned(&control_plane.name) { context.theme.pick(" ≠", " /") } else { "" };
+    let cut = if cluster.is_partitioned(&control_plane.name) {
+        context.theme.pick(" ≠", " /")
+    } else {
+        ""
+    };
     let cells = [
         format!("{symbol} {}{cut}", control_plane.name),
         role,
@@ -100,24 +121,36 @@ fn member(
         status.revision.to_string(),
         control_plane_problem::megabytes(status.db_size),
     ];
-    let pieces =
-        cells.into_iter().zip(widths).map(|(cell, width)| (text::fit(&cell, *width, ""), context.style(meaning)));
+    let pieces = cells
+        .into_iter()
+        .zip(widths)
+        .map(|(cell, width)| (text::fit(&cell, *width, ""), context.style(meaning)));
     text::spans(pieces.collect())
 }
 
 fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let mut lines = vec![text::line(context.text("etcd-servers"), context.style(Meaning::Accent))];
     for (index, control_plane) in cluster.control_plane_nodes().iter().enumerate() {
-        let (meaning, state) =
-            if control_plane.is_server_running() { (Meaning::Good, "etcd-up") } else { (Meaning::Bad, "etcd-down") };
+        let (meaning, state) = if control_plane.is_server_running() {
+            (Meaning::Good, "etcd-up")
+        } else {
+            (Meaning::Bad, "etcd-down")
+        };
         let balanced = if cluster.is_in_rotation(index) {
             (context.theme.pick("⇄", "<>"), "etcd-balanced", Meaning::Good)
         } else {
             (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
         };
-        let version = cluster.spec().version.as_ref().map(|_| format!("{}  ", control_plane.server_version()));
+        let version = cluster
+            .spec()
+            .version
+            .as_ref()
+            .map(|_| format!("{}  ", control_plane.server_version()));
         lines.push(text::spans(vec![
-            (format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name), context.style(meaning)),
+            (
+                format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name),
+                context.style(meaning),
+            ),
             (version.unwrap_or_default(), context.style(Meaning::Text)),
             (text::fit(&context.text(state), 10, ""), context.style(meaning)),
             (format!("{} {}", balanced.0, context.text(balanced.1)), context.style(balanced.2)),
@@ -132,19 +165,30 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
     for lease in leases {
         let Some(spec) = &lease.spec else { continue };
         let renewed = spec.renew_time.as_ref().map(|at| context.now().since(time::sim_time(at.0)));
-        let most = SimDuration::from_secs(u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0));
+        let most = SimDuration::from_secs(
+            u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0),
+        );
         let age = renewed.unwrap_or(SimDuration::ZERO);
         let meaning = if age > most { Meaning::Bad } else { Meaning::Good };
         let holder = spec.holder_identity.as_deref().unwrap_or("-");
         let ellipsis = context.theme.pick("…", "~");
         lines.push(text::spans(vec![
             (
-                format!("{} {} ", context.theme.symbol(meaning), text::fit(lease.metadata.name(), 24, ellipsis)),
+                format!(
+                    "{} {} ",
+                    context.theme.symbol(meaning),
+                    text::fit(lease.metadata.name(), 24, ellipsis)
+                ),
                 context.style(meaning),
             ),
             (text::fit(&text::squeeze(holder, 17, ellipsis), 18, ""), context.style(Meaning::Text)),
             (
-                format!("{:>5}.{}s / {}s", age.as_secs(), age.as_millis() % 1_000 / 100, most.as_secs()),
+                format!(
+                    "{:>5}.{}s / {}s",
+                    age.as_secs(),
+                    age.as_millis() % 1_000 / 100,
+                    most.as_secs()
+                ),
                 context.style(Meaning::Muted),
             ),
         ]));
@@ -163,7 +207,8 @@ impl EtcdScreen {
 
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
         let control_planes = cluster.control_plane_nodes();
-        let Some(control_plane) = control_planes.get(self.member % control_planes.len().max(1)) else {
+        let Some(control_plane) = control_planes.get(self.member % control_planes.len().max(1))
+        else {
             return Vec::new();
         };
         let raft = control_plane.etcd.raft();
@@ -181,7 +226,10 @@ impl EtcdScreen {
                 Payload::Configuration { .. } => context.text("etcd-entry-members"),
             };
             lines.push(text::spans(vec![
-                (format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term), context.style(Meaning::Muted)),
+                (
+                    format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term),
+                    context.style(Meaning::Muted),
+                ),
                 (text, context.style(meaning)),
             ]));
         }
@@ -219,7 +267,8 @@ impl Screen for EtcdScreen {
         let mut members = members(context, cluster);
         members.extend(problems(context, cluster, usize::from(area.width).saturating_sub(4)));
         let top = Rect { height: (members.len() as u16 + 2).min(area.height), ..area };
-        let inside = pane::frame(buffer, top, context.theme, &context.text("view-etcd"), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, top, context.theme, &context.text("view-etcd"), pane::Focus::Here);
         text::put_lines(buffer, inside, &members);
         let rest = Rect { y: top.bottom(), height: area.height - top.height, ..area };
         let servers = servers(context, cluster);
@@ -229,22 +278,43 @@ impl Screen for EtcdScreen {
         let log = self.log(context, cluster);
         if area.width >= 110 {
             let half = Rect { width: rest.width / 2 + 2, ..rest };
-            let inside = pane::frame(buffer, half, context.theme, &context.text("etcd-who"), pane::Focus::Elsewhere);
+            let inside = pane::frame(
+                buffer,
+                half,
+                context.theme,
+                &context.text("etcd-who"),
+                pane::Focus::Elsewhere,
+            );
             text::put_lines(
                 buffer,
                 inside,
                 &left[self.top.min(left.len().saturating_sub(usize::from(inside.height)))..],
             );
             let right = Rect { x: half.right(), width: rest.width - half.width, ..rest };
-            let inside =
-                pane::frame(buffer, right, context.theme, &self.log_caption(context, cluster), pane::Focus::Elsewhere);
-            text::put_lines(buffer, inside, &log[self.top.min(log.len().saturating_sub(usize::from(inside.height)))..]);
+            let inside = pane::frame(
+                buffer,
+                right,
+                context.theme,
+                &self.log_caption(context, cluster),
+                pane::Focus::Elsewhere,
+            );
+            text::put_lines(
+                buffer,
+                inside,
+                &log[self.top.min(log.len().saturating_sub(usize::from(inside.height)))..],
+            );
             return;
         }
         left.push(Line::default());
         left.push(text::line(self.log_caption(context, cluster), context.style(Meaning::Accent)));
         left.extend(log);
-        let inside = pane::frame(buffer, rest, context.theme, &context.text("etcd-who"), pane::Focus::Elsewhere);
+        let inside = pane::frame(
+            buffer,
+            rest,
+            context.theme,
+            &context.text("etcd-who"),
+            pane::Focus::Elsewhere,
+        );
         let top = self.top.min(left.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &left[top..]);
         scroll::bar(buffer, inside, context.theme, top, left.len());

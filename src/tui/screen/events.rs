@@ -16,7 +16,8 @@ use podlab_engine::SimTime;
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, ObjectKey, Resource, time};
 
-/// The index of the column with the source of an event, which is shown only on screens of the width below.
+/// The index of the column with the source of an event, which is shown only on screens of the width
+/// below.
 const SOURCE: usize = 4;
 const WITH_SOURCE_MIN: u16 = 100;
 
@@ -31,7 +32,8 @@ pub struct Events {
 impl Events {
     fn events<'a>(&self, context: &ScreenContext<'a>) -> Vec<&'a Event> {
         let wanted = self.filter.to_lowercase();
-        let holds = |text: Option<&str>| text.is_some_and(|text| text.to_lowercase().contains(&wanted));
+        let holds =
+            |text: Option<&str>| text.is_some_and(|text| text.to_lowercase().contains(&wanted));
         let passes = |event: &&Event| {
             wanted.is_empty()
                 || holds(event.reason.as_deref())
@@ -39,8 +41,13 @@ impl Events {
                 || holds(event.involved_object.name.as_deref())
                 || holds(event.type_.as_deref())
         };
-        let mut events: Vec<&Event> =
-            context.objects(Kind::Event).iter().filter_map(Event::of).map(|event| &**event).filter(passes).collect();
+        let mut events: Vec<&Event> = context
+            .objects(Kind::Event)
+            .iter()
+            .filter_map(Event::of)
+            .map(|event| &**event)
+            .filter(passes)
+            .collect();
         // Timestamps have whole seconds only, so the revision gives the order.
         events.sort_by_key(|event| event.metadata.revision());
         events
@@ -49,20 +56,34 @@ impl Events {
     fn row(context: &ScreenContext<'_>, event: &Event) -> Vec<Cell> {
         let meaning = status::event_meaning(event);
         let about = about(event).map(|key| key.to_string()).unwrap_or_default();
-        let count = event.count.filter(|count| *count > 1).map(|count| format!("x{count}")).unwrap_or_default();
-        let source =
-            event.source.as_ref().and_then(|source| source.component.clone()).filter(|source| !source.is_empty());
+        let count = event
+            .count
+            .filter(|count| *count > 1)
+            .map(|count| format!("x{count}"))
+            .unwrap_or_default();
+        let source = event
+            .source
+            .as_ref()
+            .and_then(|source| source.component.clone())
+            .filter(|source| !source.is_empty());
         let source = source.or_else(|| event.reporting_component.clone()).unwrap_or_default();
         vec![
             (context.clock(seen_at(context, event)), context.style(Meaning::Muted)),
             (
-                format!("{} {}", context.theme.symbol(meaning), event.reason.clone().unwrap_or_default()),
+                format!(
+                    "{} {}",
+                    context.theme.symbol(meaning),
+                    event.reason.clone().unwrap_or_default()
+                ),
                 context.style(meaning),
             ),
             (about, context.style(Meaning::Text)),
             (count, context.style(Meaning::Busy)),
             (source, context.style(Meaning::Muted)),
-            (event.message.clone().unwrap_or_default().replace('\n', " "), context.style(Meaning::Text)),
+            (
+                event.message.clone().unwrap_or_default().replace('\n', " "),
+                context.style(Meaning::Text),
+            ),
         ]
     }
 }
@@ -76,15 +97,22 @@ pub fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
 }
 
 fn last_seen(event: &Event) -> SimTime {
-    let series = event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
-    let at = series.or(event.last_timestamp.as_ref().map(|at| at.0)).or(event.event_time.as_ref().map(|at| at.0));
+    let series =
+        event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
+    let at = series
+        .or(event.last_timestamp.as_ref().map(|at| at.0))
+        .or(event.event_time.as_ref().map(|at| at.0));
     at.map_or_else(|| event.metadata.created_at(), time::sim_time)
 }
 
 fn about(event: &Event) -> Option<ObjectKey> {
     let about = &event.involved_object;
     let kind = Kind::from_word(&about.kind.as_deref()?.to_lowercase())?;
-    let namespace = if kind.is_namespaced() { about.namespace.clone().unwrap_or_default() } else { String::new() };
+    let namespace = if kind.is_namespaced() {
+        about.namespace.clone().unwrap_or_default()
+    } else {
+        String::new()
+    };
     Some(ObjectKey::new(kind, namespace, about.name.clone().unwrap_or_default()))
 }
 
@@ -101,16 +129,22 @@ impl Screen for Events {
         let events = self.events(context);
         let last = events.len().saturating_sub(1);
         let here = self.cursor.unwrap_or(last).min(last);
-        if let Some(cursor) = scroll::moved(here, action, events.len(), usize::from(context.body.height) / 2) {
+        if let Some(cursor) =
+            scroll::moved(here, action, events.len(), usize::from(context.body.height) / 2)
+        {
             self.cursor = (cursor < last).then_some(cursor);
             return vec![UiCommand::Handled];
         }
         match action {
             Action::Filter => vec![UiCommand::Open(Box::new(Filter::new(&self.filter)))],
             // The first `r` views the instant of the event, the second rewinds to it.
-            Action::Rewind if context.session().is_some_and(|session| !session.is_in_the_past()) => events
-                .get(here)
-                .map_or_else(Vec::new, |event| vec![UiCommand::Time(TimeCommand::LookAt(seen_at(context, event)))]),
+            Action::Rewind
+                if context.session().is_some_and(|session| !session.is_in_the_past()) =>
+            {
+                events.get(here).map_or_else(Vec::new, |event| {
+                    vec![UiCommand::Time(TimeCommand::LookAt(seen_at(context, event)))]
+                })
+            }
             _ => {
                 let key = events.get(here).and_then(|event| about(event));
                 key.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
@@ -127,7 +161,8 @@ impl Screen for Events {
         let events = self.events(context);
         let message_rows = 4.min(area.height / 4);
         let list = Rect { height: area.height - message_rows, ..area };
-        let caption = if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
+        let caption =
+            if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
         let caption = format!("{}[{}]{caption}", context.text("view-events"), events.len());
         let inside = pane::frame(buffer, list, context.theme, &caption, pane::Focus::Here);
         let height = usize::from(inside.height).saturating_sub(1);
@@ -136,21 +171,33 @@ impl Screen for Events {
         let first = scroll::first(cursor, events.len(), height);
         let mut rows: Vec<Vec<Cell>> =
             events.iter().skip(first).take(height).map(|event| Self::row(context, event)).collect();
-        let captions =
-            ["events-time", "events-reason", "events-object", "events-count", "events-from", "events-message"];
+        let captions = [
+            "events-time",
+            "events-reason",
+            "events-object",
+            "events-count",
+            "events-from",
+            "events-message",
+        ];
         let mut captions: Vec<String> = captions.iter().map(|id| context.text(id)).collect();
         if inside.width < WITH_SOURCE_MIN {
             captions.remove(SOURCE);
             rows.iter_mut().for_each(|row| drop(row.remove(SOURCE)));
         }
         let selected = (!events.is_empty()).then_some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 1 }.draw(context.theme, inside, buffer);
+        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 1 }.draw(
+            context.theme,
+            inside,
+            buffer,
+        );
         scroll::bar(buffer, inside, context.theme, first, events.len());
         let below = Rect { y: list.bottom(), height: message_rows, ..area };
         if let Some(event) = events.get(cursor) {
             let object = about(event).map(|key| format!("{key}: ")).unwrap_or_default();
             let message = object + event.message.as_deref().unwrap_or_default();
-            for (row, line) in (0..).zip(text::wrap(&message, usize::from(below.width).saturating_sub(2))) {
+            for (row, line) in
+                (0..).zip(text::wrap(&message, usize::from(below.width).saturating_sub(2)))
+            {
                 text::put_at(buffer, below, (1, row), &line, context.style(Meaning::Text));
             }
         } else {

@@ -1,4 +1,5 @@
-//! The fault palette: the faults and repairs that are possible now, with a filter and a preview of what they affect.
+//! The fault palette: the faults and repairs that are possible now, with a filter and a preview of
+//! what they affect.
 
 use std::sync::Arc;
 
@@ -71,11 +72,15 @@ impl FaultPalette {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let mut options = Vec::new();
         let wanted = self.filter.search_text().to_lowercase();
-        let mut named: Vec<&str> = wanted.split_whitespace().chain(self.target.as_deref()).collect();
+        let mut named: Vec<&str> =
+            wanted.split_whitespace().chain(self.target.as_deref()).collect();
         named.dedup();
-        // A hall has too many servers and Pods to list: only a server that is selected or typed appears.
-        let is_listed =
-            |name: &str| named.contains(&name) || cluster.hall().is_none_or(|hall| hall.find_server(name).is_none());
+        // A hall has too many servers and Pods to list: only a server that is selected or typed
+        // appears.
+        let is_listed = |name: &str| {
+            named.contains(&name)
+                || cluster.hall().is_none_or(|hall| hall.find_server(name).is_none())
+        };
         machines(context, cluster, is_listed, &mut options);
         components(cluster, is_listed, &mut options);
         if let Some(hall) = cluster.hall() {
@@ -89,13 +94,19 @@ impl FaultPalette {
         registries(&mut options);
         control_plane(cluster, &mut options);
         options.retain(|option| {
-            let shown = format!("{} {}", context.text(caption(&option.fault)), option.target).to_lowercase();
+            let shown = format!("{} {}", context.text(caption(&option.fault)), option.target)
+                .to_lowercase();
             wanted.split_whitespace().all(|word| shown.contains(word))
         });
-        let is_about =
-            |option: &FaultOption| self.target.as_ref().is_some_and(|target| option.target.contains(target.as_str()));
+        let is_about = |option: &FaultOption| {
+            self.target.as_ref().is_some_and(|target| option.target.contains(target.as_str()))
+        };
         let hits_control_plane = |option: &FaultOption| {
-            !option.mends && cluster.control_plane_nodes().iter().any(|node| option.target.contains(&*node.name))
+            !option.mends
+                && cluster
+                    .control_plane_nodes()
+                    .iter()
+                    .any(|node| option.target.contains(&*node.name))
         };
         options.sort_by_cached_key(|option| {
             (rank(option) > 0, !is_about(option), rank(option), hits_control_plane(option))
@@ -157,7 +168,8 @@ pub fn caption(fault: &Fault) -> &'static str {
 /// The order of the faults: repairs first, then frequent faults, disks and registries last.
 fn rank(option: &FaultOption) -> u8 {
     match caption(&option.fault) {
-        "fault-heal" | "fault-node-up" | "fault-start" | "fault-uncordon" | "fault-equipment-up" => 0,
+        "fault-heal" | "fault-node-up" | "fault-start" | "fault-uncordon"
+        | "fault-equipment-up" => 0,
         "fault-node-down" | "fault-node-shutdown" | "fault-equipment-down" => 1,
         "fault-partition" => 2,
         "fault-stop" => 3,
@@ -174,7 +186,10 @@ fn control_plane(cluster: &Cluster, options: &mut Vec<FaultOption>) {
         (Fault::AgeCertificates { days: CERTIFICATE_DAYS }, format!("{CERTIFICATE_DAYS}d")),
     ];
     for node in cluster.control_plane_nodes().iter().map(|host| host.name.to_string()) {
-        faults.push((Fault::SlowDisk { node: node.clone(), millis: STALLING_DISK_MILLIS }, node.clone()));
+        faults.push((
+            Fault::SlowDisk { node: node.clone(), millis: STALLING_DISK_MILLIS },
+            node.clone(),
+        ));
         faults.push((Fault::LoseEtcdData { node: node.clone() }, node));
     }
     let possible = faults.into_iter().filter(|(fault, _)| cluster.preview(fault).is_ok());
@@ -191,7 +206,11 @@ fn registries(options: &mut Vec<FaultOption>) {
         (Fault::RegistryPrivate { registry: None }, false),
         (Fault::RegistryUp { registry: None }, true),
     ];
-    options.extend(faults.map(|(fault, mends)| FaultOption { fault, target: String::new(), mends }));
+    options.extend(faults.map(|(fault, mends)| FaultOption {
+        fault,
+        target: String::new(),
+        mends,
+    }));
 }
 
 /// Faults of the network of a node.
@@ -212,14 +231,18 @@ fn machines(
     is_listed: impl Fn(&str) -> bool,
     options: &mut Vec<FaultOption>,
 ) {
-    let control_planes = cluster.control_plane_nodes().iter().map(|control_plane| Arc::clone(&control_plane.name));
+    let control_planes =
+        cluster.control_plane_nodes().iter().map(|control_plane| Arc::clone(&control_plane.name));
     let nodes = cluster.nodes().iter().map(|node| Arc::clone(&node.name));
     let mut names: Vec<Arc<str>> = control_planes.collect();
-    names.extend(
-        nodes.filter(|name| !cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name)),
-    );
-    let cut_off: Vec<String> =
-        names.iter().filter(|name| cluster.is_named_in_partition(name)).map(ToString::to_string).collect();
+    names.extend(nodes.filter(|name| {
+        !cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name)
+    }));
+    let cut_off: Vec<String> = names
+        .iter()
+        .filter(|name| cluster.is_named_in_partition(name))
+        .map(ToString::to_string)
+        .collect();
     let disturbed = cluster.degraded_links();
     if !cut_off.is_empty() || !disturbed.is_empty() {
         let target = cut_off.iter().cloned().chain(disturbed).collect::<Vec<_>>().join(", ");
@@ -227,7 +250,8 @@ fn machines(
     }
     for name in names.iter().filter(|name| is_listed(name)) {
         let node = name.to_string();
-        let mut push = |fault, mends| options.push(FaultOption { fault, target: name.to_string(), mends });
+        let mut push =
+            |fault, mends| options.push(FaultOption { fault, target: name.to_string(), mends });
         if cluster.is_on(name) {
             push(Fault::NodeDown { node: node.clone() }, false);
             push(Fault::NodeShutdown { node: node.clone() }, false);
@@ -240,8 +264,9 @@ fn machines(
         }
         if cluster.node(name).is_some() {
             let known = context.objects(Kind::Node).iter().filter_map(Object::get::<Node>);
-            let is_cordoned =
-                known.into_iter().any(|object| object.metadata.name() == &**name && object.is_unschedulable());
+            let is_cordoned = known
+                .into_iter()
+                .any(|object| object.metadata.name() == &**name && object.is_unschedulable());
             if is_cordoned {
                 push(Fault::Uncordon { node: node.clone() }, true);
             } else {
@@ -263,7 +288,11 @@ fn machines(
 }
 
 fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut Vec<FaultOption>) {
-    for state in cluster.components().into_iter().filter(|state| is_listed(&state.node) && cluster.is_on(&state.node)) {
+    for state in cluster
+        .components()
+        .into_iter()
+        .filter(|state| is_listed(&state.node) && cluster.is_on(&state.node))
+    {
         let (component, node) = (state.component, Some(state.node.to_string()));
         let target = format!("{} on {}", ComponentName::as_str(component), state.node);
         options.push(if state.is_up {
@@ -276,18 +305,27 @@ fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut
 
 fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOption>) {
     for pod in pods {
-        let (namespace, name) = (pod.metadata.namespace().to_owned(), pod.metadata.name().to_owned());
+        let (namespace, name) =
+            (pod.metadata.namespace().to_owned(), pod.metadata.name().to_owned());
         for status in pod.container_statuses() {
             let is_running = status.state.as_ref().is_some_and(|state| state.running.is_some());
             if is_running {
                 let container = Some(status.name.clone());
                 let target = format!("{namespace}/{name}/{}", status.name);
-                let fault = Fault::KillContainer { namespace: namespace.clone(), pod: name.clone(), container };
+                let fault = Fault::KillContainer {
+                    namespace: namespace.clone(),
+                    pod: name.clone(),
+                    container,
+                };
                 options.push(FaultOption { fault, target, mends: false });
             }
         }
         let target = format!("{namespace}/{name}");
-        options.push(FaultOption { fault: Fault::DeletePod { namespace, pod: name }, target, mends: false });
+        options.push(FaultOption {
+            fault: Fault::DeletePod { namespace, pod: name },
+            target,
+            mends: false,
+        });
     }
 }
 
@@ -306,7 +344,9 @@ impl Screen for FaultPalette {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let options = self.options(context);
-        if let Some(cursor) = scroll::moved(self.cursor, action, options.len(), usize::from(context.body.height)) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, options.len(), usize::from(context.body.height))
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
@@ -333,8 +373,14 @@ impl Screen for FaultPalette {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let (typed, _) = self.filter.window(area.width.into());
-        let filter_text = if typed.is_empty() { context.text("fault-type") } else { format!("{typed}_") };
-        let inside = pane::popup(buffer, area, context.theme, &format!("{}: {filter_text}", self.title(context)));
+        let filter_text =
+            if typed.is_empty() { context.text("fault-type") } else { format!("{typed}_") };
+        let inside = pane::popup(
+            buffer,
+            area,
+            context.theme,
+            &format!("{}: {filter_text}", self.title(context)),
+        );
         let options = self.options(context);
         let cursor = self.cursor.min(options.len().saturating_sub(1));
         let list = Rect { height: inside.height.saturating_sub(PREVIEW_ROWS), ..inside };
@@ -356,12 +402,17 @@ impl Screen for FaultPalette {
                 Span::styled(format!("{pointer} "), style),
                 Span::styled(format!("{symbol} "), context.style(meaning)),
                 Span::styled(name, style),
-                Span::styled(option.target.clone(), if is_here { style } else { context.style(Meaning::Muted) }),
+                Span::styled(
+                    option.target.clone(),
+                    if is_here { style } else { context.style(Meaning::Muted) },
+                ),
             ]);
             text::put(buffer, list, row, &line);
         }
         scroll::bar(buffer, list, context.theme, first, options.len());
-        let (Some(option), Some(cluster)) = (options.get(cursor), context.cluster()) else { return };
+        let (Some(option), Some(cluster)) = (options.get(cursor), context.cluster()) else {
+            return;
+        };
         let below = Rect { y: list.bottom(), height: inside.height - list.height, ..inside };
         let rule = context.theme.pick("─", "-").repeat(usize::from(below.width));
         text::put_at(buffer, below, (0, 0), &rule, context.style(Meaning::Frame));
@@ -370,13 +421,18 @@ impl Screen for FaultPalette {
             Ok(_) if option.mends => return,
             Ok(hit) => {
                 let effect = fault_effect::effect(context, &option.fault);
-                (effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits"))), Meaning::Warning)
+                (
+                    effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits"))),
+                    Meaning::Warning,
+                )
             }
             Err(error) => (error.to_string(), Meaning::Bad),
         };
-        let effect =
-            text::wrap(&text, usize::from(below.width).saturating_sub(2)).into_iter().map(|row| (row, meaning));
-        let undo = fault_effect::undo(context.locale, &option.fault).map(|row| (row, Meaning::Muted));
+        let effect = text::wrap(&text, usize::from(below.width).saturating_sub(2))
+            .into_iter()
+            .map(|row| (row, meaning));
+        let undo =
+            fault_effect::undo(context.locale, &option.fault).map(|row| (row, Meaning::Muted));
         for (row, (text, meaning)) in (1..).zip(effect.chain(undo)) {
             text::put_at(buffer, below, (1, row), &text, context.style(meaning));
         }

@@ -41,7 +41,9 @@ impl Screen for Filter {
         match action {
             Action::Enter => vec![UiCommand::CloseWithText(self.input.search_text())],
             Action::Back | Action::Interrupt => vec![UiCommand::CloseWithText(String::new())],
-            Action::Key(key) if self.input.key(key) => vec![UiCommand::SendText(self.input.search_text())],
+            Action::Key(key) if self.input.key(key) => {
+                vec![UiCommand::SendText(self.input.search_text())]
+            }
             Action::Paste(pasted) => {
                 self.input.insert(pasted);
                 vec![UiCommand::SendText(self.input.search_text())]

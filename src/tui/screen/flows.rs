@@ -25,14 +25,19 @@ pub struct FlowsScreen {
 fn row(context: &ScreenContext<'_>, cells: [String; 5], meaning: Meaning) -> Line<'static> {
     let mut widths = WIDTHS;
     widths[0] += usize::from(context.body.width).saturating_sub(80).min(20);
-    let cells: Vec<_> =
-        cells.iter().zip(widths).map(|(cell, width)| text::fit(cell, width, context.theme.pick("…", "~"))).collect();
+    let cells: Vec<_> = cells
+        .iter()
+        .zip(widths)
+        .map(|(cell, width)| text::fit(cell, width, context.theme.pick("…", "~")))
+        .collect();
     text::line(format!(" {}", cells.join(" ")), context.style(meaning))
 }
 
 fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
-    let [level, seats, waiting] = ["flows-level", "flows-seats", "flows-waiting"].map(|id| context.text(id));
-    let mut lines = vec![row(context, [level, String::new(), seats, waiting, "429".into()], Meaning::Muted)];
+    let [level, seats, waiting] =
+        ["flows-level", "flows-seats", "flows-waiting"].map(|id| context.text(id));
+    let mut lines =
+        vec![row(context, [level, String::new(), seats, waiting, "429".into()], Meaning::Muted)];
     for (name, level) in flow_control.levels() {
         let (used, seats) = (level.seats_in_use(), level.seats());
         let bar = gauge::bar(context.theme, used, seats, WIDTHS[1] - 1);
@@ -43,20 +48,28 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'
             level.waiting().to_string(),
             level.rejected().to_string(),
         ];
-        lines.push(row(context, cells, if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text }));
+        lines.push(row(
+            context,
+            cells,
+            if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text },
+        ));
     }
     lines
 }
 
 /// Those who were rejected first, then by seat time.
 fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
-    let [user, time, list] = ["flows-user", "flows-seat-time", "flows-last-list"].map(|id| context.text(id));
-    let mut lines = vec![row(context, [user, "FLOWSCHEMA".into(), time, list, "429".into()], Meaning::Muted)];
+    let [user, time, list] =
+        ["flows-user", "flows-seat-time", "flows-last-list"].map(|id| context.text(id));
+    let mut lines =
+        vec![row(context, [user, "FLOWSCHEMA".into(), time, list, "429".into()], Meaning::Muted)];
     let mut users: Vec<_> = flow_control.usage().iter().collect();
     users.sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
     for (name, usage) in users {
-        let (name, tenths) =
-            (name.trim_start_matches("system:serviceaccount:").to_owned(), usage.seat_time.as_millis() / 100);
+        let (name, tenths) = (
+            name.trim_start_matches("system:serviceaccount:").to_owned(),
+            usage.seat_time.as_millis() / 100,
+        );
         let cells = [
             name,
             usage.schema.to_string(),
@@ -64,7 +77,11 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
             usage.last_list.to_string(),
             usage.rejected.to_string(),
         ];
-        lines.push(row(context, cells, if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text }));
+        lines.push(row(
+            context,
+            cells,
+            if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text },
+        ));
     }
     lines
 }
@@ -73,12 +90,19 @@ fn lines(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     for node in context.cluster().iter().flat_map(|cluster| cluster.control_plane_nodes()) {
         let flow_control = node.server.flow_control();
-        lines.push(text::line(format!(" kube-apiserver {}", node.name), context.style(Meaning::Accent)));
+        lines.push(text::line(
+            format!(" kube-apiserver {}", node.name),
+            context.style(Meaning::Accent),
+        ));
         if flow_control.levels().is_empty() {
-            let why = context.text(if node.is_server_running() { "flows-off" } else { "flows-down" });
+            let why =
+                context.text(if node.is_server_running() { "flows-off" } else { "flows-down" });
             lines.push(text::line(format!(" {why}"), context.style(Meaning::Muted)));
         } else {
-            lines.extend([levels(context, flow_control), users(context, flow_control)].join(&Line::default()));
+            lines.extend(
+                [levels(context, flow_control), users(context, flow_control)]
+                    .join(&Line::default()),
+            );
         }
         lines.push(Line::default());
     }
@@ -97,13 +121,16 @@ impl Screen for FlowsScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let height = usize::from(pane::inside(context.body).height);
         let positions = lines(context).len().saturating_sub(height) + 1;
-        let Some(top) = scroll::moved(self.top, action, positions, height) else { return Vec::new() };
+        let Some(top) = scroll::moved(self.top, action, positions, height) else {
+            return Vec::new();
+        };
         self.top = top;
         vec![UiCommand::Handled]
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &lines[top..]);

@@ -71,7 +71,10 @@ fn keys<'e>(entries: impl Iterator<Item = &'e Entry>) -> Vec<(String, &'e Entry)
     let mut keys: Vec<(String, &Entry)> = Vec::new();
     for entry in entries {
         let caption = entry.chord.caption();
-        match keys.iter_mut().find(|(_, known)| known.action == entry.action && known.hint == entry.hint) {
+        match keys
+            .iter_mut()
+            .find(|(_, known)| known.action == entry.action && known.hint == entry.hint)
+        {
             Some((captions, _)) => *captions = format!("{captions} {caption}"),
             None => keys.push((caption, entry)),
         }
@@ -79,15 +82,21 @@ fn keys<'e>(entries: impl Iterator<Item = &'e Entry>) -> Vec<(String, &'e Entry)
     keys
 }
 
-fn columns_of(context: &ScreenContext<'_>, keys: &[(String, &Entry)], columns: usize) -> Vec<Line<'static>> {
+fn columns_of(
+    context: &ScreenContext<'_>,
+    keys: &[(String, &Entry)],
+    columns: usize,
+) -> Vec<Line<'static>> {
     let per_row = (columns / ENTRY).max(1);
     let rows = keys.len().div_ceil(per_row);
     let line = |row: usize| {
         let mut line = Line::default();
         for (captions, entry) in (0..per_row).filter_map(|column| keys.get(column * rows + row)) {
-            let meaning = if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
+            let meaning =
+                if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
             line.push_span(Span::styled(format!("{captions:>KEY$} "), context.style(Meaning::Key)));
-            let hint = text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.pick("…", "~"));
+            let hint =
+                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.pick("…", "~"));
             line.push_span(Span::styled(hint, context.style(meaning)));
         }
         line

@@ -33,9 +33,19 @@ impl InspectScreen {
     }
 
     /// The selected container, in one column or two.
-    fn columns(&self, context: &ScreenContext<'_>, inside: &PodInspection, area: Rect) -> Vec<Vec<Line<'static>>> {
-        let Some(container) = inside.containers.get(self.container % inside.containers.len().max(1)) else {
-            return vec![vec![text::line(context.text("inside-none"), context.style(Meaning::Muted))]];
+    fn columns(
+        &self,
+        context: &ScreenContext<'_>,
+        inside: &PodInspection,
+        area: Rect,
+    ) -> Vec<Vec<Line<'static>>> {
+        let Some(container) =
+            inside.containers.get(self.container % inside.containers.len().max(1))
+        else {
+            return vec![vec![text::line(
+                context.text("inside-none"),
+                context.style(Meaning::Muted),
+            )]];
         };
         let is_wide = area.width >= TWO_COLUMNS;
         let width = usize::from(if is_wide { area.width / 2 - 1 } else { area.width });
@@ -60,19 +70,34 @@ impl InspectScreen {
 }
 
 fn section(context: &ScreenContext<'_>, id: &str, lines: Vec<Line<'static>>) -> Vec<Line<'static>> {
-    let mut all = vec![Line::default(), text::line(context.text(id), context.style(Meaning::Accent))];
+    let mut all =
+        vec![Line::default(), text::line(context.text(id), context.style(Meaning::Accent))];
     if lines.is_empty() {
-        all.push(text::line(format!("  {}", context.text("inside-nothing")), context.style(Meaning::Muted)));
+        all.push(text::line(
+            format!("  {}", context.text("inside-nothing")),
+            context.style(Meaning::Muted),
+        ));
     }
     all.extend(lines);
     all
 }
 
-fn state(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
+fn state(
+    context: &ScreenContext<'_>,
+    container: &ContainerInspection,
+    width: usize,
+) -> Vec<Line<'static>> {
     let (meaning, text) = match (&container.exit, container.state) {
         (Some((at, code, reason)), _) => {
-            let values = [("code", (*code).into()), ("reason", (*reason).into()), ("at", context.clock(*at).into())];
-            (if *code == 0 { Meaning::Gone } else { Meaning::Bad }, context.locale.with("inside-ended", &values))
+            let values = [
+                ("code", (*code).into()),
+                ("reason", (*reason).into()),
+                ("at", context.clock(*at).into()),
+            ];
+            (
+                if *code == 0 { Meaning::Gone } else { Meaning::Bad },
+                context.locale.with("inside-ended", &values),
+            )
         }
         (None, ContainerState::Running) => {
             let since = container.started_at.map(|at| context.clock(at)).unwrap_or_default();
@@ -82,7 +107,8 @@ fn state(context: &ScreenContext<'_>, container: &ContainerInspection, width: us
     };
     let restarts = context.locale.with("inside-restarts", &[("count", container.attempt.into())]);
     let symbol = context.theme.symbol(meaning);
-    let image = text::squeeze(&container.image, width.saturating_sub(4), context.theme.pick("…", "~"));
+    let image =
+        text::squeeze(&container.image, width.saturating_sub(4), context.theme.pick("…", "~"));
     vec![
         text::line(format!("{symbol} {text}  {restarts}"), context.style(meaning)),
         text::line(format!("  {image}"), context.style(Meaning::Muted)),
@@ -91,7 +117,11 @@ fn state(context: &ScreenContext<'_>, container: &ContainerInspection, width: us
 
 fn mebibytes(bytes: u64) -> String {
     let tenths = u128::from(bytes) * 10 / (1 << 20);
-    if tenths < 100 { format!("{}.{}Mi", tenths / 10, tenths % 10) } else { format!("{}Mi", tenths / 10) }
+    if tenths < 100 {
+        format!("{}.{}Mi", tenths / 10, tenths % 10)
+    } else {
+        format!("{}Mi", tenths / 10)
+    }
 }
 
 /// A gauge of a value and its limit, with a sparkline of the last minutes.
@@ -104,10 +134,13 @@ fn gauge_line(
     width: usize,
 ) -> Line<'static> {
     let meaning = limit.map_or(Meaning::Text, |limit| gauge::meaning(used, limit));
-    let bar = limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
+    let bar =
+        limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
     let available = width.saturating_sub(LABEL + 10 + 20 + 3);
     let most = limit.unwrap_or(0).max(values.iter().copied().max().unwrap_or(0));
-    let line = sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most).concat();
+    let line =
+        sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most)
+            .concat();
     text::spans(vec![
         (format!("  {}", text::fit(&context.text(id), LABEL, "")), context.style(Meaning::Muted)),
         (bar, context.style(meaning)),
@@ -127,69 +160,107 @@ fn resource_usage(
     });
     let cpu: Vec<u64> = samples.iter().map(|sample| sample.cpu).collect();
     let memory: Vec<u64> = samples.iter().map(|sample| sample.memory).collect();
-    let of = |used: String, limit: Option<String>| limit.map_or(used.clone(), |limit| format!("{used} / {limit}"));
-    let cpu_said = of(format!("{}m", container.cpu.0), container.cpu.1.map(|limit| format!("{limit}m")));
+    let of = |used: String, limit: Option<String>| {
+        limit.map_or(used.clone(), |limit| format!("{used} / {limit}"))
+    };
+    let cpu_said =
+        of(format!("{}m", container.cpu.0), container.cpu.1.map(|limit| format!("{limit}m")));
     let memory_said = of(mebibytes(container.memory.0), container.memory.1.map(mebibytes));
     let lines = vec![
         gauge_line(context, "inside-cpu", container.cpu, &cpu_said, &cpu, width),
         gauge_line(context, "inside-memory", container.memory, &memory_said, &memory, width),
-        gauge_line(context, "inside-disk", (container.disk, None), &mebibytes(container.disk), &[], width),
+        gauge_line(
+            context,
+            "inside-disk",
+            (container.disk, None),
+            &mebibytes(container.disk),
+            &[],
+            width,
+        ),
     ];
     section(context, "inside-uses", lines)
 }
 
-fn processes(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
+fn processes(
+    context: &ScreenContext<'_>,
+    container: &ContainerInspection,
+    width: usize,
+) -> Vec<Line<'static>> {
     let line = |(depth, process): &(usize, podlab_session::ProcessInfo)| {
         let branch = if *depth == 0 {
             String::new()
         } else {
             format!("{}{} ", "  ".repeat(depth - 1), context.theme.pick("└", "`"))
         };
-        let handles: Vec<String> =
-            process.handles.iter().map(|signal| signal.to_string().trim_start_matches("SIG").to_owned()).collect();
+        let handles: Vec<String> = process
+            .handles
+            .iter()
+            .map(|signal| signal.to_string().trim_start_matches("SIG").to_owned())
+            .collect();
         let traps = if handles.is_empty() {
             String::new()
         } else {
             format!("  {} {}", context.text("inside-traps"), handles.join(" "))
         };
-        let command =
-            if process.is_zombie { format!("[{}] <defunct>", process.command) } else { process.command.to_string() };
+        let command = if process.is_zombie {
+            format!("[{}] <defunct>", process.command)
+        } else {
+            process.command.to_string()
+        };
         let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
         let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
         text::spans(vec![
             (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
             (branch, context.style(Meaning::Muted)),
-            (text::cut(&command, available.max(12), context.theme.pick("…", "~")), context.style(meaning)),
+            (
+                text::cut(&command, available.max(12), context.theme.pick("…", "~")),
+                context.style(meaning),
+            ),
             (traps, context.style(Meaning::Muted)),
         ])
     };
     section(context, "inside-processes", container.processes.iter().map(line).collect())
 }
 
-fn signals(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
+fn signals(
+    context: &ScreenContext<'_>,
+    container: &ContainerInspection,
+    width: usize,
+) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     for record in &container.signals {
         let meaning = match record.outcome {
             SignalOutcome::Handled | SignalOutcome::NoEffect => Meaning::Text,
             SignalOutcome::Terminated => Meaning::Gone,
-            SignalOutcome::WaitsForCommand { .. } | SignalOutcome::Ignored | SignalOutcome::IgnoredByPidOne => {
-                Meaning::Warning
-            }
+            SignalOutcome::WaitsForCommand { .. }
+            | SignalOutcome::Ignored
+            | SignalOutcome::IgnoredByPidOne => Meaning::Warning,
         };
         let when = format!("  {:>9} ", context.clock(record.at));
         let description = crate::signal_outcome::describe(context.locale, record);
-        for (row, part) in text::wrap(&description, width.saturating_sub(13)).into_iter().enumerate() {
+        for (row, part) in
+            text::wrap(&description, width.saturating_sub(13)).into_iter().enumerate()
+        {
             let head = if row == 0 { when.clone() } else { " ".repeat(text::width(&when)) };
-            lines.push(text::spans(vec![(head, context.style(Meaning::Muted)), (part, context.style(meaning))]));
+            lines.push(text::spans(vec![
+                (head, context.style(Meaning::Muted)),
+                (part, context.style(meaning)),
+            ]));
         }
     }
     section(context, "inside-signals", lines)
 }
 
-fn ports_and_files(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
+fn ports_and_files(
+    context: &ScreenContext<'_>,
+    container: &ContainerInspection,
+    width: usize,
+) -> Vec<Line<'static>> {
     let ports = container.ports.iter().map(|(port, pid)| {
-        let text =
-            context.locale.with("inside-port", &[("port", port.to_string().into()), ("pid", pid.to_string().into())]);
+        let text = context.locale.with(
+            "inside-port",
+            &[("port", port.to_string().into()), ("pid", pid.to_string().into())],
+        );
         text::line(format!("  {text}"), context.style(Meaning::Text))
     });
     let mut lines = section(context, "inside-ports", ports.collect());
@@ -208,16 +279,27 @@ fn ports_and_files(context: &ScreenContext<'_>, container: &ContainerInspection,
         ]));
     }
     for (path, size) in &container.files {
-        let text = format!("  {} {size:>9}", text::fit(&text::squeeze(path, available, ellipsis), available, ""));
+        let text = format!(
+            "  {} {size:>9}",
+            text::fit(&text::squeeze(path, available, ellipsis), available, "")
+        );
         ports_and_files.push(text::line(text, context.style(Meaning::Text)));
     }
     lines.extend(section(context, "inside-files", ports_and_files));
     lines
 }
 
-fn log(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
+fn log(
+    context: &ScreenContext<'_>,
+    container: &ContainerInspection,
+    width: usize,
+) -> Vec<Line<'static>> {
     let line = |line: &podlab_session::LogLine| {
-        let text = text::cut(&line.text.replace('\t', " "), width.saturating_sub(13), context.theme.pick("…", "~"));
+        let text = text::cut(
+            &line.text.replace('\t', " "),
+            width.saturating_sub(13),
+            context.theme.pick("…", "~"),
+        );
         text::spans(vec![
             (format!("  {:>9} ", context.clock(line.at)), context.style(Meaning::Muted)),
             (text, context.style(Meaning::Text)),
@@ -239,9 +321,12 @@ impl Screen for InspectScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let inside = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
         let available = Self::available(context.body);
-        let columns = inside.as_ref().map_or_else(Vec::new, |inside| self.columns(context, inside, available));
+        let columns = inside
+            .as_ref()
+            .map_or_else(Vec::new, |inside| self.columns(context, inside, available));
         let count = columns.iter().map(Vec::len).max().unwrap_or(0);
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(available.height)) {
+        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(available.height))
+        {
             self.top = top;
             return vec![UiCommand::Handled];
         }
@@ -259,7 +344,10 @@ impl Screen for InspectScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let known = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
-        let place = known.as_ref().map(|known| format!("  {}  {}", known.node, known.ip)).unwrap_or_default();
+        let place = known
+            .as_ref()
+            .map(|known| format!("  {}  {}", known.node, known.ip))
+            .unwrap_or_default();
         let caption = format!("{}{place}", self.key.name);
         let frame = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
         let Some(known) = known else {
@@ -280,8 +368,11 @@ impl Screen for InspectScreen {
         let top = self.top.min(count.saturating_sub(usize::from(available.height)));
         let width = available.width / columns.len().max(1) as u16;
         for (number, lines) in (0..).zip(&columns) {
-            let part =
-                Rect { x: available.x + number * width + number, width: width.saturating_sub(number), ..available };
+            let part = Rect {
+                x: available.x + number * width + number,
+                width: width.saturating_sub(number),
+                ..available
+            };
             text::put_lines(buffer, part, lines.get(top..).unwrap_or_default());
         }
         scroll::bar(buffer, available, context.theme, top, count);

@@ -17,7 +17,12 @@ pub fn awaits_key(lesson: &Lesson) -> bool {
 
 /// `has_more` says that the learner has to scroll down to go on.
 #[must_use]
-pub fn text(context: &ScreenContext<'_>, lesson: &Lesson, has_focus: bool, has_more: bool) -> String {
+pub fn text(
+    context: &ScreenContext<'_>,
+    lesson: &Lesson,
+    has_focus: bool,
+    has_more: bool,
+) -> String {
     let has_question = lesson.shown_question().is_some();
     context.text(match context.front {
         ScreenName::Editor => "lesson-do-save",
@@ -44,8 +49,11 @@ fn wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
     if let Some((_, seconds)) = waits::lease(context, &context.cluster()?.components()) {
         return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));
     }
-    let GoalState::Holding { since } = lesson.steps().get(lesson.current())?.goal else { return None };
-    let (seconds, hold) = (context.now().since(since).as_secs(), lesson.step()?.goal.as_ref()?.hold?.0.as_secs());
+    let GoalState::Holding { since } = lesson.steps().get(lesson.current())?.goal else {
+        return None;
+    };
+    let (seconds, hold) =
+        (context.now().since(since).as_secs(), lesson.step()?.goal.as_ref()?.hold?.0.as_secs());
     let is_slow = context.session().is_some_and(|session| session.pace().speed() <= 1_000);
     let is_long = is_slow && context.is_front && hold.saturating_sub(seconds) > LONG_WAIT_SECONDS;
     let id = if is_long { "lesson-do-hold-long" } else { "lesson-do-hold" };

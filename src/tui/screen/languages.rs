@@ -7,8 +7,11 @@ use podlab_scenario::Language;
 
 #[must_use]
 pub fn menu(locale: &Locale) -> Menu {
-    let item = |language| (format!("{} ({language})", own_name(language)), UiCommand::SetLanguage(language));
-    let present = Language::ALL.iter().take_while(|language| **language != locale.language()).count();
+    let item = |language| {
+        (format!("{} ({language})", own_name(language)), UiCommand::SetLanguage(language))
+    };
+    let present =
+        Language::ALL.iter().take_while(|language| **language != locale.language()).count();
     Menu::new(locale.text("key-language"), Language::ALL.map(item).into()).with_cursor(present)
 }
 

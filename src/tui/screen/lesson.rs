@@ -32,7 +32,12 @@ enum Half {
 }
 
 impl LessonScreen {
-    fn handle_in_cluster(&mut self, action: &Action, context: &ScreenContext<'_>, area: Rect) -> Vec<UiCommand> {
+    fn handle_in_cluster(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        area: Rect,
+    ) -> Vec<UiCommand> {
         match context.hall() {
             Some(_) => self.hall.handle(action, context, area),
             None => self.topology.handle(action, context, area),
@@ -69,13 +74,18 @@ impl Screen for LessonScreen {
                 self.half = if self.half == Half::Story { Half::Cluster } else { Half::Story };
                 return vec![UiCommand::Handled];
             }
-            Action::Back if self.half == Half::Cluster && !context.session().is_some_and(|it| it.is_in_the_past()) => {
+            Action::Back
+                if self.half == Half::Cluster
+                    && !context.session().is_some_and(|it| it.is_in_the_past()) =>
+            {
                 self.half = Half::Story;
                 return vec![UiCommand::Handled];
             }
             Action::Hint => {
-                let lesson =
-                    context.session().map(podlab_session::Session::lesson).filter(|lesson| !lesson.is_behind());
+                let lesson = context
+                    .session()
+                    .map(podlab_session::Session::lesson)
+                    .filter(|lesson| !lesson.is_behind());
                 let left = lesson.map_or(0, podlab_scenario::Lesson::hints_left);
                 self.half = Half::Story;
                 let command = if left > 0 {
@@ -86,14 +96,17 @@ impl Screen for LessonScreen {
                 return vec![command];
             }
             Action::Click { column, row } => {
-                let is_in = |area: Option<Rect>| area.is_some_and(|area| area.contains((*column, *row).into()));
+                let is_in = |area: Option<Rect>| {
+                    area.is_some_and(|area| area.contains((*column, *row).into()))
+                };
                 self.half = if is_in(story) { Half::Story } else { Half::Cluster };
             }
             _ => {}
         }
         match (self.half, story, cluster) {
             (Half::Story, Some(area), cluster) => {
-                // Keys for objects apply to the selection in the topology, even if the story has the focus.
+                // Keys for objects apply to the selection in the topology, even if the story has
+                // the focus.
                 let applies_to_selection = matches!(
                     action,
                     Action::Why
@@ -119,7 +132,8 @@ impl Screen for LessonScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let (story, cluster) = self.halves(area);
-        let focus = |half: Half| if self.half == half { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus =
+            |half: Half| if self.half == half { pane::Focus::Here } else { pane::Focus::Elsewhere };
         if let Some(area) = story {
             self.story.draw(context, area, focus(Half::Story), buffer);
             if cluster.is_none() {

@@ -27,24 +27,45 @@ pub struct LoadScreen {
 }
 
 fn counts(context: &ScreenContext<'_>, caption: &str, stats: LoadStats) -> Line<'static> {
-    let mut line = Line::from(Span::styled(text::fit(caption, 16, ""), context.style(Meaning::Muted)));
+    let mut line =
+        Line::from(Span::styled(text::fit(caption, 16, ""), context.style(Meaning::Muted)));
     // Only outcomes that have occurred, since all of them would not fit a small terminal.
-    for outcome in Outcome::ALL.into_iter().filter(|outcome| *outcome == Outcome::Ok || stats.of(*outcome) > 0) {
+    for outcome in
+        Outcome::ALL.into_iter().filter(|outcome| *outcome == Outcome::Ok || stats.of(*outcome) > 0)
+    {
         let meaning = if outcome == Outcome::Ok { Meaning::Good } else { Meaning::Bad };
-        line.push_span(Span::styled(format!("{} {}  ", outcome.as_str(), stats.of(outcome)), context.style(meaning)));
+        line.push_span(Span::styled(
+            format!("{} {}  ", outcome.as_str(), stats.of(outcome)),
+            context.style(meaning),
+        ));
     }
     if stats.lost() == 0 {
-        line.push_span(Span::styled(format!("{} 0", context.text("load-lost")), context.style(Meaning::Muted)));
+        line.push_span(Span::styled(
+            format!("{} 0", context.text("load-lost")),
+            context.style(Meaning::Muted),
+        ));
     }
     line
 }
 
-fn draw_client(context: &ScreenContext<'_>, load: &Load, area: Rect, focus: pane::Focus, buffer: &mut Buffer) {
+fn draw_client(
+    context: &ScreenContext<'_>,
+    load: &Load,
+    area: Rect,
+    focus: pane::Focus,
+    buffer: &mut Buffer,
+) {
     let spec = &load.spec;
-    let caption = format!("{}  http://{}:{}{}  {}/s", spec.name, spec.host, spec.port, spec.path, spec.rate);
+    let caption =
+        format!("{}  http://{}:{}{}  {}/s", spec.name, spec.host, spec.port, spec.path, spec.rate);
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
     let available = inside.height.saturating_sub(WORDS).max(1);
-    draw_chart(context, load, Rect { width: inside.width.saturating_sub(1), height: available, ..inside }, buffer);
+    draw_chart(
+        context,
+        load,
+        Rect { width: inside.width.saturating_sub(1), height: available, ..inside },
+        buffer,
+    );
     text::put(buffer, inside, available + 1, &legend(context));
     let arrived = context.session().map(podlab_session::Session::arrived_at).unwrap_or_default();
     let top = available + 2;
@@ -60,15 +81,25 @@ fn draw_client(context: &ScreenContext<'_>, load: &Load, area: Rect, focus: pane
         let millis = load.percentile(percent).map(|span| span.as_micros().div_ceil(1_000));
         millis.map_or_else(|| "-".to_owned(), |millis| format!("<{millis}ms"))
     };
-    let mut line =
-        format!("p50 {}  p99 {}  {} {}", millis(50), millis(99), context.text("load-open"), load.in_flight());
+    let mut line = format!(
+        "p50 {}  p99 {}  {} {}",
+        millis(50),
+        millis(99),
+        context.text("load-open"),
+        load.in_flight()
+    );
     for (key, count) in [("load-held", load.throttled()), ("load-retried", load.retried())] {
         if count > 0 {
             line.push_str(&format!("  {} {count}", context.text(key)));
         }
     }
     if let Some((at, outcome)) = load.last_failure() {
-        line.push_str(&format!("  {} {} {}", context.text("load-last"), outcome.as_str(), context.clock(at)));
+        line.push_str(&format!(
+            "  {} {} {}",
+            context.text("load-last"),
+            outcome.as_str(),
+            context.clock(at)
+        ));
     }
     text::put_at(buffer, rows, (0, 2), &line, context.style(Meaning::Muted));
 }
@@ -76,43 +107,70 @@ fn draw_client(context: &ScreenContext<'_>, load: &Load, area: Rect, focus: pane
 /// The signs of answered requests, of lost ones, and of an action of the learner.
 fn signs(context: &ScreenContext<'_>) -> [(&'static str, Meaning); 3] {
     let theme = context.theme;
-    [(theme.pick("█", "#"), Meaning::Good), (theme.pick("▒", "x"), Meaning::Bad), (theme.pick("▲", "^"), Meaning::Key)]
+    [
+        (theme.pick("█", "#"), Meaning::Good),
+        (theme.pick("▒", "x"), Meaning::Bad),
+        (theme.pick("▲", "^"), Meaning::Key),
+    ]
 }
 
 fn legend(context: &ScreenContext<'_>) -> Line<'static> {
-    let mut pieces = vec![(format!(" {}", context.text("load-legend")), context.style(Meaning::Muted))];
-    for ((sign, meaning), id) in signs(context).into_iter().zip(["load-answered", "load-lost", "load-action"]) {
+    let mut pieces =
+        vec![(format!(" {}", context.text("load-legend")), context.style(Meaning::Muted))];
+    for ((sign, meaning), id) in
+        signs(context).into_iter().zip(["load-answered", "load-lost", "load-action"])
+    {
         pieces.push((format!("  {sign} {}", context.text(id)), context.style(meaning)));
     }
     text::spans(pieces)
 }
 
-/// One bar for each whole second, the newest at the right, with the lost requests on top of the answered ones.
+/// One bar for each whole second, the newest at the right, with the lost requests on top of the
+/// answered ones.
 fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut Buffer) {
     let bars = Rect { x: area.x + SCALE, width: area.width.saturating_sub(SCALE), ..area };
     let now = context.now().as_secs();
     let past = load.seconds().rev().skip_while(|(second, _)| *second >= now);
     let seconds: Vec<(u16, u64, u64)> = past
-        .map_while(|(second, stats)| Some((column_of(now - second, bars)?, stats.of(Outcome::Ok), stats.lost())))
+        .map_while(|(second, stats)| {
+            Some((column_of(now - second, bars)?, stats.of(Outcome::Ok), stats.lost()))
+        })
         .collect();
-    let most = seconds.iter().map(|(_, good, lost)| good + lost).fold(u64::from(load.spec.rate.max(1)), u64::max);
+    let most = seconds
+        .iter()
+        .map(|(_, good, lost)| good + lost)
+        .fold(u64::from(load.spec.rate.max(1)), u64::max);
     // Rounded up, so that a single lost request shows.
     let rows = |count: u64| (count * u64::from(area.height)).div_ceil(most) as u16;
     let [answered, failed, _] = signs(context);
     // Requests that were lost while the scenario started up are not the learner's concern.
-    let arrival = context.session().and_then(|it| column_of(now.saturating_sub(it.arrived_at().as_secs()), bars));
+    let arrival = context
+        .session()
+        .and_then(|it| column_of(now.saturating_sub(it.arrived_at().as_secs()), bars));
     for (column, good, lost) in seconds {
         let height = rows(good + lost);
         for row in 0..height {
             let (sign, meaning) = if row < rows(lost) { failed } else { answered };
             let meaning = if Some(column) < arrival { Meaning::Muted } else { meaning };
-            text::put_at(buffer, bars, (column, area.height - height + row), sign, context.style(meaning));
+            text::put_at(
+                buffer,
+                bars,
+                (column, area.height - height + row),
+                sign,
+                context.style(meaning),
+            );
         }
     }
     let scale = Rect { height: area.height + 1, ..area };
     for row in [area.height / 2, 0, area.height] {
         let count = most * u64::from(area.height - row) / u64::from(area.height);
-        text::put_at(buffer, scale, (0, row), &format!("{count:>5}/s"), context.style(Meaning::Muted));
+        text::put_at(
+            buffer,
+            scale,
+            (0, row),
+            &format!("{count:>5}/s"),
+            context.style(Meaning::Muted),
+        );
     }
     draw_time_axis(context, Rect { y: bars.bottom(), height: 1, ..bars }, buffer);
 }
@@ -123,13 +181,17 @@ fn column_of(seconds_ago: u64, area: Rect) -> Option<u16> {
 
 /// The seconds before now, with a mark at each action of the learner.
 fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) {
-    let mut put = |column, words: &str, meaning| text::put_at(buffer, axis, (column, 0), words, context.style(meaning));
+    let mut put = |column, words: &str, meaning| {
+        text::put_at(buffer, axis, (column, 0), words, context.style(meaning))
+    };
     put(0, &context.theme.pick("─", "-").repeat(axis.width.into()), Meaning::Frame);
     let now = context.now().as_secs();
     let actions = context.session().into_iter().flat_map(podlab_session::Session::learner_actions);
-    let marks: Vec<u16> = actions.filter_map(|at| column_of(now.checked_sub(at.as_secs())?, axis)).collect();
+    let marks: Vec<u16> =
+        actions.filter_map(|at| column_of(now.checked_sub(at.as_secs())?, axis)).collect();
     for ago in (LABEL_SECONDS..=axis.width).step_by(LABEL_SECONDS.into()) {
-        let (column, label) = (axis.width - ago, format!("{} -{ago}s ", context.theme.pick("┴", "+")));
+        let (column, label) =
+            (axis.width - ago, format!("{} -{ago}s ", context.theme.pick("┴", "+")));
         if !marks.iter().any(|mark| (column..column + text::width(&label) as u16).contains(mark)) {
             put(column, &label, Meaning::Muted);
         }
@@ -162,7 +224,13 @@ impl Screen for LoadScreen {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let loads = context.cluster().map_or(&[][..], |cluster| cluster.loads());
         if loads.is_empty() {
-            let inside = pane::frame(buffer, area, context.theme, &context.text("view-load"), pane::Focus::Here);
+            let inside = pane::frame(
+                buffer,
+                area,
+                context.theme,
+                &context.text("view-load"),
+                pane::Focus::Here,
+            );
             pane::placeholder(buffer, inside, context.theme, &context.text("load-none"));
             return;
         }
@@ -172,7 +240,8 @@ impl Screen for LoadScreen {
         for (row, (index, load)) in (0..).zip(loads.iter().enumerate().skip(first).take(shown)) {
             let y = area.y + row * rows;
             let client = Rect { y, height: rows.min(area.bottom() - y), ..area };
-            let focus = if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
+            let focus =
+                if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
             draw_client(context, load, client, focus, buffer);
         }
     }

@@ -49,26 +49,35 @@ impl Screen for Menu {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        if let Some(cursor) = scroll::moved(self.cursor, action, self.items.len(), context.body.height.into()) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, self.items.len(), context.body.height.into())
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
         match action {
-            Action::Enter if !self.items.is_empty() => vec![UiCommand::Close, self.items.remove(self.cursor).1],
+            Action::Enter if !self.items.is_empty() => {
+                vec![UiCommand::Close, self.items.remove(self.cursor).1]
+            }
             _ => Vec::new(),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let item = |(index, (label, _)): (usize, &(String, UiCommand))| {
-            let pointer = if index == self.cursor { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer =
+                if index == self.cursor { context.theme.symbol(Meaning::Selected) } else { " " };
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
             text::line(format!(" {pointer} {label} "), context.style(meaning))
         };
         let mut lines: Vec<_> = self.items.iter().enumerate().map(item).collect();
         if !self.note.is_empty() {
-            let note = [String::new()].into_iter().chain(text::wrap(&self.note, area.width.saturating_sub(4).into()));
-            lines.extend(note.map(|line| text::line(format!(" {line}"), context.style(Meaning::Muted))));
+            let note = [String::new()]
+                .into_iter()
+                .chain(text::wrap(&self.note, area.width.saturating_sub(4).into()));
+            lines.extend(
+                note.map(|line| text::line(format!(" {line}"), context.style(Meaning::Muted))),
+            );
         }
         let area = Rect { height: usize::from(area.height).min(lines.len() + 2) as u16, ..area };
         let inside = pane::popup(buffer, area, context.theme, &self.title);

@@ -1,4 +1,5 @@
-//! The screens, one file each. A screen has a state, handles actions by returning commands, and draws itself.
+//! The screens, one file each. A screen has a state, handles actions by returning commands, and
+//! draws itself.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};

@@ -17,8 +17,10 @@ pub struct Namespaces {
 
 impl Namespaces {
     fn items(context: &ScreenContext<'_>) -> Vec<String> {
-        let known =
-            context.active.map(|active| active.object_cache.namespaces(active.session.cluster())).unwrap_or_default();
+        let known = context
+            .active
+            .map(|active| active.object_cache.namespaces(active.session.cluster()))
+            .unwrap_or_default();
         [String::new()].into_iter().chain(known).collect()
     }
 }
@@ -43,7 +45,9 @@ impl Screen for Namespaces {
             return vec![UiCommand::Handled];
         }
         match action {
-            Action::Enter => vec![UiCommand::CloseWithText(items.get(self.cursor).cloned().unwrap_or_default())],
+            Action::Enter => {
+                vec![UiCommand::CloseWithText(items.get(self.cursor).cloned().unwrap_or_default())]
+            }
             _ => Vec::new(),
         }
     }

@@ -21,7 +21,12 @@ pub struct NetworkScreen {
 }
 
 /// The state of a node's network in words.
-fn wire(context: &ScreenContext<'_>, cluster: &Cluster, name: &str, network: &MachineNetwork) -> (String, Meaning) {
+fn wire(
+    context: &ScreenContext<'_>,
+    cluster: &Cluster,
+    name: &str,
+    network: &MachineNetwork,
+) -> (String, Meaning) {
     if !cluster.is_on(name) {
         return (context.text("topology-off"), Meaning::Bad);
     }
@@ -33,20 +38,30 @@ fn wire(context: &ScreenContext<'_>, cluster: &Cluster, name: &str, network: &Ma
         flaws.push(format!("+{} ms", network.delay.as_millis()));
     }
     if network.loss > 0 {
-        flaws.push(context.locale.with("network-loss", &[("percent", network.loss.to_string().into())]));
+        flaws.push(
+            context.locale.with("network-loss", &[("percent", network.loss.to_string().into())]),
+        );
     }
     if network.link_mtu < network.mtu {
-        flaws.push(context.locale.with("network-small", &[("bytes", network.link_mtu.to_string().into())]));
+        flaws.push(
+            context.locale.with("network-small", &[("bytes", network.link_mtu.to_string().into())]),
+        );
     }
     let table = &cluster.network().conntrack;
     let dropped = table.insert_failed(name) + table.dropped(name);
     if dropped > 0 {
-        flaws.push(context.locale.with("network-conntrack", &[("count", dropped.to_string().into())]));
+        flaws.push(
+            context.locale.with("network-conntrack", &[("count", dropped.to_string().into())]),
+        );
     }
     if network.plugin.is_none() {
         flaws.push(context.text("network-no-plugin"));
     }
-    if flaws.is_empty() { (context.text("network-well"), Meaning::Good) } else { (flaws.join(", "), Meaning::Warning) }
+    if flaws.is_empty() {
+        (context.text("network-well"), Meaning::Good)
+    } else {
+        (flaws.join(", "), Meaning::Warning)
+    }
 }
 
 fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell> {
@@ -54,7 +69,8 @@ fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell>
     let network = cluster.network_of(name);
     let (text, meaning) = wire(context, cluster, name, &network);
     let addresses = node.status.iter().filter_map(|status| status.addresses.as_ref()).flatten();
-    let address = addresses.filter(|one| one.type_ == "InternalIP").map(|one| one.address.clone()).next();
+    let address =
+        addresses.filter(|one| one.type_ == "InternalIP").map(|one| one.address.clone()).next();
     let range = node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone());
     vec![
         (name.to_owned(), context.style(Meaning::Text)),
@@ -81,15 +97,19 @@ fn proxy_cost(context: &ScreenContext<'_>, cluster: &Cluster) -> String {
 /// Network policies, DNS, and how requests from outside get in.
 fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let policies = context.objects(Kind::NetworkPolicy).len();
-    let enforced = cluster.nodes().iter().any(|node| cluster.network_of(&node.name).enforces_policies);
+    let enforced =
+        cluster.nodes().iter().any(|node| cluster.network_of(&node.name).enforces_policies);
     let (policy, meaning) = match (policies, enforced) {
         (0, true) => (context.text("network-no-policies"), Meaning::Muted),
         (0, false) => (context.text("network-cannot-hold"), Meaning::Muted),
-        (_, true) => {
-            (context.locale.with("network-policies-held", &[("count", policies.to_string().into())]), Meaning::Good)
-        }
+        (_, true) => (
+            context.locale.with("network-policies-held", &[("count", policies.to_string().into())]),
+            Meaning::Good,
+        ),
         (_, false) => (
-            context.locale.with("network-policies-ignored", &[("count", policies.to_string().into())]),
+            context
+                .locale
+                .with("network-policies-ignored", &[("count", policies.to_string().into())]),
             Meaning::Warning,
         ),
     };
@@ -98,7 +118,8 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         let kind = service.spec.as_ref().and_then(|spec| spec.type_.as_deref());
         matches!(kind, Some("NodePort" | "LoadBalancer"))
     };
-    let open: Vec<String> = services.filter(is_open).map(|service| service.metadata.name().to_owned()).collect();
+    let open: Vec<String> =
+        services.filter(is_open).map(|service| service.metadata.name().to_owned()).collect();
     let ingresses = context.objects(Kind::Ingress).len();
     let entry_points = match (open.is_empty(), ingresses) {
         (true, 0) => context.text("network-no-doors"),
@@ -114,12 +135,18 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     let servers = cluster.name_servers();
     let ready = servers.iter().filter(|one| one.is_ready).count();
     let (names, names_meaning) = match (servers.len(), ready) {
-        (0, _) if cluster.uses_built_in_dns() => (context.text("network-built-in-dns"), Meaning::Muted),
-        (0, _) => (context.text("dns-nobody"), Meaning::Bad),
-        (all, ready) if servers.iter().any(|one| one.pod.name.starts_with("kube-dns")) => {
-            (format!("SkyDNS {ready}/{all}"), if ready == all { Meaning::Good } else { Meaning::Warning })
+        (0, _) if cluster.uses_built_in_dns() => {
+            (context.text("network-built-in-dns"), Meaning::Muted)
         }
-        (all, ready) => (format!("CoreDNS {ready}/{all}"), if ready == all { Meaning::Good } else { Meaning::Warning }),
+        (0, _) => (context.text("dns-nobody"), Meaning::Bad),
+        (all, ready) if servers.iter().any(|one| one.pod.name.starts_with("kube-dns")) => (
+            format!("SkyDNS {ready}/{all}"),
+            if ready == all { Meaning::Good } else { Meaning::Warning },
+        ),
+        (all, ready) => (
+            format!("CoreDNS {ready}/{all}"),
+            if ready == all { Meaning::Good } else { Meaning::Warning },
+        ),
     };
     vec![
         line("network-names", names, names_meaning),
@@ -143,31 +170,49 @@ impl Screen for NetworkScreen {
         if *action == Action::Cycle {
             return vec![UiCommand::View(View::Services)];
         }
-        if let Some(cursor) = scroll::moved(self.cursor, action, nodes.len(), usize::from(context.body.height) / 2) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, nodes.len(), usize::from(context.body.height) / 2)
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
-        let selected = nodes.get(self.cursor).map(|node| ObjectKey::new(Kind::Node, "", node.name()));
+        let selected =
+            nodes.get(self.cursor).map(|node| ObjectKey::new(Kind::Node, "", node.name()));
         selected.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-network"), pane::Focus::Here);
+        let inside = pane::frame(
+            buffer,
+            area,
+            context.theme,
+            &context.text("view-network"),
+            pane::Focus::Here,
+        );
         let Some(cluster) = context.cluster() else { return };
         let text = summary(context, cluster);
         let top = Rect { x: inside.x + 2, width: inside.width.saturating_sub(3), ..inside };
         text::put_lines(buffer, top, &text);
         let skip = text.len() as u16 + 1;
-        let list = Rect { y: inside.y + skip, height: inside.height.saturating_sub(skip), ..inside };
+        let list =
+            Rect { y: inside.y + skip, height: inside.height.saturating_sub(skip), ..inside };
         let nodes: Vec<_> = context.objects(Kind::Node).iter().filter_map(Node::of).collect();
         let available = usize::from(list.height).saturating_sub(1);
         let cursor = self.cursor.min(nodes.len().saturating_sub(1));
         let first = scroll::first(cursor, nodes.len(), available);
-        let rows: Vec<Vec<Cell>> =
-            nodes.iter().skip(first).take(available).map(|node| row(context, cluster, node)).collect();
+        let rows: Vec<Vec<Cell>> = nodes
+            .iter()
+            .skip(first)
+            .take(available)
+            .map(|node| row(context, cluster, node))
+            .collect();
         let captions = ["NODE", "ADDRESS", "PODS", "PLUGIN", "MTU", "WIRE"].map(str::to_owned);
         let selected = Some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(context.theme, list, buffer);
+        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(
+            context.theme,
+            list,
+            buffer,
+        );
         scroll::bar(buffer, list, context.theme, first, nodes.len());
     }
 }

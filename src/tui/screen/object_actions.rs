@@ -16,13 +16,16 @@ use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::ui_command::UiCommand;
 
-/// The commands of an action on the selected object `key`; empty when the action does not concern objects.
+/// The commands of an action on the selected object `key`; empty when the action does not concern
+/// objects.
 #[must_use]
 pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -> Vec<UiCommand> {
     let is_pod = key.kind == Kind::Pod;
     let open = |screen: Box<dyn super::Screen>| vec![UiCommand::Open(screen)];
     match action {
-        Action::Enter | Action::Describe => open(Box::new(TextScreen::new(Source::Describe(key.clone())))),
+        Action::Enter | Action::Describe => {
+            open(Box::new(TextScreen::new(Source::Describe(key.clone()))))
+        }
         Action::Yaml => open(Box::new(TextScreen::new(Source::Yaml(key.clone())))),
         Action::Logs | Action::PreviousLogs if is_pod => {
             let is_previous = *action == Action::PreviousLogs;
@@ -30,7 +33,8 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
         }
         Action::Edit => vec![UiCommand::Kubectl(command("edit", key))],
         Action::Delete => {
-            let question = context.locale.with("confirm-delete", &[("object", key.to_string().into())]);
+            let question =
+                context.locale.with("confirm-delete", &[("object", key.to_string().into())]);
             open(Box::new(Confirm::new(question, UiCommand::Kubectl(command("delete", key)))))
         }
         Action::Shell if is_pod => {
@@ -39,13 +43,23 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
         }
         Action::OwnerTree => open(Box::new(Tree::new(key.clone()))),
         Action::Decision if is_pod => open(Box::new(SchedulerScreen::of(key.clone()))),
-        Action::Inspect if key.kind == Kind::Service => open(Box::new(ServicesScreen::of(key.clone()))),
-        Action::Route if is_pod || key.kind == Kind::Node => open(Box::new(RouteScreen::from_object(key))),
-        Action::Route if key.kind == Kind::Service => open(Box::new(RouteScreen::to_service(context, key))),
+        Action::Inspect if key.kind == Kind::Service => {
+            open(Box::new(ServicesScreen::of(key.clone())))
+        }
+        Action::Route if is_pod || key.kind == Kind::Node => {
+            open(Box::new(RouteScreen::from_object(key)))
+        }
+        Action::Route if key.kind == Kind::Service => {
+            open(Box::new(RouteScreen::to_service(context, key)))
+        }
         Action::Inspect if is_pod => open(Box::new(InspectScreen::of(key.clone()))),
         Action::Termination if is_pod => open(Box::new(TerminationScreen::of(key.clone()))),
         Action::Why => open(Box::new(WhyScreen::new(key.clone()))),
-        Action::Logs | Action::PreviousLogs | Action::Shell | Action::Decision | Action::Inspect => {
+        Action::Logs
+        | Action::PreviousLogs
+        | Action::Shell
+        | Action::Decision
+        | Action::Inspect => {
             vec![UiCommand::ShowMessage(context.text("said-pods-only"))]
         }
         _ => Vec::new(),

@@ -48,21 +48,32 @@ impl Prompt {
         }
     }
 
-    /// The text before the line being typed: `kubectl`, nothing for commands of the prompt itself, or an ellipsis when the line
-    /// is scrolled.
+    /// The text before the line being typed: `kubectl`, nothing for commands of the prompt itself,
+    /// or an ellipsis when the line is scrolled.
     fn head(&self, context: &ScreenContext<'_>, columns: usize) -> &'static str {
         let start = text::split(self.input.as_str(), columns).0;
         let typed = start.to_owned() + &self.suggested_rest(context).unwrap_or_default();
-        let is_own = typed.split_whitespace().next().is_some_and(|word| completion::OWN_WORDS.contains(&word));
+        let is_own = typed
+            .split_whitespace()
+            .next()
+            .is_some_and(|word| completion::OWN_WORDS.contains(&word));
         let head = if is_own { "" } else { PROMPT };
-        if self.input.is_scrolled(input_width(columns, head)) { context.theme.pick("… ", "~ ") } else { head }
+        if self.input.is_scrolled(input_width(columns, head)) {
+            context.theme.pick("… ", "~ ")
+        } else {
+            head
+        }
     }
 
-    /// If the typed text is the beginning of the next command of the story: the rest of that command.
+    /// If the typed text is the beginning of the next command of the story: the rest of that
+    /// command.
     fn suggested_rest(&self, context: &ScreenContext<'_>) -> Option<String> {
         let typed = self.input.as_str();
         let place = story_commands::next(context, typed).filter(|_| self.input.is_at_end())?;
-        story_commands::all(context).get(place).and_then(|command| command.strip_prefix(typed)).map(str::to_owned)
+        story_commands::all(context)
+            .get(place)
+            .and_then(|command| command.strip_prefix(typed))
+            .map(str::to_owned)
     }
 
     fn recall_history(&mut self, history_index: usize, console: &Console) {
@@ -71,7 +82,11 @@ impl Prompt {
             self.draft = self.input.text();
         }
         self.history_index = history_index.min(history.len());
-        let line = if self.history_index == 0 { self.draft.as_str() } else { history[self.history_index - 1] };
+        let line = if self.history_index == 0 {
+            self.draft.as_str()
+        } else {
+            history[self.history_index - 1]
+        };
         self.input = Input::of(line);
     }
 
@@ -83,7 +98,8 @@ impl Prompt {
             story_index += story_commands::next(context, "").unwrap_or(0);
         }
         self.story_index = story_index.min(commands.len());
-        let line = if self.story_index == 0 { &self.draft } else { &commands[self.story_index - 1] };
+        let line =
+            if self.story_index == 0 { &self.draft } else { &commands[self.story_index - 1] };
         self.input = Input::of(line);
     }
 
@@ -109,8 +125,9 @@ impl Prompt {
         let transcript = Transcript::new(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height).saturating_sub(1);
         let usual = transcript.top(height);
-        self.top = scroll::scrolled(self.top.unwrap_or(usual), action, transcript.lines.len(), height)
-            .filter(|top| *top != usual);
+        self.top =
+            scroll::scrolled(self.top.unwrap_or(usual), action, transcript.lines.len(), height)
+                .filter(|top| *top != usual);
     }
 
     fn run(&mut self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
@@ -126,20 +143,31 @@ impl Prompt {
             (None, _) => vec![UiCommand::Handled],
             (Some("clear"), None) => vec![UiCommand::ClearConsole],
             (Some("exit" | "quit"), None) => vec![UiCommand::Close],
-            (Some("docker"), _) => vec![UiCommand::AddLocalOutput(line.clone(), context.text("prompt-docker"))],
+            (Some("docker"), _) => {
+                vec![UiCommand::AddLocalOutput(line.clone(), context.text("prompt-docker"))]
+            }
             (Some("ls"), None | Some("-l" | "-a" | "-la" | "-al")) => {
                 vec![UiCommand::AddLocalOutput(line.clone(), files(session))]
             }
-            (Some("cat"), Some(name)) => vec![UiCommand::AddLocalOutput(line.clone(), cat(session, name))],
+            (Some("cat"), Some(name)) => {
+                vec![UiCommand::AddLocalOutput(line.clone(), cat(session, name))]
+            }
             (Some("vi" | "vim" | "nano"), Some(name)) => {
                 let text = session.files().get(name).cloned().unwrap_or_default();
                 let editor = Editor::new(EditTarget::File(name.to_owned()), &text, context.theme);
-                vec![UiCommand::AddLocalOutput(line.clone(), String::new()), UiCommand::Open(Box::new(editor))]
+                vec![
+                    UiCommand::AddLocalOutput(line.clone(), String::new()),
+                    UiCommand::Open(Box::new(editor)),
+                ]
             }
             _ => {
-                let command = |line: String| line.strip_prefix(PROMPT).unwrap_or(&line).trim_start().to_owned();
+                let command = |line: String| {
+                    line.strip_prefix(PROMPT).unwrap_or(&line).trim_start().to_owned()
+                };
                 let first = UiCommand::Kubectl(command(line.clone()));
-                std::iter::once(first).chain(lines.map(|next| UiCommand::QueueKubectl(command(next)))).collect()
+                std::iter::once(first)
+                    .chain(lines.map(|next| UiCommand::QueueKubectl(command(next))))
+                    .collect()
             }
         }
     }
@@ -155,7 +183,11 @@ fn files(session: &Session) -> String {
 }
 
 fn cat(session: &Session, name: &str) -> String {
-    session.files().get(name).cloned().unwrap_or_else(|| format!("cat: {name}: No such file or directory\n"))
+    session
+        .files()
+        .get(name)
+        .cloned()
+        .unwrap_or_else(|| format!("cat: {name}: No such file or directory\n"))
 }
 
 impl Screen for Prompt {
@@ -167,17 +199,21 @@ impl Screen for Prompt {
         context.text("key-prompt")
     }
 
-    /// As high as the last output needs, between two fifths and three quarters of the screen. If the command finished a step, at
-    /// most half, so that the next step can be read.
+    /// As high as the last output needs, between two fifths and three quarters of the screen. If
+    /// the command finished a step, at most half, so that the next step can be read.
     fn cover(&self, context: &ScreenContext<'_>) -> Cover {
         let body = context.body.height;
         let step = context.session().map(|session| session.lesson().shown());
-        let typed_in = context.active.and_then(|active| active.console.shown().last()).map(|entry| entry.step);
+        let typed_in =
+            context.active.and_then(|active| active.console.shown().last()).map(|entry| entry.step);
         let has_gone_on = typed_in.is_some_and(|typed_in| Some(typed_in) != step);
-        let (least, most) = ((body * 2 / 5).max(8), if has_gone_on { body / 2 } else { body * 3 / 4 });
+        let (least, most) =
+            ((body * 2 / 5).max(8), if has_gone_on { body / 2 } else { body * 3 / 4 });
         let columns = usize::from(context.body.width).saturating_sub(3);
-        let lines = u16::try_from(Transcript::height_of_last(context, columns) + self.completion_rows(columns).len())
-            .unwrap_or(u16::MAX);
+        let lines = u16::try_from(
+            Transcript::height_of_last(context, columns) + self.completion_rows(columns).len(),
+        )
+        .unwrap_or(u16::MAX);
         Cover::Bottom(lines.saturating_add(3).clamp(least, most.max(least)))
     }
 
@@ -202,24 +238,38 @@ impl Screen for Prompt {
                 self.input = Input::default();
             }
             Action::Interrupt => return vec![UiCommand::Interrupt],
-            Action::Up if self.story_index > 0 => self.recall_story_command(self.story_index - 1, context),
+            Action::Up if self.story_index > 0 => {
+                self.recall_story_command(self.story_index - 1, context)
+            }
             Action::Up => self.recall_history(self.history_index + 1, &active.console),
-            Action::Down if self.history_index > 0 => self.recall_history(self.history_index - 1, &active.console),
+            Action::Down if self.history_index > 0 => {
+                self.recall_history(self.history_index - 1, &active.console)
+            }
             Action::Down => self.recall_story_command(self.story_index + 1, context),
             Action::PageUp | Action::PageDown => self.scroll(action, context),
             Action::Complete => self.complete(context),
             Action::Wide => return vec![UiCommand::ClearConsole],
-            Action::Key(key) if key.code == KeyCode::Right && self.suggested_rest(context).is_some() => {
+            Action::Key(key)
+                if key.code == KeyCode::Right && self.suggested_rest(context).is_some() =>
+            {
                 self.input.insert(&self.suggested_rest(context).unwrap_or_default());
             }
             // Space in an empty line resumes time, as on other screens.
-            Action::Key(key) if key.code == KeyCode::Char(' ') && self.input.as_str().is_empty() => {
+            Action::Key(key)
+                if key.code == KeyCode::Char(' ') && self.input.as_str().is_empty() =>
+            {
                 let is_still = active.session.pace().is_paused();
-                return vec![if is_still { UiCommand::Time(TimeCommand::TogglePause) } else { UiCommand::Handled }];
+                return vec![if is_still {
+                    UiCommand::Time(TimeCommand::TogglePause)
+                } else {
+                    UiCommand::Handled
+                }];
             }
             // `;` opens the prompt, which is already open.
-            Action::Key(key) if key.code == KeyCode::Char(';') && self.input.as_str().is_empty() => {}
-            // `kubectl` is already shown before the line, so it is removed from typed and pasted text.
+            Action::Key(key)
+                if key.code == KeyCode::Char(';') && self.input.as_str().is_empty() => {}
+            // `kubectl` is already shown before the line, so it is removed from typed and pasted
+            // text.
             Action::Key(key) => {
                 self.input.key(key);
                 self.input.drop_start(PROMPT);
@@ -238,9 +288,13 @@ impl Screen for Prompt {
         let caption = format!("kubectl  ({namespace})");
         let inside = pane::popup(buffer, area, context.theme, &caption);
         // A shell in a container has its own prompt, so the input line is hidden.
-        let is_at_terminal = context.active.is_some_and(|active| active.console.at_terminal(&active.session).is_some());
-        let available = Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
-        let (columns, height) = (usize::from(available.width).saturating_sub(1), usize::from(available.height));
+        let is_at_terminal = context
+            .active
+            .is_some_and(|active| active.console.at_terminal(&active.session).is_some());
+        let available =
+            Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
+        let (columns, height) =
+            (usize::from(available.width).saturating_sub(1), usize::from(available.height));
         let transcript = Transcript::new(context, columns);
         if transcript.lines.len() - transcript.last > height {
             let more = format!(" {} ", context.text("prompt-more"));
@@ -250,10 +304,19 @@ impl Screen for Prompt {
         let top = self.top.unwrap_or(transcript.top(height));
         let mut lines = transcript.lines;
         if lines.is_empty() {
-            let hint = text::wrap(&context.text("prompt-empty"), usize::from(available.width).saturating_sub(2));
-            lines.extend(hint.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))));
+            let hint = text::wrap(
+                &context.text("prompt-empty"),
+                usize::from(available.width).saturating_sub(2),
+            );
+            lines.extend(
+                hint.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))),
+            );
         }
-        lines.extend(self.completion_rows(columns).into_iter().map(|row| text::line(row, context.style(Meaning::Key))));
+        lines.extend(
+            self.completion_rows(columns)
+                .into_iter()
+                .map(|row| text::line(row, context.style(Meaning::Key))),
+        );
         let last = lines.len().saturating_sub(height);
         let top = if self.completions.is_empty() { top.min(last) } else { last };
         text::put_lines(buffer, available, &lines[top..]);
@@ -270,11 +333,13 @@ impl Screen for Prompt {
             Span::styled(head, context.style(Meaning::Muted)),
             Span::styled(shown, context.style(Meaning::Input)),
         ]);
-        // The suggestion is followed by a hint, so that it differs from typed text even without colours.
+        // The suggestion is followed by a hint, so that it differs from typed text even without
+        // colours.
         if let Some(suggested_rest) = self.suggested_rest(context) {
             let takes_it = format!("  {}", context.text("prompt-offered"));
             let available = columns.saturating_sub(line.width() + text::width(&takes_it));
-            let suggested_rest = text::cut(&suggested_rest, available, context.theme.pick("…", "~"));
+            let suggested_rest =
+                text::cut(&suggested_rest, available, context.theme.pick("…", "~"));
             line.push_span(Span::styled(suggested_rest, context.style(Meaning::Gone)));
             line.push_span(Span::styled(takes_it, context.style(Meaning::Key)));
         }
@@ -287,9 +352,17 @@ impl Screen for Prompt {
             && let Some(number) = active.console.at_terminal(&active.session)
         {
             let columns = usize::from(inside.width).saturating_sub(1);
-            let output = active.session.cluster().invocation(number).map_or("", |running| running.output());
-            let row = Transcript::new(context, columns).lines.len().min(inside.height.into()).saturating_sub(1) as u16;
-            return Some(Position::new(inside.x + terminal_io::column(output, columns) as u16, inside.y + row));
+            let output =
+                active.session.cluster().invocation(number).map_or("", |running| running.output());
+            let row = Transcript::new(context, columns)
+                .lines
+                .len()
+                .min(inside.height.into())
+                .saturating_sub(1) as u16;
+            return Some(Position::new(
+                inside.x + terminal_io::column(output, columns) as u16,
+                inside.y + row,
+            ));
         }
         let head = self.head(context, usize::from(inside.width));
         let (_, column) = self.input.window(input_width(usize::from(inside.width), head));

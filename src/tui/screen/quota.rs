@@ -30,7 +30,12 @@ pub(super) fn milli(quantity: Option<&WireQuantity>) -> u64 {
     read.map_or(0, |quantity| u64::try_from(quantity.milli_value()).unwrap_or(0))
 }
 
-fn lines(context: &ScreenContext<'_>, quota: &ResourceQuota, is_selected: bool, columns: usize) -> Vec<Line<'static>> {
+fn lines(
+    context: &ScreenContext<'_>,
+    quota: &ResourceQuota,
+    is_selected: bool,
+    columns: usize,
+) -> Vec<Line<'static>> {
     let name = format!("{}/{}", quota.metadata.namespace(), quota.metadata.name());
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Accent });
@@ -45,7 +50,10 @@ fn lines(context: &ScreenContext<'_>, quota: &ResourceQuota, is_selected: bool, 
         lines.push(text::spans(vec![
             (format!("    {}", text::fit(resource, NAME, "~")), context.style(Meaning::Text)),
             (gauge::bar(context.theme, have, most, width), context.style(meaning)),
-            (format!(" {:>AMOUNT$}", spent.map_or("?", |spent| spent.0.as_str())), context.style(meaning)),
+            (
+                format!(" {:>AMOUNT$}", spent.map_or("?", |spent| spent.0.as_str())),
+                context.style(meaning),
+            ),
             (format!(" / {:<AMOUNT$}", limit.0), context.style(Meaning::Muted)),
         ]));
     }
@@ -68,7 +76,9 @@ fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, S
     let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
     let in_namespace = in_namespace.filter(|key| *key.namespace == *quota.metadata.namespace());
     let refused_workloads = in_namespace.filter_map(|key| match cluster.rollout_status(&key) {
-        Some(RolloutStatus::CreateFailed(text)) if text.contains(&by_it) => Some((key.to_string(), text)),
+        Some(RolloutStatus::CreateFailed(text)) if text.contains(&by_it) => {
+            Some((key.to_string(), text))
+        }
         _ => None,
     });
     refused_workloads.collect()
@@ -98,7 +108,13 @@ impl Screen for QuotaScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let quotas = context.objects(Kind::ResourceQuota);
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-quota"), pane::Focus::Here);
+        let inside = pane::frame(
+            buffer,
+            area,
+            context.theme,
+            &context.text("view-quota"),
+            pane::Focus::Here,
+        );
         let (mut all, mut start) = (Vec::new(), 0);
         for (index, quota) in quotas.iter().filter_map(ResourceQuota::of).enumerate() {
             if index == self.cursor {

@@ -1,4 +1,5 @@
-//! Releases: the versions behind each Service with their Pods over time, what the rollout waits for, and lost requests.
+//! Releases: the versions behind each Service with their Pods over time, what the rollout waits
+//! for, and lost requests.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -36,60 +37,90 @@ fn meaning(place: usize, count: usize) -> Meaning {
     }
 }
 
-fn lines(context: &ScreenContext<'_>, release: &Release, (columns, height): (usize, usize)) -> Vec<Line<'static>> {
+fn lines(
+    context: &ScreenContext<'_>,
+    release: &Release,
+    (columns, height): (usize, usize),
+) -> Vec<Line<'static>> {
     let mut lines = counted_by(context, release, columns);
     lines.push(Line::default());
     let count = release.versions.len();
-    let most = release.versions.iter().map(|version| version.pods.len()).sum::<usize>().max(1) as u64;
+    let most =
+        release.versions.iter().map(|version| version.pods.len()).sum::<usize>().max(1) as u64;
     // The charts get the rows that the text does not need.
     let rows = (height.saturating_sub(WORDS) / count).saturating_sub(2).clamp(1, 5) as u64;
     for (place, version) in release.versions.iter().enumerate() {
         let meaning = meaning(place, count);
         let ready = format!(" {}/{}", version.ready(), version.pods.len());
-        let name =
-            text::fit(&version.images, columns.saturating_sub(text::width(&ready)), context.theme.pick("…", "~"));
-        lines.push(text::spans(vec![(name, context.style(meaning)), (ready, context.style(meaning))]));
+        let name = text::fit(
+            &version.images,
+            columns.saturating_sub(text::width(&ready)),
+            context.theme.pick("…", "~"),
+        );
+        lines.push(text::spans(vec![
+            (name, context.style(meaning)),
+            (ready, context.style(meaning)),
+        ]));
         lines.push(pods(context, version, columns));
-        let ready = context
-            .session()
-            .map(|session| session.releases().ready(&release.service, &version.id, context.now(), columns));
+        let ready = context.session().map(|session| {
+            session.releases().ready(&release.service, &version.id, context.now(), columns)
+        });
         let drawn = sparkline::bar_rows(context.theme, &ready.unwrap_or_default(), most, rows);
         lines.extend(drawn.into_iter().map(|row| text::line(row, context.style(meaning))));
     }
     lines.push(Line::default());
     let mut add = |sentence: &str, meaning: Meaning| {
-        lines.extend(text::wrap(sentence, columns).into_iter().map(|line| text::line(line, context.style(meaning))));
+        lines.extend(
+            text::wrap(sentence, columns)
+                .into_iter()
+                .map(|line| text::line(line, context.style(meaning))),
+        );
     };
     for key in &release.workloads {
         let rollout = context.cluster().and_then(|cluster| cluster.rollout_status(key));
         for sentence in rollout.iter().filter(|one| **one != RolloutStatus::Complete) {
-            explanation::rollout_status(context, sentence).iter().for_each(|sentence| add(sentence, Meaning::Warning));
+            explanation::rollout_status(context, sentence)
+                .iter()
+                .for_each(|sentence| add(sentence, Meaning::Warning));
         }
     }
     if let Some((lost, total)) = requests(context, release) {
-        let text = context.locale.with("releases-lost", &[("lost", lost.into()), ("total", total.into())]);
+        let text =
+            context.locale.with("releases-lost", &[("lost", lost.into()), ("total", total.into())]);
         add(&text, if lost == 0 { Meaning::Good } else { Meaning::Bad });
     }
     lines
 }
 
 /// The workloads, and whether one controller scales the versions or the user does it by hand.
-fn counted_by(context: &ScreenContext<'_>, release: &Release, columns: usize) -> Vec<Line<'static>> {
+fn counted_by(
+    context: &ScreenContext<'_>,
+    release: &Release,
+    columns: usize,
+) -> Vec<Line<'static>> {
     let named = release.workloads.iter().map(|key| {
         let info = key.kind.info();
         format!("{}/{}", info.short_names.first().unwrap_or(&info.singular), key.name)
     });
-    let named = text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.pick("…", "~"));
-    let counts = |kind: Kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
-    let is_counted = release.workloads.len() == 1 && release.workloads.iter().all(|key| counts(key.kind));
-    let who = context.text(if is_counted { "releases-cluster-counts" } else { "releases-hand-counts" });
-    vec![text::line(named, context.style(Meaning::Text)), text::line(who, context.style(Meaning::Muted))]
+    let named =
+        text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.pick("…", "~"));
+    let counts =
+        |kind: Kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
+    let is_counted =
+        release.workloads.len() == 1 && release.workloads.iter().all(|key| counts(key.kind));
+    let who =
+        context.text(if is_counted { "releases-cluster-counts" } else { "releases-hand-counts" });
+    vec![
+        text::line(named, context.style(Meaning::Text)),
+        text::line(who, context.style(Meaning::Muted)),
+    ]
 }
 
 /// One symbol for each Pod.
 fn pods(context: &ScreenContext<'_>, version: &Version, columns: usize) -> Line<'static> {
     let symbols = version.pods.iter().take(columns / 2).map(|pod| {
-        let meaning = if pod.metadata.is_terminating() { Meaning::Gone } else { status::pod_status(pod).1 };
+        let meaning =
+            if pod.metadata.is_terminating() { Meaning::Gone } else { status::pod_status(pod).1 };
         (format!("{} ", context.theme.symbol(meaning)), context.style(meaning))
     });
     text::spans(symbols.collect())
@@ -100,12 +131,15 @@ fn requests(context: &ScreenContext<'_>, release: &Release) -> Option<(u64, u64)
     let arrived = context.session()?.arrived_at();
     let is_meant = |host: &str, namespace: &str| {
         let mut parts = host.split('.');
-        parts.next() == Some(&*release.service.name) && *parts.next().unwrap_or(namespace) == *release.service.namespace
+        parts.next() == Some(&*release.service.name)
+            && *parts.next().unwrap_or(namespace) == *release.service.namespace
     };
     let loads = context.cluster()?.loads().iter();
-    let own: Vec<_> = loads.filter(|load| is_meant(&load.spec.host, &load.spec.namespace)).collect();
+    let own: Vec<_> =
+        loads.filter(|load| is_meant(&load.spec.host, &load.spec.namespace)).collect();
     let stats = own.iter().map(|load| load.since(arrived));
-    (!own.is_empty()).then(|| stats.fold((0, 0), |(lost, total), one| (lost + one.lost(), total + one.total())))
+    (!own.is_empty())
+        .then(|| stats.fold((0, 0), |(lost, total), one| (lost + one.lost(), total + one.total())))
 }
 
 impl Screen for ReleasesScreen {
@@ -135,21 +169,26 @@ impl Screen for ReleasesScreen {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let releases = context.cluster().map(releases).unwrap_or_default();
         if releases.is_empty() {
-            let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+            let inside =
+                pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
             pane::placeholder(buffer, inside, context.theme, &context.text("releases-none"));
             return;
         }
         let shown = usize::from((area.width / WIDTH_MIN).max(1)).min(releases.len()).min(3);
         let first = scroll::first(self.cursor, releases.len(), shown);
         let width = area.width / shown as u16;
-        for (column, (index, release)) in (0..).zip(releases.iter().enumerate().skip(first).take(shown)) {
+        for (column, (index, release)) in
+            (0..).zip(releases.iter().enumerate().skip(first).take(shown))
+        {
             let is_last = usize::from(column) + 1 == shown;
             let x = area.x + column * width;
             let pane = Rect { x, width: if is_last { area.right() - x } else { width }, ..area };
-            let focus = if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
+            let focus =
+                if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
             let caption = format!("service/{}", release.service.name);
             let inside = pane::frame(buffer, pane, context.theme, &caption, focus);
-            let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+            let available =
+                Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
             let size = (usize::from(available.width), usize::from(available.height));
             text::put_lines(buffer, available, &lines(context, release, size));
         }

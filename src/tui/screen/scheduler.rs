@@ -1,4 +1,5 @@
-//! The scheduler's decisions: the result of each plugin for each node, the scores, and what would have to be different.
+//! The scheduler's decisions: the result of each plugin for each node, the scores, and what would
+//! have to be different.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -36,17 +37,22 @@ impl SchedulerScreen {
     /// The Pods with a decision of the scheduler, pending ones first.
     fn pods<'a>(&self, context: &ScreenContext<'a>) -> Vec<&'a Pod> {
         let decided = |pod: &&Pod| {
-            context
-                .cluster()
-                .is_some_and(|cluster| cluster.decision(pod.metadata.namespace(), pod.metadata.name()).is_some())
+            context.cluster().is_some_and(|cluster| {
+                cluster.decision(pod.metadata.namespace(), pod.metadata.name()).is_some()
+            })
         };
-        let pods = context.objects(Kind::Pod).iter().filter_map(Object::get::<Pod>).map(|pod| &**pod);
+        let pods =
+            context.objects(Kind::Pod).iter().filter_map(Object::get::<Pod>).map(|pod| &**pod);
         let wanted = |pod: &&Pod| match &self.pod {
-            Some(key) => pod.metadata.name() == &*key.name && pod.metadata.namespace() == &*key.namespace,
+            Some(key) => {
+                pod.metadata.name() == &*key.name && pod.metadata.namespace() == &*key.namespace
+            }
             None => decided(pod),
         };
         let mut pods: Vec<&Pod> = pods.filter(wanted).collect();
-        pods.sort_by_key(|pod| (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at())));
+        pods.sort_by_key(|pod| {
+            (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at()))
+        });
         pods
     }
 
@@ -56,7 +62,9 @@ impl SchedulerScreen {
             return vec![text::line(context.text("scheduler-none"), context.style(Meaning::Muted))];
         };
         let attempts: Vec<&Attempt> = decision.attempts().collect();
-        let Some(attempt) = attempts.iter().rev().nth(self.earlier.min(attempts.len().saturating_sub(1))) else {
+        let Some(attempt) =
+            attempts.iter().rev().nth(self.earlier.min(attempts.len().saturating_sub(1)))
+        else {
             return Vec::new();
         };
         let mut lines = outcome(context, attempt, columns);
@@ -70,31 +78,39 @@ impl SchedulerScreen {
         lines.extend(matrix(context, attempt, columns));
         if let Some(scores) = &attempt.scores {
             lines.push(Line::default());
-            lines.push(text::line(context.text("scheduler-scores"), context.style(Meaning::Accent)));
+            lines
+                .push(text::line(context.text("scheduler-scores"), context.style(Meaning::Accent)));
             let name_width = name_width(columns);
-            let heads = scores
-                .plugins
-                .iter()
-                .map(|plugin| format!("{}{}{}", short(plugin.plugin), context.theme.pick("×", "x"), plugin.weight));
+            let heads = scores.plugins.iter().map(|plugin| {
+                format!("{}{}{}", short(plugin.plugin), context.theme.pick("×", "x"), plugin.weight)
+            });
             lines.push(head(context, name_width, heads.chain([context.text("scheduler-total")])));
             for (index, node) in scores.nodes.iter().enumerate() {
                 let best = scores.totals.iter().max() == scores.totals.get(index);
                 let style = context.style(if best { Meaning::Good } else { Meaning::Text });
-                let mut cells = vec![(text::fit(node, name_width, context.theme.pick("…", "~")), style)];
+                let mut cells =
+                    vec![(text::fit(node, name_width, context.theme.pick("…", "~")), style)];
                 for plugin in &scores.plugins {
                     let score = plugin.normalized.get(index).copied().unwrap_or(0) * plugin.weight;
                     cells.push((format!("{score:>9}"), context.style(Meaning::Text)));
                 }
-                cells.push((format!("{:>9}", scores.totals.get(index).copied().unwrap_or(0)), style));
+                cells.push((
+                    format!("{:>9}", scores.totals.get(index).copied().unwrap_or(0)),
+                    style,
+                ));
                 lines.push(text::spans(cells));
             }
         }
-        let counterfactuals = if pod.node_name().is_empty() { cluster.counterfactuals(pod) } else { Vec::new() };
+        let counterfactuals =
+            if pod.node_name().is_empty() { cluster.counterfactuals(pod) } else { Vec::new() };
         if !counterfactuals.is_empty() {
             lines.push(Line::default());
             lines.push(text::line(context.text("why-if"), context.style(Meaning::Accent)));
             for one in &counterfactuals {
-                let wrapped = text::wrap(&explanation::counterfactual(context.locale, one), columns.saturating_sub(3));
+                let wrapped = text::wrap(
+                    &explanation::counterfactual(context.locale, one),
+                    columns.saturating_sub(3),
+                );
                 lines.extend(wrapped.into_iter().enumerate().map(|(row, part)| {
                     let head = if row == 0 { context.theme.pick("• ", "* ") } else { "  " };
                     text::line(format!("{head}{part}"), context.style(Meaning::Good))
@@ -107,7 +123,9 @@ impl SchedulerScreen {
 
 fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec<Line<'static>> {
     let (meaning, text) = match &attempt.outcome {
-        AttemptOutcome::Assigned { node } => (Meaning::Good, format!("{} {node}", context.text("scheduler-assigned"))),
+        AttemptOutcome::Assigned { node } => {
+            (Meaning::Good, format!("{} {node}", context.text("scheduler-assigned")))
+        }
         AttemptOutcome::Unschedulable { message } => (Meaning::Warning, message.to_string()),
         AttemptOutcome::Preempting { message, .. } => (Meaning::Busy, message.to_string()),
         AttemptOutcome::Failed { message } => (Meaning::Bad, message.to_string()),
@@ -122,9 +140,12 @@ fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Ve
         ],
     );
     let counts = text::wrap(&format!("{}  {counts}", context.clock(attempt.at)), columns);
-    let mut lines: Vec<_> = counts.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))).collect();
+    let mut lines: Vec<_> =
+        counts.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))).collect();
     let text = format!("{} {text}", context.theme.symbol(meaning));
-    lines.extend(text::wrap(&text, columns).into_iter().map(|line| text::line(line, context.style(meaning))));
+    lines.extend(
+        text::wrap(&text, columns).into_iter().map(|line| text::line(line, context.style(meaning))),
+    );
     if let Some(answer) = &attempt.pre_filter {
         lines.push(text::line(reasons(answer), context.style(Meaning::Warning)));
     }
@@ -159,10 +180,17 @@ fn name_width(columns: usize) -> usize {
     (columns / 4).clamp(10, 24)
 }
 
-fn head(context: &ScreenContext<'_>, name_width: usize, names: impl Iterator<Item = String>) -> Line<'static> {
+fn head(
+    context: &ScreenContext<'_>,
+    name_width: usize,
+    names: impl Iterator<Item = String>,
+) -> Line<'static> {
     let mut line = Line::from(Span::styled(" ".repeat(name_width), Style::new()));
     for name in names {
-        line.push_span(Span::styled(format!("{:>9}", text::cut(&name, 8, "")), context.style(Meaning::Muted)));
+        line.push_span(Span::styled(
+            format!("{:>9}", text::cut(&name, 8, "")),
+            context.style(Meaning::Muted),
+        ));
     }
     line
 }
@@ -172,12 +200,15 @@ fn reasons(answer: &FilterRejection) -> String {
     reasons.join(", ")
 }
 
-/// The plugins with a column, in order: all that rejected a node, and as many others as there is space for.
+/// The plugins with a column, in order: all that rejected a node, and as many others as there is
+/// space for.
 fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str> {
-    let turned_down =
-        |plugin: &str| (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)));
+    let turned_down = |plugin: &str| {
+        (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)))
+    };
     let speaks: Vec<bool> = attempt.plugins.iter().map(|plugin| turned_down(plugin)).collect();
-    let mut spare = available.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
+    let mut spare =
+        available.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
     let mut shown = Vec::new();
     for (plugin, speaks) in attempt.plugins.iter().zip(speaks) {
         if speaks || spare > 0 {
@@ -192,10 +223,16 @@ fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str>
 /// A table of nodes and plugins: passed, rejected, not asked.
 fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec<Line<'static>> {
     let nodes = attempt.node_names();
-    let mut lines = vec![text::line(context.text("scheduler-filters"), context.style(Meaning::Accent))];
+    let mut lines =
+        vec![text::line(context.text("scheduler-filters"), context.style(Meaning::Accent))];
     if nodes.is_empty() {
         lines.extend(attempt.answers.iter().map(|answer| {
-            let text = format!("{:>6} {}: {}", answer.count, answer.plugin.unwrap_or("framework"), reasons(answer));
+            let text = format!(
+                "{:>6} {}: {}",
+                answer.count,
+                answer.plugin.unwrap_or("framework"),
+                reasons(answer)
+            );
             text::line(text, context.style(Meaning::Text))
         }));
         return lines;
@@ -205,8 +242,10 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
     lines.push(head(context, name_width, plugins.iter().map(|plugin| short(plugin))));
     for (index, node) in nodes.iter().enumerate() {
         let rejection = attempt.rejection(index);
-        let name_style = context.style(if rejection.is_some() { Meaning::Muted } else { Meaning::Text });
-        let mut cells = vec![(text::fit(node, name_width, context.theme.pick("…", "~")), name_style)];
+        let name_style =
+            context.style(if rejection.is_some() { Meaning::Muted } else { Meaning::Text });
+        let mut cells =
+            vec![(text::fit(node, name_width, context.theme.pick("…", "~")), name_style)];
         for plugin in &plugins {
             let (symbol, meaning) = match attempt.verdict(plugin, index) {
                 Verdict::Passed => (context.theme.symbol(Meaning::Good), Meaning::Good),
@@ -249,8 +288,11 @@ impl Screen for SchedulerScreen {
                     return vec![UiCommand::Handled];
                 }
                 let key = pods.get(self.cursor.min(pods.len().saturating_sub(1)));
-                let key = key.map(|pod| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()));
-                return key.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context));
+                let key = key.map(|pod| {
+                    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+                });
+                return key
+                    .map_or_else(Vec::new, |key| object_actions::commands(action, &key, context));
             }
         }
         vec![UiCommand::Handled]
@@ -260,7 +302,13 @@ impl Screen for SchedulerScreen {
         let pods = self.pods(context);
         let cursor = self.cursor.min(pods.len().saturating_sub(1));
         let list = Rect { width: LIST_WIDTH.min(area.width / 3), ..area };
-        let inside = pane::frame(buffer, list, context.theme, &context.text("scheduler-pods"), pane::Focus::Here);
+        let inside = pane::frame(
+            buffer,
+            list,
+            context.theme,
+            &context.text("scheduler-pods"),
+            pane::Focus::Here,
+        );
         let first = scroll::first(cursor, pods.len(), usize::from(inside.height));
         for (row, (index, pod)) in (0..inside.height).zip(pods.iter().enumerate().skip(first)) {
             let (_, meaning) = status::pod_status(pod);
@@ -269,12 +317,23 @@ impl Screen for SchedulerScreen {
                 usize::from(inside.width).saturating_sub(2),
                 context.theme.pick("…", "~"),
             );
-            let style = if index == cursor { context.style(Meaning::Selected) } else { context.style(meaning) };
-            text::put_at(buffer, inside, (0, row), &format!("{} {name}", context.theme.symbol(meaning)), style);
+            let style = if index == cursor {
+                context.style(Meaning::Selected)
+            } else {
+                context.style(meaning)
+            };
+            text::put_at(
+                buffer,
+                inside,
+                (0, row),
+                &format!("{} {name}", context.theme.symbol(meaning)),
+                style,
+            );
         }
         let right = Rect { x: list.right(), width: area.width - list.width, ..area };
-        let caption =
-            pods.get(cursor).map_or_else(|| context.text("view-scheduler"), |pod| pod.metadata.name().to_owned());
+        let caption = pods
+            .get(cursor)
+            .map_or_else(|| context.text("view-scheduler"), |pod| pod.metadata.name().to_owned());
         let inside = pane::frame(buffer, right, context.theme, &caption, pane::Focus::Elsewhere);
         let Some(pod) = pods.get(cursor) else {
             pane::placeholder(buffer, inside, context.theme, &context.text("scheduler-none"));

@@ -28,9 +28,13 @@ impl ServicesScreen {
     }
 
     fn cursor(&self, keys: &[ObjectKey]) -> usize {
-        let selected = self.selected.as_ref().and_then(|selected| keys.iter().position(|key| key == selected));
+        let selected =
+            self.selected.as_ref().and_then(|selected| keys.iter().position(|key| key == selected));
         // Initially the first Service of the learner is selected.
-        let own = || keys.iter().position(|key| &*key.namespace != "kube-system" && &*key.name != "kubernetes");
+        let own = || {
+            keys.iter()
+                .position(|key| &*key.namespace != "kube-system" && &*key.name != "kubernetes")
+        };
         selected.or_else(own).unwrap_or(0)
     }
 }
@@ -56,9 +60,17 @@ fn row(context: &ScreenContext<'_>, service: &Service) -> Vec<Cell> {
         (false, false) => Meaning::Bad,
     };
     let ready = backends.pods.iter().filter(|one| one.is_healthy()).count();
-    let pods = if backends.selector.is_empty() { "-".to_owned() } else { format!("{ready}/{}", backends.pods.len()) };
-    let name =
-        format!("{} {}/{}", context.theme.symbol(meaning), service.metadata.namespace(), service.metadata.name());
+    let pods = if backends.selector.is_empty() {
+        "-".to_owned()
+    } else {
+        format!("{ready}/{}", backends.pods.len())
+    };
+    let name = format!(
+        "{} {}/{}",
+        context.theme.symbol(meaning),
+        service.metadata.namespace(),
+        service.metadata.name()
+    );
     let address = spec.cluster_ip.or(spec.external_name).unwrap_or_default();
     vec![
         (name, context.style(if meaning == Meaning::Bad { meaning } else { Meaning::Text })),
@@ -82,8 +94,12 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         };
         words.push(match port {
             PortState::Listening(port) => with("services-listens", port.to_string(), String::new()),
-            PortState::LoopbackOnly(port) => with("services-only-inside", port.to_string(), String::new()),
-            PortState::UnknownPortName(name) => with("services-unnamed", name.clone(), String::new()),
+            PortState::LoopbackOnly(port) => {
+                with("services-only-inside", port.to_string(), String::new())
+            }
+            PortState::UnknownPortName(name) => {
+                with("services-unnamed", name.clone(), String::new())
+            }
             PortState::NotListening(port, open) if open.is_empty() => {
                 with("services-silent", port.to_string(), String::new())
             }
@@ -94,11 +110,16 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         });
     }
     let ellipsis = context.theme.pick("…", "~");
-    let (words, style) =
-        (words.join(" · "), context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad }));
+    let (words, style) = (
+        words.join(" · "),
+        context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad }),
+    );
     let mut first = vec![
         (format!(" {} ", context.theme.symbol(meaning)), context.style(meaning)),
-        (text::fit(&text::pod_name(&one.pod.name, 26, ellipsis), 27, ""), context.style(Meaning::Text)),
+        (
+            text::fit(&text::pod_name(&one.pod.name, 26, ellipsis), 27, ""),
+            context.style(Meaning::Text),
+        ),
         (text::fit(&one.ip, 14, ""), context.style(Meaning::Muted)),
     ];
     // Minus four columns for frame and margins.
@@ -115,22 +136,34 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
 fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>> {
     let Some(backends) = backends_of(context, service) else { return Vec::new() };
     let caption = |id: &str| (text::fit(&context.text(id), 11, ""), context.style(Meaning::Muted));
-    let selector: Vec<String> = backends.selector.iter().map(|(key, value)| format!("{key}={value}")).collect();
-    let selector = if selector.is_empty() { context.text("services-no-selector") } else { selector.join(",") };
+    let selector: Vec<String> =
+        backends.selector.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    let selector =
+        if selector.is_empty() { context.text("services-no-selector") } else { selector.join(",") };
     let mut lines = vec![
-        text::spans(vec![caption("services-selector"), (selector.clone(), context.style(Meaning::Accent))]),
-        text::spans(vec![caption("services-ports"), (backends.ports.join(", "), context.style(Meaning::Text))]),
+        text::spans(vec![
+            caption("services-selector"),
+            (selector.clone(), context.style(Meaning::Accent)),
+        ]),
+        text::spans(vec![
+            caption("services-ports"),
+            (backends.ports.join(", "), context.style(Meaning::Text)),
+        ]),
         Line::default(),
     ];
     lines.extend(backends.pods.iter().flat_map(|one| pod_lines(context, one)));
     if backends.pods.is_empty() && !backends.selector.is_empty() {
         let text = context.locale.with("services-nobody", &[("selector", selector.into())]);
-        lines.push(text::line(format!(" {} {text}", context.theme.symbol(Meaning::Bad)), context.style(Meaning::Bad)));
+        lines.push(text::line(
+            format!(" {} {text}", context.theme.symbol(Meaning::Bad)),
+            context.style(Meaning::Bad),
+        ));
     }
     if let Some((pod, label)) = &backends.nearest {
-        let text = context
-            .locale
-            .with("services-nearest", &[("pod", pod.name.to_string().into()), ("label", label.clone().into())]);
+        let text = context.locale.with(
+            "services-nearest",
+            &[("pod", pod.name.to_string().into()), ("label", label.clone().into())],
+        );
         lines.push(text::line(format!("   {text}"), context.style(Meaning::Warning)));
     }
     lines
@@ -146,16 +179,21 @@ impl Screen for ServicesScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let keys: Vec<ObjectKey> = services(context).into_iter().map(|service| key(service)).collect();
+        let keys: Vec<ObjectKey> =
+            services(context).into_iter().map(|service| key(service)).collect();
         let cursor = self.cursor(&keys);
-        if let Some(cursor) = scroll::moved(cursor, action, keys.len(), usize::from(context.body.height) / 2) {
+        if let Some(cursor) =
+            scroll::moved(cursor, action, keys.len(), usize::from(context.body.height) / 2)
+        {
             self.selected = keys.get(cursor).cloned();
             return vec![UiCommand::Handled];
         }
         let selected = keys.get(cursor);
         match (action, selected) {
             (Action::Cycle, _) => vec![UiCommand::View(View::Dns)],
-            (Action::Route, Some(key)) => vec![UiCommand::Open(Box::new(RouteScreen::to_service(context, key)))],
+            (Action::Route, Some(key)) => {
+                vec![UiCommand::Open(Box::new(RouteScreen::to_service(context, key)))]
+            }
             (_, Some(key)) => object_actions::commands(action, key, context),
             (_, None) => Vec::new(),
         }
@@ -175,11 +213,19 @@ impl Screen for ServicesScreen {
         );
         let available = usize::from(inside.height).saturating_sub(1);
         let first = scroll::first(cursor, services.len(), available);
-        let rows: Vec<Vec<Cell>> =
-            services.iter().skip(first).take(available).map(|service| row(context, service)).collect();
+        let rows: Vec<Vec<Cell>> = services
+            .iter()
+            .skip(first)
+            .take(available)
+            .map(|service| row(context, service))
+            .collect();
         let captions = ["NAME", "TYPE", "ADDRESS", "PODS", "PORTS"].map(str::to_owned);
         let selected = Some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(context.theme, inside, buffer);
+        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(
+            context.theme,
+            inside,
+            buffer,
+        );
         scroll::bar(buffer, inside, context.theme, first, services.len());
         let Some(service) = services.get(cursor) else { return };
         let below = Rect { y: area.y + height, height: area.height - height, ..area };

@@ -1,4 +1,5 @@
-//! Storage: for each volume the chain from Pod to claim, volume, disk and node, and the link at which the Pod waits.
+//! Storage: for each volume the chain from Pod to claim, volume, disk and node, and the link at
+//! which the Pod waits.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -15,7 +16,8 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_session::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
 use podlab_session::volume_problem::{Successor, VolumeProblem};
 
-/// The rows that the details keep: their frame, five links, the gauge, and five rows of explanation.
+/// The rows that the details keep: their frame, five links, the gauge, and five rows of
+/// explanation.
 const DETAILS_MIN: u16 = 13;
 /// Column widths of the details.
 const CAPTION: usize = 8;
@@ -31,8 +33,8 @@ pub struct StorageScreen {
 }
 
 fn starts(context: &ScreenContext<'_>) -> Vec<ChainStart> {
-    let [pods, claims, volumes] =
-        [Kind::Pod, Kind::PersistentVolumeClaim, Kind::PersistentVolume].map(|kind| context.objects(kind));
+    let [pods, claims, volumes] = [Kind::Pod, Kind::PersistentVolumeClaim, Kind::PersistentVolume]
+        .map(|kind| context.objects(kind));
     chain_starts(pods, claims, volumes)
 }
 
@@ -72,15 +74,20 @@ fn sentence(context: &ScreenContext<'_>, problem: &VolumeProblem) -> String {
                 Successor::InitContainer => context.text("storage-use-init-container"),
                 Successor::OtherStorage => context.text("storage-use-other"),
             };
-            let values =
-                [("name", removed.name.into()), ("since", removed.since.into()), ("successor", successor.into())];
+            let values = [
+                ("name", removed.name.into()),
+                ("since", removed.since.into()),
+                ("successor", successor.into()),
+            ];
             context.locale.with("storage-removed", &values)
         }
         VolumeProblem::DriverMissing(driver) => with("storage-driver-missing", driver),
         VolumeProblem::DiskMissing => context.text("storage-disk-missing"),
         VolumeProblem::Full => context.text("storage-full"),
         VolumeProblem::Pinned(nodes) if nodes.is_empty() => context.text("storage-unreachable"),
-        VolumeProblem::Pinned(nodes) => with("storage-pinned", &text::cut(&nodes.join(", "), 60, "...")),
+        VolumeProblem::Pinned(nodes) => {
+            with("storage-pinned", &text::cut(&nodes.join(", "), 60, "..."))
+        }
         VolumeProblem::OtherZone(zone) => with("storage-other-zone", zone),
         VolumeProblem::HeldBy(node) => with("storage-held", node),
         VolumeProblem::HeldByUnhealthy(node) => with("storage-held-by-unhealthy", node),
@@ -90,10 +97,18 @@ fn sentence(context: &ScreenContext<'_>, problem: &VolumeProblem) -> String {
 }
 
 /// One chain in one line. The arrow into the link that does not hold is replaced by a symbol.
-fn row(context: &ScreenContext<'_>, chain: &VolumeChain<'_>, is_selected: bool, cell: usize) -> Line<'static> {
+fn row(
+    context: &ScreenContext<'_>,
+    chain: &VolumeChain<'_>,
+    is_selected: bool,
+    cell: usize,
+) -> Line<'static> {
     let (theme, problem) = (context.theme, chain.problem());
     let overall = problem.as_ref().map_or(Meaning::Good, meaning);
-    let mut pieces = vec![(if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(), Style::new())];
+    let mut pieces = vec![(
+        if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
+        Style::new(),
+    )];
     for stage in Stage::ALL {
         let is_broken = problem.as_ref().is_some_and(|problem| problem.stage() == stage);
         pieces.push(match is_broken || stage == Stage::Pod {
@@ -127,16 +142,22 @@ fn link_line(
     columns: usize,
 ) -> Line<'static> {
     let link = chain.link(stage);
-    let broken = chain.problem().filter(|problem| problem.stage() == stage).map(|problem| meaning(&problem));
-    let is_selected = link.as_ref().is_some_and(|link| link.object.is_some() && link.object.as_ref() == selected);
-    let (name, facts) = link.map_or_else(|| ("-".to_owned(), String::new()), |link| (link.name, link.facts.join("  ")));
+    let broken =
+        chain.problem().filter(|problem| problem.stage() == stage).map(|problem| meaning(&problem));
+    let is_selected =
+        link.as_ref().is_some_and(|link| link.object.is_some() && link.object.as_ref() == selected);
+    let (name, facts) = link
+        .map_or_else(|| ("-".to_owned(), String::new()), |link| (link.name, link.facts.join("  ")));
     let room = columns.saturating_sub(CAPTION + 5 + text::width(&facts)).max(GAUGE);
     text::spans(vec![
         (
             format!("{} ", broken.map_or(" ", |meaning| context.theme.symbol(meaning))),
             context.style(broken.unwrap_or(Meaning::Text)),
         ),
-        (text::fit(&caption(context, stage), CAPTION, ""), context.style(broken.unwrap_or(Meaning::Muted))),
+        (
+            text::fit(&caption(context, stage), CAPTION, ""),
+            context.style(broken.unwrap_or(Meaning::Muted)),
+        ),
         (
             if is_selected { context.theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
             context.style(Meaning::Accent),
@@ -152,23 +173,40 @@ fn link_line(
 impl StorageScreen {
     /// The object that keys such as `d` and `y` act on.
     fn selected_object(&self, chain: &VolumeChain<'_>) -> Option<ObjectKey> {
-        let objects: Vec<_> = Stage::ALL.into_iter().filter_map(|stage| chain.link(stage)?.object).collect();
+        let objects: Vec<_> =
+            Stage::ALL.into_iter().filter_map(|stage| chain.link(stage)?.object).collect();
         objects.get(self.turns.checked_rem(objects.len())?).cloned()
     }
 
-    fn details(&self, context: &ScreenContext<'_>, chain: &VolumeChain<'_>, columns: usize) -> Vec<Line<'static>> {
+    fn details(
+        &self,
+        context: &ScreenContext<'_>,
+        chain: &VolumeChain<'_>,
+        columns: usize,
+    ) -> Vec<Line<'static>> {
         let (mut lines, selected) = (Vec::new(), self.selected_object(chain));
         for stage in Stage::ALL {
             lines.push(link_line(context, chain, stage, selected.as_ref(), columns));
-            lines.extend(chain.usage().filter(|_| stage == Stage::Disk).map(|usage| usage_line(context, usage)));
+            lines.extend(
+                chain
+                    .usage()
+                    .filter(|_| stage == Stage::Disk)
+                    .map(|usage| usage_line(context, usage)),
+            );
         }
         let Some(problem) = chain.problem() else { return lines };
-        let event =
-            chain.last_event(context.objects(Kind::Event)).map(|event| (event.replace('\n', " "), Meaning::Muted));
+        let event = chain
+            .last_event(context.objects(Kind::Event))
+            .map(|event| (event.replace('\n', " "), Meaning::Muted));
         lines.push(Line::default());
-        for (paragraph, meaning) in [(sentence(context, &problem), meaning(&problem))].into_iter().chain(event) {
-            lines
-                .extend(text::wrap(&paragraph, columns).into_iter().map(|row| text::line(row, context.style(meaning))));
+        for (paragraph, meaning) in
+            [(sentence(context, &problem), meaning(&problem))].into_iter().chain(event)
+        {
+            lines.extend(
+                text::wrap(&paragraph, columns)
+                    .into_iter()
+                    .map(|row| text::line(row, context.style(meaning))),
+            );
         }
         lines
     }
@@ -186,7 +224,9 @@ impl Screen for StorageScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let starts = starts(context);
         self.cursor = self.cursor.min(starts.len().saturating_sub(1));
-        if let Some(cursor) = scroll::moved(self.cursor, action, starts.len(), usize::from(context.body.height) / 3) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, starts.len(), usize::from(context.body.height) / 3)
+        {
             *self = Self { cursor, turns: 0 };
             return vec![UiCommand::Handled];
         }
@@ -194,7 +234,8 @@ impl Screen for StorageScreen {
             self.turns += 1;
             return vec![UiCommand::Handled];
         }
-        let selected = starts.get(self.cursor).and_then(|start| self.selected_object(&chain(context, start)?));
+        let selected =
+            starts.get(self.cursor).and_then(|start| self.selected_object(&chain(context, start)?));
         selected.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
     }
 
@@ -203,23 +244,33 @@ impl Screen for StorageScreen {
         let cursor = self.cursor.min(starts.len().saturating_sub(1));
         let Some(selected) = starts.get(cursor).and_then(|start| chain(context, start)) else {
             let inside = pane::frame(buffer, area, context.theme, &title, pane::Focus::Here);
-            return text::put_at(buffer, inside, (2, 1), &context.text("storage-none"), context.style(Meaning::Muted));
+            return text::put_at(
+                buffer,
+                inside,
+                (2, 1),
+                &context.text("storage-none"),
+                context.style(Meaning::Muted),
+            );
         };
         let wanted = u16::try_from(starts.len() + 3).unwrap_or(u16::MAX);
         let height = wanted.min(area.height.saturating_sub(DETAILS_MIN).max(5)).min(area.height);
-        let list = pane::frame(buffer, Rect { height, ..area }, context.theme, &title, pane::Focus::Here);
+        let list =
+            pane::frame(buffer, Rect { height, ..area }, context.theme, &title, pane::Focus::Here);
         let cell = usize::from(list.width).saturating_sub(DECORATION) / Stage::ALL.len();
-        let captions = Stage::ALL.map(|stage| text::fit(&caption(context, stage), cell, "")).join("   ");
+        let captions =
+            Stage::ALL.map(|stage| text::fit(&caption(context, stage), cell, "")).join("   ");
         text::put_at(buffer, list, (4, 0), &captions, context.style(Meaning::Muted));
         let rows = Rect { y: list.y + 1, height: list.height.saturating_sub(1), ..list };
         let first = scroll::first(cursor, starts.len(), rows.height.into());
         let visible = starts.iter().enumerate().skip(first).take(rows.height.into());
-        let lines =
-            visible.filter_map(|(index, start)| Some(row(context, &chain(context, start)?, index == cursor, cell)));
+        let lines = visible.filter_map(|(index, start)| {
+            Some(row(context, &chain(context, start)?, index == cursor, cell))
+        });
         text::put_lines(buffer, rows, &lines.collect::<Vec<_>>());
         scroll::bar(buffer, rows, context.theme, first, starts.len());
         let below = Rect { y: area.y + height, height: area.height - height, ..area };
-        let name = self.selected_object(&selected).map(|key| key.namespaced_name()).unwrap_or_default();
+        let name =
+            self.selected_object(&selected).map(|key| key.namespaced_name()).unwrap_or_default();
         let inside = pane::frame(buffer, below, context.theme, &name, pane::Focus::Elsewhere);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         text::put_lines(buffer, inside, &self.details(context, &selected, inside.width.into()));

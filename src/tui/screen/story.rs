@@ -51,7 +51,11 @@ impl RenderedStory {
     }
 
     fn begin_step(&mut self, task: Vec<Line<'static>>) {
-        *self = Self { task: self.add_paragraph(task), lines: std::mem::take(&mut self.lines), ..Self::default() };
+        *self = Self {
+            task: self.add_paragraph(task),
+            lines: std::mem::take(&mut self.lines),
+            ..Self::default()
+        };
     }
 }
 
@@ -97,11 +101,14 @@ impl Story<'_> {
 
     fn task(&self, index: usize, step: &Step, state: &StepProgress) -> Vec<Line<'static>> {
         let (context, lesson) = (self.context, self.lesson);
-        let mut lines = Vec::from_iter((!lesson.is_sandbox()).then(|| self.rule(index, lesson.steps().len())));
+        let mut lines =
+            Vec::from_iter((!lesson.is_sandbox()).then(|| self.rule(index, lesson.steps().len())));
         lines.extend(self.markdown(step.say.get(context.language())));
         if let Some(goal) = &step.goal {
             let (symbol, meaning) = symbol(context, &state.goal);
-            let title = context.locale.with("plain-goal", &[("title", goal.title.get(context.language()).into())]);
+            let title = context
+                .locale
+                .with("plain-goal", &[("title", goal.title.get(context.language()).into())]);
             lines.push(Line::default());
             lines.extend(self.item(&format!("{symbol} "), &title, meaning));
         }
@@ -123,22 +130,38 @@ impl Story<'_> {
     fn add_mistakes(&self, story: &mut RenderedStory) {
         let context = self.context;
         for (wrong, _) in self.lesson.mistakes().filter(|(_, mistake)| mistake.is_present) {
-            let heading = format!("{} {}", context.theme.symbol(Meaning::Warning), context.text("lesson-mistake"));
-            let lines = self.section(&heading, Meaning::Warning, wrong.because.get(context.language()));
+            let heading = format!(
+                "{} {}",
+                context.theme.symbol(Meaning::Warning),
+                context.text("lesson-mistake")
+            );
+            let lines =
+                self.section(&heading, Meaning::Warning, wrong.because.get(context.language()));
             story.remark = Some(story.add_paragraph(lines));
         }
     }
 
-    fn add_question(&self, predict: &Predict, answer: Option<Answer>, is_shown: bool, story: &mut RenderedStory) {
+    fn add_question(
+        &self,
+        predict: &Predict,
+        answer: Option<Answer>,
+        is_shown: bool,
+        story: &mut RenderedStory,
+    ) {
         let (context, language) = (self.context, self.context.language());
         // A recorded attempt may have skipped the question.
         let is_revealed = answer.is_some() || !is_shown;
-        let ask =
-            story.add_paragraph(self.section(&context.text("lesson-predict"), Meaning::Key, predict.ask.get(language)));
+        let ask = story.add_paragraph(self.section(
+            &context.text("lesson-predict"),
+            Meaning::Key,
+            predict.ask.get(language),
+        ));
         for (number, option) in predict.options.iter().enumerate() {
             let marked = |meaning| (context.theme.symbol(meaning), meaning);
             let (symbol, meaning) = match answer {
-                Some(given) if given.option == number && is_withheld(&predict.because) => marked(Meaning::Busy),
+                Some(given) if given.option == number && is_withheld(&predict.because) => {
+                    marked(Meaning::Busy)
+                }
                 Some(given) if given.option == number && !given.is_right => marked(Meaning::Bad),
                 _ if is_revealed && number == predict.answer => marked(Meaning::Good),
                 _ if is_revealed => (context.theme.symbol(Meaning::Gone), Meaning::Muted),
@@ -151,7 +174,9 @@ impl Story<'_> {
         let because = predict.because.get(language);
         let explanation = match answer {
             Some(_) if is_withheld(&predict.because) => self.markdown(because),
-            Some(given) if given.is_right => self.section(&context.text("lesson-right"), Meaning::Good, because),
+            Some(given) if given.is_right => {
+                self.section(&context.text("lesson-right"), Meaning::Good, because)
+            }
             Some(_) => self.section(&context.text("lesson-wrong"), Meaning::Warning, because),
             None if is_revealed => self.markdown(because),
             None => {
@@ -168,10 +193,17 @@ impl Story<'_> {
         let mut lines = Vec::new();
         for (_, goal, state) in self.lesson.goals() {
             let (symbol, meaning) = symbol(context, state);
-            lines.extend(self.item(&format!("{symbol} "), goal.title.get(context.language()), meaning));
+            lines.extend(self.item(
+                &format!("{symbol} "),
+                goal.title.get(context.language()),
+                meaning,
+            ));
         }
         if !lines.is_empty() {
-            lines.insert(0, text::line(context.text("lesson-goals"), context.style(Meaning::Accent)));
+            lines.insert(
+                0,
+                text::line(context.text("lesson-goals"), context.style(Meaning::Accent)),
+            );
         }
         lines
     }
@@ -192,7 +224,10 @@ impl Story<'_> {
         let (context, lesson) = (self.context, self.lesson);
         let solved = solved_sentence(context, lesson);
         let mut lines = vec![
-            text::line(format!("{} {solved}", context.theme.symbol(Meaning::Good)), context.style(Meaning::Good)),
+            text::line(
+                format!("{} {solved}", context.theme.symbol(Meaning::Good)),
+                context.style(Meaning::Good),
+            ),
             Line::default(),
         ];
         let debrief = lesson.scenario().spec().debrief.get(context.language());
@@ -220,16 +255,24 @@ fn symbol(context: &ScreenContext<'_>, state: &GoalState) -> (&'static str, Mean
     }
 }
 
-/// The caption of the pane: the step, one symbol for each goal, and the title of the goal if all of it fits.
+/// The caption of the pane: the step, one symbol for each goal, and the title of the goal if all of
+/// it fits.
 #[must_use]
 pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> String {
     if lesson.goals().next().is_none() {
         return lesson.scenario().spec().title.get(context.language()).to_owned();
     }
-    let symbols: String = lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
+    let symbols: String =
+        lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
     let (step, count) = ((lesson.shown() + 1).min(lesson.steps().len()), lesson.steps().len());
-    let short = format!("{} {step}/{count}  {}{symbols}", context.text("lesson-step"), context.text("lesson-goals"));
+    let short = format!(
+        "{} {step}/{count}  {}{symbols}",
+        context.text("lesson-step"),
+        context.text("lesson-goals")
+    );
     let goal = lesson.goals().find(|(index, ..)| *index == lesson.shown());
-    let long = goal.map(|(_, goal, _)| format!("{short}  {}", goal.title.get(context.language()).replace('`', "")));
+    let long = goal.map(|(_, goal, _)| {
+        format!("{short}  {}", goal.title.get(context.language()).replace('`', ""))
+    });
     long.filter(|long| text::width(long) <= columns).unwrap_or(short)
 }

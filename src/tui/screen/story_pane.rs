@@ -17,7 +17,8 @@ use podlab_scenario::Lesson;
 
 #[derive(Clone, Copy, Default)]
 pub struct StoryPane {
-    /// What `position` and `option` refer to. They are forgotten when it changes, so that what is new comes into view.
+    /// What `position` and `option` refer to. They are forgotten when it changes, so that what is
+    /// new comes into view.
     content: Content,
     position: Position,
     option: Option<usize>,
@@ -46,7 +47,8 @@ struct Page {
 }
 
 impl Page {
-    /// The lines to scroll over. A step begins at the top even if that leaves empty rows, unless the whole story fits.
+    /// The lines to scroll over. A step begins at the top even if that leaves empty rows, unless
+    /// the whole story fits.
     fn count(&self) -> usize {
         let count = self.story.lines.len();
         if count <= self.height { count } else { count.max(self.story.task.start + self.height) }
@@ -64,15 +66,22 @@ impl Page {
         (wanted > self.top).then(|| wanted.min(self.top + self.height.saturating_sub(2).max(1)))
     }
 
-    /// Above the prompt there are few rows. They follow the commands of the step as the learner runs them.
-    fn part_for_prompt(&self, context: &ScreenContext<'_>, lesson: &Lesson) -> Option<Range<usize>> {
+    /// Above the prompt there are few rows. They follow the commands of the step as the learner
+    /// runs them.
+    fn part_for_prompt(
+        &self,
+        context: &ScreenContext<'_>,
+        lesson: &Lesson,
+    ) -> Option<Range<usize>> {
         context.active?.console.shown().last().filter(|entry| entry.step == lesson.shown())?;
         let task = &self.story.task;
-        let command = story_commands::next(context, "").map(|next| story_commands::all(context).swap_remove(next));
+        let command = story_commands::next(context, "")
+            .map(|next| story_commands::all(context).swap_remove(next));
         let begins_command = |row: &usize| {
             let line = self.story.lines[*row].to_string();
-            let code =
-                line.strip_prefix(context.theme.pick("▏ ", "| ")).map(|code| code.trim_start_matches("kubectl "));
+            let code = line
+                .strip_prefix(context.theme.pick("▏ ", "| "))
+                .map(|code| code.trim_start_matches("kubectl "));
             code.and_then(|code| code.split('…').next())
                 .zip(command.as_ref())
                 .is_some_and(|(code, command)| command.starts_with(code))
@@ -86,7 +95,12 @@ impl Page {
 #[must_use]
 pub fn text_area(area: Rect) -> Rect {
     let inside = pane::inside(area);
-    Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), height: inside.height.saturating_sub(1), ..inside }
+    Rect {
+        x: inside.x + 1,
+        width: inside.width.saturating_sub(2),
+        height: inside.height.saturating_sub(1),
+        ..inside
+    }
 }
 
 impl StoryPane {
@@ -99,7 +113,8 @@ impl StoryPane {
 
     fn page(&self, context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> Page {
         let area = text_area(area);
-        let story = Story { context, lesson, option: self.option, columns: area.width.into() }.render();
+        let story =
+            Story { context, lesson, option: self.option, columns: area.width.into() }.render();
         let mut page = Page { top: story.task.start, story, height: area.height.into() };
         let RenderedStory { remark, explanation, question, .. } = &page.story;
         let part = match self.position {
@@ -108,17 +123,26 @@ impl StoryPane {
             }
             Position::Line(top) => Some(top..top + page.height),
             Position::Explanation => explanation.clone(),
-            Position::Newest if lesson.is_behind() && page.part_for_prompt(context, lesson).is_some() => {
+            Position::Newest
+                if lesson.is_behind() && page.part_for_prompt(context, lesson).is_some() =>
+            {
                 question.clone().or(explanation.clone())
             }
             Position::Newest => remark.clone(),
         };
-        page.top = part.map_or(page.top, |part| page.top_for(&part)).min(page.count().saturating_sub(page.height));
+        page.top = part
+            .map_or(page.top, |part| page.top_for(&part))
+            .min(page.count().saturating_sub(page.height));
         page
     }
 
     /// Returns `None` for actions that do not concern the story.
-    pub fn handle(&mut self, action: &Action, context: &ScreenContext<'_>, area: Rect) -> Option<UiCommand> {
+    pub fn handle(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        area: Rect,
+    ) -> Option<UiCommand> {
         let lesson = context.session()?.lesson();
         *self = self.refreshed(lesson, area);
         let page = self.page(context, lesson, area);
@@ -129,13 +153,17 @@ impl StoryPane {
             }
             Action::Enter if let Some(top) = page.next_top() => top,
             Action::Enter if lesson.is_finished() => return Some(UiCommand::Leave),
-            Action::Enter if let Some(next) = lesson.next_action() => return Some(UiCommand::Lesson(next)),
+            Action::Enter if let Some(next) = lesson.next_action() => {
+                return Some(UiCommand::Lesson(next));
+            }
             Action::Enter if let Some(question) = &page.story.question => {
                 self.position = Position::Line(page.top_for(question));
                 return Some(UiCommand::ShowMessage(context.text("lesson-choose-first")));
             }
             Action::Enter if lesson.is_sandbox() => return None,
-            Action::Enter => return Some(UiCommand::ShowMessage(context.text("lesson-goal-first"))),
+            Action::Enter => {
+                return Some(UiCommand::ShowMessage(context.text("lesson-goal-first")));
+            }
             _ if let Some(top) = self.select(action, &page, area) => top,
             _ => {
                 let top = scroll::scrolled(page.top, action, page.count(), page.height)?;
@@ -168,12 +196,23 @@ impl StoryPane {
         Some(top)
     }
 
-    pub fn draw(&self, context: &ScreenContext<'_>, area: Rect, focus: pane::Focus, buffer: &mut Buffer) {
+    pub fn draw(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        focus: pane::Focus,
+        buffer: &mut Buffer,
+    ) {
         let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return };
         let page = self.refreshed(lesson, area).page(context, lesson, area);
         let rows = text_area(area);
-        let inside =
-            pane::frame(buffer, area, context.theme, &story::caption(context, lesson, rows.width.into()), focus);
+        let inside = pane::frame(
+            buffer,
+            area,
+            context.theme,
+            &story::caption(context, lesson, rows.width.into()),
+            focus,
+        );
         text::put_lines(buffer, rows, &page.story.lines[page.top..]);
         scroll::bar(buffer, inside, context.theme, page.top, page.count());
         let has_more = if context.is_front {

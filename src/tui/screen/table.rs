@@ -56,7 +56,9 @@ impl Table {
     }
 
     fn namespace<'s>(&'s self, context: &ScreenContext<'s>) -> &'s str {
-        self.namespace.as_deref().unwrap_or_else(|| context.cluster().map_or("", |cluster| cluster.namespace()))
+        self.namespace
+            .as_deref()
+            .unwrap_or_else(|| context.cluster().map_or("", |cluster| cluster.namespace()))
     }
 
     fn shows_namespace(&self, context: &ScreenContext<'_>) -> bool {
@@ -68,9 +70,13 @@ impl Table {
         let now = context.now();
         let wanted = self.filter.to_lowercase();
         let passes = |object: &&Object| {
-            let is_near = namespace.is_empty() || !self.kind.is_namespaced() || object.namespace() == namespace;
+            let is_near = namespace.is_empty()
+                || !self.kind.is_namespaced()
+                || object.namespace() == namespace;
             let is_found = || {
-                let own = [object.name(), object.namespace()].iter().any(|text| text.to_lowercase().contains(&wanted));
+                let own = [object.name(), object.namespace()]
+                    .iter()
+                    .any(|text| text.to_lowercase().contains(&wanted));
                 own || cells(object, now).iter().any(|cell| cell.to_lowercase().contains(&wanted))
             };
             is_near && (wanted.is_empty() || is_found())
@@ -87,7 +93,8 @@ impl Table {
 
     fn row(&self, object: &Object, context: &ScreenContext<'_>) -> Vec<Cell> {
         let all = cells(object, context.now());
-        let shown = columns(self.kind).iter().zip(all).filter(|(column, _)| self.is_wide || !column.wide);
+        let shown =
+            columns(self.kind).iter().zip(all).filter(|(column, _)| self.is_wide || !column.wide);
         let mut row: Vec<Cell> = Vec::new();
         if self.shows_namespace(context) {
             row.push((object.namespace().to_owned(), context.style(Meaning::Muted)));
@@ -106,7 +113,11 @@ impl Table {
                 "Age" => Meaning::Muted,
                 _ => Meaning::Text,
             };
-            let cell = if column.name == "Status" { format!("{} {cell}", context.theme.symbol(meaning)) } else { cell };
+            let cell = if column.name == "Status" {
+                format!("{} {cell}", context.theme.symbol(meaning))
+            } else {
+                cell
+            };
             row.push((cell, context.style(meaning)));
         }
         row
@@ -114,10 +125,21 @@ impl Table {
 
     fn captions(&self, context: &ScreenContext<'_>) -> Vec<String> {
         let sorted = |index: usize, name: &str| {
-            let symbol = if self.is_reversed { context.theme.pick("↓", "v") } else { context.theme.pick("↑", "^") };
-            if self.sort == Some(index) { format!("{}{symbol}", name.to_uppercase()) } else { name.to_uppercase() }
+            let symbol = if self.is_reversed {
+                context.theme.pick("↓", "v")
+            } else {
+                context.theme.pick("↑", "^")
+            };
+            if self.sort == Some(index) {
+                format!("{}{symbol}", name.to_uppercase())
+            } else {
+                name.to_uppercase()
+            }
         };
-        let named = columns(self.kind).iter().enumerate().filter(|(_, column)| self.is_wide || !column.wide);
+        let named = columns(self.kind)
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| self.is_wide || !column.wide);
         let own = named.map(|(index, column)| sorted(index, column.name));
         let namespace = self.shows_namespace(context).then(|| "NAMESPACE".to_owned());
         namespace.into_iter().chain(own).collect()
@@ -167,7 +189,9 @@ impl Screen for Table {
         }
         match action {
             Action::Left => self.shift = self.shift.saturating_sub(1),
-            Action::Right => self.shift = (self.shift + 1).min(columns(self.kind).len().saturating_sub(2)),
+            Action::Right => {
+                self.shift = (self.shift + 1).min(columns(self.kind).len().saturating_sub(2))
+            }
             Action::Wide => self.is_wide = !self.is_wide,
             Action::SortReverse => self.is_reversed = !self.is_reversed,
             Action::Sort => {
@@ -188,15 +212,22 @@ impl Screen for Table {
             }
             Action::Click { row, .. } => {
                 let inside = pane::inside(context.body);
-                let first = scroll::first(self.cursor, objects.len(), usize::from(inside.height).saturating_sub(1));
+                let first = scroll::first(
+                    self.cursor,
+                    objects.len(),
+                    usize::from(inside.height).saturating_sub(1),
+                );
                 if *row > inside.y && *row < inside.bottom() {
-                    self.cursor = (first + usize::from(*row - inside.y - 1)).min(objects.len().saturating_sub(1));
+                    self.cursor = (first + usize::from(*row - inside.y - 1))
+                        .min(objects.len().saturating_sub(1));
                 }
             }
             _ => {
-                let key: Option<ObjectKey> =
-                    objects.get(self.cursor.min(objects.len().saturating_sub(1))).map(|object| object.key());
-                return key.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context));
+                let key: Option<ObjectKey> = objects
+                    .get(self.cursor.min(objects.len().saturating_sub(1)))
+                    .map(|object| object.key());
+                return key
+                    .map_or_else(Vec::new, |key| object_actions::commands(action, &key, context));
             }
         }
         vec![UiCommand::Handled]
@@ -212,23 +243,35 @@ impl Screen for Table {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let objects = self.objects(context);
-        let mut caption =
-            vec![Span::styled(format!("{}[{}]", self.kind.plural(), objects.len()), context.style(Meaning::Accent))];
+        let mut caption = vec![Span::styled(
+            format!("{}[{}]", self.kind.plural(), objects.len()),
+            context.style(Meaning::Accent),
+        )];
         if self.kind.is_namespaced() {
             let namespace = self.namespace(context);
-            let shown = if namespace.is_empty() { context.text("table-all") } else { namespace.to_owned() };
+            let shown =
+                if namespace.is_empty() { context.text("table-all") } else { namespace.to_owned() };
             caption.push(Span::styled(format!("  {shown}"), context.style(Meaning::Muted)));
         }
         if !self.filter.is_empty() {
             caption.push(Span::styled(format!("  /{}", self.filter), context.style(Meaning::Key)));
         }
-        let inside =
-            pane::framed(buffer, area, context.theme, &Line::from(caption), context.style(Meaning::FocusFrame));
+        let inside = pane::framed(
+            buffer,
+            area,
+            context.theme,
+            &Line::from(caption),
+            context.style(Meaning::FocusFrame),
+        );
         let height = usize::from(inside.height).saturating_sub(1);
         let cursor = self.cursor.min(objects.len().saturating_sub(1));
         let first = scroll::first(cursor, objects.len(), height);
-        let rows: Vec<Vec<Cell>> =
-            objects.iter().skip(first).take(height).map(|object| self.row(object, context)).collect();
+        let rows: Vec<Vec<Cell>> = objects
+            .iter()
+            .skip(first)
+            .take(height)
+            .map(|object| self.row(object, context))
+            .collect();
         let captions = self.captions(context);
         let keep = usize::from(self.shows_namespace(context));
         let selected = (!objects.is_empty()).then_some(cursor - first);
@@ -238,14 +281,17 @@ impl Screen for Table {
             buffer,
         );
         if objects.is_empty() {
-            let error =
-                context.cluster().and_then(|it| super::users::list_error(it, self.kind, self.namespace(context)));
+            let error = context
+                .cluster()
+                .and_then(|it| super::users::list_error(it, self.kind, self.namespace(context)));
             let id = if self.filter.is_empty() { "table-empty" } else { "filter-no-match" };
             pane::placeholder(
                 buffer,
                 inside,
                 context.theme,
-                &error.unwrap_or_else(|| context.locale.with(id, &[("kind", self.kind.plural().into())])),
+                &error.unwrap_or_else(|| {
+                    context.locale.with(id, &[("kind", self.kind.plural().into())])
+                }),
             );
         }
         scroll::bar(buffer, inside, context.theme, first, objects.len());

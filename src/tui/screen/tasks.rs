@@ -40,12 +40,18 @@ fn lines(context: &ScreenContext<'_>, active: &ActiveSession, area: Rect) -> Vec
     match shown_kind(active) {
         Some(AssessmentKind::Exam) => exam_lines(context, active, columns),
         Some(AssessmentKind::OnCall) => pager_lines(context, active, columns),
-        None => markdown::lines(&assessment::report(context, &active.session), columns, context.theme),
+        None => {
+            markdown::lines(&assessment::report(context, &active.session), columns, context.theme)
+        }
     }
 }
 
 /// The task comes first, so that it stays visible above the prompt.
-fn exam_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usize) -> Vec<Line<'static>> {
+fn exam_lines(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    columns: usize,
+) -> Vec<Line<'static>> {
     let (spec, language) = (active.session.scenario().spec(), context.language());
     let say = spec.steps.get(active.task).map_or("", |step| step.say.get(language));
     let mut lines = markdown::lines(say, columns, context.theme);
@@ -53,9 +59,13 @@ fn exam_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usiz
     for (index, goal, _) in active.session.lesson().goals() {
         let meaning = if index == active.task { Meaning::Selected } else { Meaning::Text };
         let pointer = if index == active.task { context.theme.symbol(meaning) } else { " " };
-        let points = context.locale.with("exam-points", &[("points", spec.steps[index].points().into())]);
+        let points =
+            context.locale.with("exam-points", &[("points", spec.steps[index].points().into())]);
         let title = text::fit(goal.title.get(language), 44, context.theme.pick("…", "~"));
-        lines.push(text::line(format!("{pointer} {:>2}. {title} {points} ", index + 1), context.style(meaning)));
+        lines.push(text::line(
+            format!("{pointer} {:>2}. {title} {points} ", index + 1),
+            context.style(meaning),
+        ));
     }
     lines.push(Line::default());
     let rules = text::wrap(spec.summary.get(language), columns);
@@ -63,10 +73,16 @@ fn exam_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usiz
     lines
 }
 
-fn pager_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usize) -> Vec<Line<'static>> {
+fn pager_lines(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    columns: usize,
+) -> Vec<Line<'static>> {
     let (session, language) = (&active.session, context.language());
-    let (spec, render) = (session.scenario().spec(), |text: &str| markdown::lines(text, columns, context.theme));
-    let mut pages: Vec<_> = session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
+    let (spec, render) =
+        (session.scenario().spec(), |text: &str| markdown::lines(text, columns, context.theme));
+    let mut pages: Vec<_> =
+        session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
     pages.sort_by_key(|(_, _, state)| **state != GoalState::Open);
     let mut lines = Vec::new();
     for (index, goal, state) in &pages {
@@ -79,7 +95,10 @@ fn pager_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usi
             format!("{} {}", context.theme.symbol(meaning), goal.title.get(language)),
             context.style(meaning),
         ));
-        lines.push(text::line(assessment::incident_state(context, session, *index), context.style(Meaning::Muted)));
+        lines.push(text::line(
+            assessment::incident_state(context, session, *index),
+            context.style(Meaning::Muted),
+        ));
         if meaning == Meaning::Bad {
             lines.extend(render(spec.steps[*index].say.get(language)));
         }
@@ -88,7 +107,13 @@ fn pager_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usi
     match pages.first() {
         Some((_, _, GoalState::Open)) => lines.extend(render(&context.text("night-tools"))),
         Some(_) => lines.extend(render(&context.text("night-quiet"))),
-        None => lines = render(&format!("{}\n\n{}", spec.summary.get(language), context.text("night-quiet"))),
+        None => {
+            lines = render(&format!(
+                "{}\n\n{}",
+                spec.summary.get(language),
+                context.text("night-quiet")
+            ))
+        }
     }
     lines
 }
@@ -101,7 +126,9 @@ impl Screen for TasksScreen {
     fn title(&self, context: &ScreenContext<'_>) -> String {
         let Some(active) = context.active else { return String::new() };
         match shown_kind(active) {
-            Some(AssessmentKind::Exam) => context.locale.with("exam-task", &[("number", (active.task + 1).into())]),
+            Some(AssessmentKind::Exam) => {
+                context.locale.with("exam-task", &[("number", (active.task + 1).into())])
+            }
             Some(AssessmentKind::OnCall) => context.text("night-pager"),
             None => context.text("exam-report"),
         }
@@ -111,10 +138,13 @@ impl Screen for TasksScreen {
         let Some(active) = context.active else { return Vec::new() };
         let (kind, tasks) = (shown_kind(active), active.session.lesson().steps().len());
         if *action == Action::HandIn && kind.is_some() {
-            let confirm = Confirm::new(context.text("exam-hand-in"), UiCommand::Lesson(LessonAction::HandIn));
+            let confirm =
+                Confirm::new(context.text("exam-hand-in"), UiCommand::Lesson(LessonAction::HandIn));
             return vec![UiCommand::Open(Box::new(confirm))];
         }
-        if kind == Some(AssessmentKind::Exam) && !matches!(action, Action::PageUp | Action::PageDown) {
+        if kind == Some(AssessmentKind::Exam)
+            && !matches!(action, Action::PageUp | Action::PageDown)
+        {
             self.top = 0;
             let undone = (*action == Action::UndoMove).then_some(self.previous_task);
             self.previous_task = active.task;
@@ -124,15 +154,19 @@ impl Screen for TasksScreen {
                 .into_iter()
                 .collect();
         }
-        let (count, height) = (lines(context, active, context.body).len(), text_area(context.body).height.into());
-        let Some(top) = scroll::scrolled(self.top, action, count, height) else { return Vec::new() };
+        let (count, height) =
+            (lines(context, active, context.body).len(), text_area(context.body).height.into());
+        let Some(top) = scroll::scrolled(self.top, action, count, height) else {
+            return Vec::new();
+        };
         self.top = top;
         vec![UiCommand::Handled]
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(active) = context.active else { return };
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context, active, area);
         let top = self.top.min(lines.len().saturating_sub(inside.height.into()));
         text::put_lines(buffer, text_area(area), &lines[top..]);

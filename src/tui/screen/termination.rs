@@ -1,4 +1,5 @@
-//! The termination of a Pod as a chart and a list of events; another termination can be shown beside it for comparison.
+//! The termination of a Pod as a chart and a list of events; another termination can be shown
+//! beside it for comparison.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -41,9 +42,12 @@ impl TerminationScreen {
     }
 
     fn index(&self, terminations: &[PodTermination]) -> Option<usize> {
-        let is_pod = |termination: &PodTermination| self.pod.as_ref().is_none_or(|pod| *pod == termination.pod);
+        let is_pod = |termination: &PodTermination| {
+            self.pod.as_ref().is_none_or(|pod| *pod == termination.pod)
+        };
         let is_selected = |termination: &PodTermination| {
-            is_pod(termination) && self.started_at.is_none_or(|started_at| started_at == termination.started_at)
+            is_pod(termination)
+                && self.started_at.is_none_or(|started_at| started_at == termination.started_at)
         };
         terminations.iter().position(is_selected)
     }
@@ -104,7 +108,9 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
     };
     match what {
         TerminationEvent::Deleted { by } => (with("ending-deleted", &[("who", by)]), Meaning::Key),
-        TerminationEvent::EndedByKubelet(why) => (with("ending-ends", &[("why", why)]), Meaning::Key),
+        TerminationEvent::EndedByKubelet(why) => {
+            (with("ending-ends", &[("why", why)]), Meaning::Key)
+        }
         TerminationEvent::Stopping { message, .. } => (message.to_string(), Meaning::Busy),
         TerminationEvent::EndpointRemoved { service, by } if by.is_empty() => {
             (with("ending-slice", &[("service", service)]), Meaning::Accent)
@@ -123,8 +129,12 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
             };
             (with(id, &[("container", container)]), meaning)
         }
-        TerminationEvent::Signalled(_, signal) => (signal_outcome::describe(context.locale, signal), Meaning::Text),
-        TerminationEvent::LogLine(container, line) => (format!("{container}: {line}"), Meaning::Text),
+        TerminationEvent::Signalled(_, signal) => {
+            (signal_outcome::describe(context.locale, signal), Meaning::Text)
+        }
+        TerminationEvent::LogLine(container, line) => {
+            (format!("{container}: {line}"), Meaning::Text)
+        }
         TerminationEvent::ProcessEnded { pid, command, code } => {
             let values = [("pid", pid.to_string()), ("code", code.to_string())];
             let values: Vec<(&'static str, &str)> =
@@ -138,7 +148,13 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
                 _ => Meaning::Warning,
             };
             let code = code.to_string();
-            (with("ending-exited", &[("container", container), ("code", &code), ("reason", reason)]), meaning)
+            (
+                with(
+                    "ending-exited",
+                    &[("container", container), ("code", &code), ("reason", reason)],
+                ),
+                meaning,
+            )
         }
         TerminationEvent::RequestsLost { client, count } => {
             let values = [("count", (*count).into()), ("client", client.to_string().into())];
@@ -157,15 +173,22 @@ fn event_meaning(event: &TimedEvent<TerminationEvent>, otherwise: Meaning) -> Me
     }
 }
 
-fn lines(context: &ScreenContext<'_>, termination: &PodTermination, width: usize) -> Vec<Line<'static>> {
+fn lines(
+    context: &ScreenContext<'_>,
+    termination: &PodTermination,
+    width: usize,
+) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
         let [event, .., last] = alike else {
-            lines.extend(alike.iter().flat_map(|event| event_lines(context, termination, event, width)));
+            lines.extend(
+                alike.iter().flat_map(|event| event_lines(context, termination, event, width)),
+            );
             continue;
         };
         lines.extend(event_lines(context, termination, event, width));
-        let values = [("count", (alike.len() - 1).into()), ("at", offset(termination, last.at).into())];
+        let values =
+            [("count", (alike.len() - 1).into()), ("at", offset(termination, last.at).into())];
         let again = format!("{:>11}{}", "", context.locale.with("ending-again", &values));
         lines.push(text::line(again, context.style(Meaning::Muted)));
     }
@@ -196,8 +219,10 @@ fn event_lines(
 /// The length of the time axis for a termination.
 fn span(termination: &PodTermination, now: SimTime) -> SimDuration {
     let killed = termination.killed_at().is_some();
-    let deadline =
-        termination.deadline().filter(|_| termination.ended_at.is_none() || killed).unwrap_or(termination.started_at);
+    let deadline = termination
+        .deadline()
+        .filter(|_| termination.ended_at.is_none() || killed)
+        .unwrap_or(termination.started_at);
     let until = termination.ended_at.unwrap_or(now).max(termination.last_event_at()).max(deadline);
     until.since(termination.started_at).max(SimDuration::from_secs(1))
 }
@@ -209,7 +234,8 @@ fn draw_termination(
     area: Rect,
     buffer: &mut Buffer,
 ) {
-    let lost = context.locale.with("ending-lost-all", &[("count", termination.lost_requests().into())]);
+    let lost =
+        context.locale.with("ending-lost-all", &[("count", termination.lost_requests().into())]);
     let run = if run.is_empty() { String::new() } else { format!("{run}  ") };
     let name = text::pod_name(
         &termination.pod.name,
@@ -237,16 +263,20 @@ impl Screen for TerminationScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let shown = self.shown(context);
-        let width = usize::from(context.body.width) / shown.as_ref().map_or(1, |shown| shown.terminations.len().max(1));
+        let width = usize::from(context.body.width)
+            / shown.as_ref().map_or(1, |shown| shown.terminations.len().max(1));
         let of = |shown: &Shown| {
             shown
                 .terminations
                 .iter()
-                .map(|(_, termination, _)| lines(context, termination, width.saturating_sub(2)).len())
+                .map(|(_, termination, _)| {
+                    lines(context, termination, width.saturating_sub(2)).len()
+                })
                 .max()
         };
         let count = shown.as_ref().and_then(of).unwrap_or(0);
-        let height = usize::from(context.body.height).saturating_sub(usize::from(termination_lanes::ROWS) + 2);
+        let height = usize::from(context.body.height)
+            .saturating_sub(usize::from(termination_lanes::ROWS) + 2);
         if let Some(top) = scroll::scrolled(self.top, action, count, height) {
             self.top = top;
             return vec![UiCommand::Handled];
@@ -263,7 +293,9 @@ impl Screen for TerminationScreen {
                 let pod = shown
                     .and_then(|shown| shown.terminations.into_iter().next())
                     .map(|(_, termination, _)| termination.pod);
-                return pod.map_or_else(Vec::new, |pod| object_actions::commands(&Action::Why, &pod, context));
+                return pod.map_or_else(Vec::new, |pod| {
+                    object_actions::commands(&Action::Why, &pod, context)
+                });
             }
             Action::Termination => return vec![UiCommand::Close],
             _ => return Vec::new(),
@@ -273,9 +305,17 @@ impl Screen for TerminationScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(shown) = self.shown(context) else {
-            let inside = pane::frame(buffer, area, context.theme, &context.text("ending-title"), pane::Focus::Here);
+            let inside = pane::frame(
+                buffer,
+                area,
+                context.theme,
+                &context.text("ending-title"),
+                pane::Focus::Here,
+            );
             let text = match &self.pod {
-                Some(pod) => context.locale.with("ending-not-yet", &[("pod", pod.name.to_string().into())]),
+                Some(pod) => {
+                    context.locale.with("ending-not-yet", &[("pod", pod.name.to_string().into())])
+                }
                 None => context.text("ending-none"),
             };
             let text = text::wrap(&text, usize::from(inside.width).saturating_sub(4));
@@ -300,6 +340,12 @@ impl Screen for TerminationScreen {
         }
         let index = format!(" {}/{} ", shown.count - shown.index, shown.count);
         let column = area.width.saturating_sub(text::width(&index) as u16 + 2);
-        text::put_at(buffer, area, (column, area.height.saturating_sub(1)), &index, context.style(Meaning::Muted));
+        text::put_at(
+            buffer,
+            area,
+            (column, area.height.saturating_sub(1)),
+            &index,
+            context.style(Meaning::Muted),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Long texts: descriptions, manifests, logs. They are made anew for every frame, so they are always up to date.
+//! Long texts: descriptions, manifests, logs. They are made anew for every frame, so they are
+//! always up to date.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -68,16 +69,18 @@ impl TextScreen {
             )]]
         };
         match &self.source {
-            Source::Describe(key) => {
-                cluster.object(key).map_or_else(gone, |object| paint_describe(&described(context, &object), context))
-            }
-            Source::Yaml(key) => cluster
+            Source::Describe(key) => cluster
                 .object(key)
-                .map_or_else(gone, |object| paint_yaml(&yaml::write(&manifest::value(&object)), context.theme)),
+                .map_or_else(gone, |object| paint_describe(&described(context, &object), context)),
+            Source::Yaml(key) => cluster.object(key).map_or_else(gone, |object| {
+                paint_yaml(&yaml::write(&manifest::value(&object)), context.theme)
+            }),
             Source::Logs { pod, is_previous } => {
                 let style = |meaning| context.style(meaning);
                 match cluster.logs(pod, *is_previous) {
-                    Ok(log) if log.is_empty() => vec![vec![(context.text("text-no-log"), style(Meaning::Muted))]],
+                    Ok(log) if log.is_empty() => {
+                        vec![vec![(context.text("text-no-log"), style(Meaning::Muted))]]
+                    }
                     Ok(log) => log
                         .lines()
                         .map(|line| vec![(text::untabbed(line).into_owned(), style(Meaning::Text))])
@@ -91,7 +94,11 @@ impl TextScreen {
     fn find(&mut self, rows: &[Vec<Piece>], from: usize) {
         let wanted = self.found.to_lowercase();
         let holds = |row: &Vec<Piece>| {
-            row.iter().map(|(text, _)| text.as_str()).collect::<String>().to_lowercase().contains(&wanted)
+            row.iter()
+                .map(|(text, _)| text.as_str())
+                .collect::<String>()
+                .to_lowercase()
+                .contains(&wanted)
         };
         let after = (from..rows.len()).find(|index| holds(&rows[*index]));
         if let Some(index) = after.or_else(|| rows.iter().position(holds)) {
@@ -106,7 +113,8 @@ impl TextScreen {
 pub fn described(context: &ScreenContext<'_>, object: &Object) -> String {
     let mut kinds: Vec<Kind> = related_queries(object).iter().map(|need| need.kind).collect();
     kinds.dedup();
-    let objects: Vec<Object> = kinds.into_iter().flat_map(|kind| context.objects(kind)).cloned().collect();
+    let objects: Vec<Object> =
+        kinds.into_iter().flat_map(|kind| context.objects(kind)).cloned().collect();
     describe(object, &Related { now: context.now(), objects: &objects, with_events: true })
 }
 
@@ -119,7 +127,10 @@ fn paint_describe(text: &str, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
         };
         let mut pieces = Vec::new();
         if rest.is_some() {
-            pieces.push((format!("{name}:"), context.style(Meaning::Accent).remove_modifier(Modifier::BOLD)));
+            pieces.push((
+                format!("{name}:"),
+                context.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
+            ));
         }
         let value = rest.unwrap_or(line);
         let first = value.split_whitespace().next().unwrap_or_default();
@@ -177,14 +188,20 @@ impl Screen for TextScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height);
         let last = rows.len().saturating_sub(height);
         let found = self.found.to_lowercase();
         let is_found = |row: &[Piece]| {
             !found.is_empty()
-                && row.iter().map(|(text, _)| text.as_str()).collect::<String>().to_lowercase().contains(&found)
+                && row
+                    .iter()
+                    .map(|(text, _)| text.as_str())
+                    .collect::<String>()
+                    .to_lowercase()
+                    .contains(&found)
         };
         // Matching lines are highlighted.
         let top = if self.follows { last } else { self.top.min(last) };

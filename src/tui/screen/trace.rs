@@ -1,4 +1,5 @@
-//! The trace: every request and action with its cause. Enter selects the cause of the selected line.
+//! The trace: every request and action with its cause. Enter selects the cause of the selected
+//! line.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -47,7 +48,10 @@ impl TraceScreen {
             if &*cause.actor == "learner" && cause.verb == "note" {
                 return false;
             }
-            if self.heartbeats == Heartbeats::Hidden && cause.verb == "update" && cause.object.starts_with("leases/") {
+            if self.heartbeats == Heartbeats::Hidden
+                && cause.verb == "update"
+                && cause.object.starts_with("leases/")
+            {
                 return false;
             }
             wanted.is_empty()
@@ -55,7 +59,8 @@ impl TraceScreen {
                     .iter()
                     .any(|part| part.to_lowercase().contains(&wanted))
         };
-        let newest = cluster.trace().iter().rev().filter(|(_, cause)| passes(cause)).take(FOUND_MAX);
+        let newest =
+            cluster.trace().iter().rev().filter(|(_, cause)| passes(cause)).take(FOUND_MAX);
         let mut lines: Vec<_> = newest.collect();
         lines.reverse();
         lines
@@ -63,13 +68,16 @@ impl TraceScreen {
 
     fn cursor(&self, lines: &[(CauseId, &Cause)]) -> usize {
         let last = lines.len().saturating_sub(1);
-        self.selected.map_or(last, |selected| lines.partition_point(|(id, _)| *id < selected).min(last))
+        self.selected
+            .map_or(last, |selected| lines.partition_point(|(id, _)| *id < selected).min(last))
     }
 }
 
 fn row(context: &ScreenContext<'_>, id: CauseId, cause: &Cause) -> Vec<Cell> {
-    // Without an object, its column shows the text, because a small screen has no space for the last column.
-    let (object, how) = if cause.object.is_empty() { (&cause.text, "") } else { (&cause.object, &*cause.text) };
+    // Without an object, its column shows the text, because a small screen has no space for the
+    // last column.
+    let (object, how) =
+        if cause.object.is_empty() { (&cause.text, "") } else { (&cause.object, &*cause.text) };
     vec![
         (context.clock(cause.at), context.style(Meaning::Muted)),
         (format!("#{}", id.number()), context.style(Meaning::Muted)),
@@ -101,8 +109,11 @@ impl Screen for TraceScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let lines = self.lines(context);
         let cursor = self.cursor(&lines);
-        if let Some(moved) = scroll::moved(cursor, action, lines.len(), usize::from(context.body.height) / 2) {
-            self.selected = (moved + 1 < lines.len()).then(|| lines.get(moved).map(|(id, _)| *id)).flatten();
+        if let Some(moved) =
+            scroll::moved(cursor, action, lines.len(), usize::from(context.body.height) / 2)
+        {
+            self.selected =
+                (moved + 1 < lines.len()).then(|| lines.get(moved).map(|(id, _)| *id)).flatten();
             return vec![UiCommand::Handled];
         }
         let Some((_, cause)) = lines.get(cursor) else { return Vec::new() };
@@ -138,18 +149,28 @@ impl Screen for TraceScreen {
         let cursor = self.cursor(&lines);
         let below_height = CHAIN_ROWS.min(area.height / 3);
         let list = Rect { height: area.height - below_height, ..area };
-        let caption = if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
+        let caption =
+            if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
         let total = context.cluster().map_or(0, |cluster| cluster.trace().len());
         let caption = format!("{}[{total}]{caption}", context.text("view-trace"));
         let inside = pane::frame(buffer, list, context.theme, &caption, pane::Focus::Here);
         let height = usize::from(inside.height).saturating_sub(1);
         let first = scroll::first(cursor, lines.len(), height);
-        let rows: Vec<Vec<Cell>> =
-            lines.iter().skip(first).take(height).map(|(id, cause)| row(context, *id, cause)).collect();
-        let captions = ["events-time", "trace-number", "trace-who", "trace-did", "events-object", "trace-how"];
+        let rows: Vec<Vec<Cell>> = lines
+            .iter()
+            .skip(first)
+            .take(height)
+            .map(|(id, cause)| row(context, *id, cause))
+            .collect();
+        let captions =
+            ["events-time", "trace-number", "trace-who", "trace-did", "events-object", "trace-how"];
         let captions = captions.map(|id| context.text(id));
         let selected = (!lines.is_empty()).then_some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 4 }.draw(context.theme, inside, buffer);
+        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 4 }.draw(
+            context.theme,
+            inside,
+            buffer,
+        );
         scroll::bar(buffer, inside, context.theme, first, lines.len());
         let below = Rect { y: list.bottom(), height: below_height, ..area };
         if let (Some((id, _)), Some(cluster)) = (lines.get(cursor), context.cluster()) {
@@ -169,9 +190,12 @@ fn draw_chain<'c>(
     for (row, (id, cause)) in (0..area.height).zip(chain) {
         let joint = match row {
             0 => String::new(),
-            _ => format!("{}{} ", " ".repeat(usize::from(row) * 2 - 2), context.theme.pick("└", "`")),
+            _ => {
+                format!("{}{} ", " ".repeat(usize::from(row) * 2 - 2), context.theme.pick("└", "`"))
+            }
         };
-        let because = if row == 1 { format!("{} ", context.text("trace-because")) } else { String::new() };
+        let because =
+            if row == 1 { format!("{} ", context.text("trace-because")) } else { String::new() };
         let line = Line::from(vec![
             Span::raw(format!(" {joint}")),
             Span::styled(because, context.style(Meaning::Accent)),
@@ -187,6 +211,12 @@ fn draw_chain<'c>(
         rows = row + 1;
     }
     if rows == 1 {
-        text::put_at(buffer, area, (1, 1), &context.text("trace-root"), context.style(Meaning::Muted));
+        text::put_at(
+            buffer,
+            area,
+            (1, 1),
+            &context.text("trace-root"),
+            context.style(Meaning::Muted),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! What the prompt shows above its input: the typed lines with their output, and the lines that wait.
+//! What the prompt shows above its input: the typed lines with their output, and the lines that
+//! wait.
 
 use ratatui::text::Line;
 
@@ -40,8 +41,18 @@ impl Transcript {
             }
         }
         let last = count - entries.first().map_or(0, Vec::len);
-        let lines = entries.into_iter().rev().flatten().chain(queued_lines(context, active, columns)).collect();
-        let mut words = active.console.last_run().unwrap_or_default().split(' ').take_while(|word| *word != "--");
+        let lines = entries
+            .into_iter()
+            .rev()
+            .flatten()
+            .chain(queued_lines(context, active, columns))
+            .collect();
+        let mut words = active
+            .console
+            .last_run()
+            .unwrap_or_default()
+            .split(' ')
+            .take_while(|word| *word != "--");
         let is_help = words.any(|word| matches!(word, "--help" | "-h" | "help" | "explain"));
         let is_table = active.console.shown().last().is_some_and(|entry| match entry.output {
             ConsoleOutput::Invocation(number) => active
@@ -58,11 +69,16 @@ impl Transcript {
     #[must_use]
     pub fn height_of_last(context: &ScreenContext<'_>, columns: usize) -> usize {
         let Some(active) = context.active else { return 0 };
-        let last = active.console.shown().last().map_or(0, |entry| entry_lines(context, active, entry, columns).len());
+        let last = active
+            .console
+            .shown()
+            .last()
+            .map_or(0, |entry| entry_lines(context, active, entry, columns).len());
         last + queued_lines(context, active, columns).len()
     }
 
-    /// The first visible line: help and tables of objects are read from their beginning, other output at its end.
+    /// The first visible line: help and tables of objects are read from their beginning, other
+    /// output at its end.
     #[must_use]
     pub fn top(&self, height: usize) -> usize {
         let end = self.lines.len().saturating_sub(height);
@@ -74,7 +90,11 @@ fn styled(context: &ScreenContext<'_>, rows: Vec<String>, meaning: Meaning) -> V
     rows.into_iter().map(|row| text::line(row, context.style(meaning))).collect()
 }
 
-fn queued_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usize) -> Vec<Line<'static>> {
+fn queued_lines(
+    context: &ScreenContext<'_>,
+    active: &ActiveSession,
+    columns: usize,
+) -> Vec<Line<'static>> {
     let mut queued = active.console.queued();
     let mut rows = Vec::new();
     for line in queued.by_ref().take(QUEUED_MAX) {
@@ -97,16 +117,22 @@ fn entry_lines(
 ) -> Vec<Line<'static>> {
     let line = text::abridged(&entry.line, COMMAND_BYTES_MAX);
     let head = if matches!(entry.output, ConsoleOutput::Text(_)) { "" } else { program(&line) };
-    let mut lines = styled(context, text::hanging(&format!("$ {head}"), &line, columns), Meaning::Accent);
+    let mut lines =
+        styled(context, text::hanging(&format!("$ {head}"), &line, columns), Meaning::Accent);
     let (printed, code) = match &entry.output {
         ConsoleOutput::Text(text) | ConsoleOutput::Undone(text) => (text.as_str(), Some(0)),
-        ConsoleOutput::Invocation(number) => {
-            active.session.cluster().invocation(*number).map_or(("", None), |it| (it.output(), it.exit_code()))
-        }
+        ConsoleOutput::Invocation(number) => active
+            .session
+            .cluster()
+            .invocation(*number)
+            .map_or(("", None), |it| (it.output(), it.exit_code())),
     };
     let has_terminal = code.is_none() && active.console.at_terminal(&active.session).is_some();
     let rows = if has_terminal || terminal_io::uses_terminal_codes(printed) {
-        terminal_io::lines(printed.strip_suffix('\n').filter(|_| !has_terminal).unwrap_or(printed), columns)
+        terminal_io::lines(
+            printed.strip_suffix('\n').filter(|_| !has_terminal).unwrap_or(printed),
+            columns,
+        )
     } else {
         output::fitted(printed, columns, context.locale)
     };

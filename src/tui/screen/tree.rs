@@ -15,8 +15,14 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 /// The largest depth of the tree.
 const DEPTH_MAX: usize = 8;
-const KINDS: [Kind; 6] =
-    [Kind::Deployment, Kind::ReplicaSet, Kind::Pod, Kind::Service, Kind::EndpointSlice, Kind::PersistentVolumeClaim];
+const KINDS: [Kind; 6] = [
+    Kind::Deployment,
+    Kind::ReplicaSet,
+    Kind::Pod,
+    Kind::Service,
+    Kind::EndpointSlice,
+    Kind::PersistentVolumeClaim,
+];
 
 pub struct Tree {
     key: ObjectKey,
@@ -36,7 +42,9 @@ impl Tree {
 
     fn items<'a>(&self, context: &ScreenContext<'a>) -> Vec<Item<'a>> {
         let all: Vec<&Object> = KINDS.into_iter().flat_map(|kind| context.objects(kind)).collect();
-        let Some(mut root) = context.objects(self.key.kind).iter().find(|object| object.key() == self.key) else {
+        let Some(mut root) =
+            context.objects(self.key.kind).iter().find(|object| object.key() == self.key)
+        else {
             return Vec::new();
         };
         for _ in 0..DEPTH_MAX {
@@ -75,7 +83,10 @@ fn state(object: &Object) -> (String, Meaning) {
         }
         Object::Deployment(deployment) => {
             let wanted = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
-            ready(deployment.status.as_ref().and_then(|status| status.ready_replicas).unwrap_or(0), wanted)
+            ready(
+                deployment.status.as_ref().and_then(|status| status.ready_replicas).unwrap_or(0),
+                wanted,
+            )
         }
         _ => (String::new(), Meaning::Text),
     }
@@ -106,25 +117,33 @@ impl Screen for Tree {
             self.cursor = Some(cursor);
             return vec![UiCommand::Handled];
         }
-        items.get(here).map_or_else(Vec::new, |item| object_actions::commands(action, &item.object.key(), context))
+        items.get(here).map_or_else(Vec::new, |item| {
+            object_actions::commands(action, &item.object.key(), context)
+        })
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let items = self.items(context);
         let cursor = self.cursor(&items);
         let first = scroll::first(cursor, items.len(), usize::from(inside.height));
         for (row, (index, item)) in (0..inside.height).zip(items.iter().enumerate().skip(first)) {
             let (state, meaning) = state(item.object);
-            let style = context.style(if index == cursor { Meaning::Selected } else { Meaning::Text });
+            let style =
+                context.style(if index == cursor { Meaning::Selected } else { Meaning::Text });
             let joint = if item.depth == 0 { "" } else { context.theme.pick("└─ ", "`- ") };
-            let node = item.object.get::<Pod>().map(|pod| pod.node_name().to_owned()).unwrap_or_default();
+            let node =
+                item.object.get::<Pod>().map(|pod| pod.node_name().to_owned()).unwrap_or_default();
             let line = Line::from(vec![
                 Span::raw(" ".repeat(item.depth.saturating_sub(1) * 3 + 1)),
                 Span::styled(joint, context.style(Meaning::Frame)),
                 Span::styled(format!("{} ", item.object.kind()), context.style(Meaning::Key)),
                 Span::styled(item.object.name().to_owned(), style),
-                Span::styled(format!("  {} {state}", context.theme.symbol(meaning)), context.style(meaning)),
+                Span::styled(
+                    format!("  {} {state}", context.theme.symbol(meaning)),
+                    context.style(meaning),
+                ),
                 Span::styled(format!("  {node}"), context.style(Meaning::Muted)),
             ]);
             text::put(buffer, inside, row, &line);

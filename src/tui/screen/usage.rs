@@ -56,18 +56,28 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
         let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
         let mut samples: Vec<Sample> = Vec::new();
         for container in pod.container_statuses() {
-            for sample in session.usage().of_container(namespace, name, &container.name, session.now()) {
+            for sample in
+                session.usage().of_container(namespace, name, &container.name, session.now())
+            {
                 match samples.iter_mut().find(|sum| sum.at == sample.at) {
-                    Some(sum) => (sum.cpu, sum.memory) = (sum.cpu + sample.cpu, sum.memory + sample.memory),
+                    Some(sum) => {
+                        (sum.cpu, sum.memory) = (sum.cpu + sample.cpu, sum.memory + sample.memory)
+                    }
                     None => samples.push(sample),
                 }
             }
         }
         if !samples.is_empty() {
-            rows.push(Row { key: ObjectKey::new(Kind::Pod, namespace, name), samples, most: (0, 0) });
+            rows.push(Row {
+                key: ObjectKey::new(Kind::Pod, namespace, name),
+                samples,
+                most: (0, 0),
+            });
         }
     }
-    rows.sort_by_key(|row| std::cmp::Reverse(row.samples.last().map(|last| (last.memory, last.cpu))));
+    rows.sort_by_key(|row| {
+        std::cmp::Reverse(row.samples.last().map(|last| (last.memory, last.cpu)))
+    });
     rows
 }
 
@@ -80,22 +90,33 @@ fn rows(context: &ScreenContext<'_>) -> Vec<Row> {
 
 fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize) -> Line<'static> {
     let ellipsis = context.theme.pick("…", "~");
-    let name = if row.key.kind == Kind::Node { format!("node/{}", row.key.name) } else { row.key.name.to_string() };
+    let name = if row.key.kind == Kind::Node {
+        format!("node/{}", row.key.name)
+    } else {
+        row.key.name.to_string()
+    };
     let available = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
     let drawn = |value: fn(&Sample) -> u64, most: u64| {
         let values: Vec<u64> = row.samples.iter().map(value).collect();
         let most = most.max(values.iter().copied().max().unwrap_or(0));
-        let symbols = sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most);
+        let symbols =
+            sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most);
         text::fit(&symbols.concat(), available, "")
     };
     let last = row.samples.last().copied().unwrap_or_default();
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     text::spans(vec![
-        (format!("{symbol} {} ", text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "")), style),
+        (
+            format!("{symbol} {} ", text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "")),
+            style,
+        ),
         (format!("{:>NUMBER$} ", format!("{}m", last.cpu)), context.style(Meaning::Text)),
         (drawn(|sample| sample.cpu, row.most.0), context.style(Meaning::Accent)),
-        (format!(" {:>NUMBER$} ", format!("{}Mi", last.memory >> 20)), context.style(Meaning::Text)),
+        (
+            format!(" {:>NUMBER$} ", format!("{}Mi", last.memory >> 20)),
+            context.style(Meaning::Text),
+        ),
         (drawn(|sample| sample.memory, row.most.1), context.style(Meaning::Good)),
     ])
 }
@@ -135,7 +156,9 @@ impl Screen for UsageScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let rows = rows(context);
-        if let Some(cursor) = scroll::moved(self.cursor, action, rows.len(), usize::from(context.body.height) / 2) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, rows.len(), usize::from(context.body.height) / 2)
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
@@ -149,19 +172,31 @@ impl Screen for UsageScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-usage"), pane::Focus::Here);
+        let inside = pane::frame(
+            buffer,
+            area,
+            context.theme,
+            &context.text("view-usage"),
+            pane::Focus::Here,
+        );
         let rows = rows(context);
         let text = context.text("usage-caption");
         text::put_at(buffer, inside, (2, 0), &text, context.style(Meaning::Muted));
         let plot = if inside.height >= PLOT_FROM { inside.height / 3 } else { 0 };
-        let list = Rect { y: inside.y + 1, height: inside.height.saturating_sub(1 + plot), ..inside };
+        let list =
+            Rect { y: inside.y + 1, height: inside.height.saturating_sub(1 + plot), ..inside };
         let height = usize::from(list.height);
         if let Some(row) = rows.get(self.cursor).filter(|_| plot > 0) {
             plots(context, row, Rect { y: list.bottom(), height: plot, ..inside }, buffer);
         }
         let first = scroll::first(self.cursor, rows.len(), height);
         for (number, (index, row)) in (0..).zip(rows.iter().enumerate().skip(first).take(height)) {
-            text::put(buffer, list, number, &line(context, row, index == self.cursor, usize::from(list.width)));
+            text::put(
+                buffer,
+                list,
+                number,
+                &line(context, row, index == self.cursor, usize::from(list.width)),
+            );
         }
         scroll::bar(buffer, list, context.theme, first, rows.len());
     }

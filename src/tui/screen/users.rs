@@ -43,7 +43,8 @@ struct Identity {
     login: Option<AuthInfo>,
 }
 
-/// The contexts, the administrator's first; then the other users in bindings, and ServiceAccounts, except those of the system.
+/// The contexts, the administrator's first; then the other users in bindings, and ServiceAccounts,
+/// except those of the system.
 fn identities(cluster: &Cluster) -> Vec<Identity> {
     let config = cluster.kubeconfig();
     let contexts = config.contexts().iter().map(|(name, context)| {
@@ -55,9 +56,11 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
             login: Some(AuthInfo { act_as, ..login }),
         }
     });
-    let others = subjects(cluster).into_iter().filter(|(name, _)| !config.contexts().contains_key(name));
-    let mut all: Vec<_> =
-        contexts.chain(others.map(|(name, namespace)| Identity { name, namespace, login: None })).collect();
+    let others =
+        subjects(cluster).into_iter().filter(|(name, _)| !config.contexts().contains_key(name));
+    let mut all: Vec<_> = contexts
+        .chain(others.map(|(name, namespace)| Identity { name, namespace, login: None }))
+        .collect();
     all.sort_by_key(|identity| identity.name != CLUSTER);
     all
 }
@@ -71,10 +74,17 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
         .chain(local.iter().map(|it| (&it.subjects, it.metadata.namespace())));
     let mut found = BTreeMap::new();
     for (subjects, namespace) in bindings {
-        let users = subjects.iter().flatten().filter(|it| it.kind == "User" && !it.name.starts_with("system:"));
+        let users = subjects
+            .iter()
+            .flatten()
+            .filter(|it| it.kind == "User" && !it.name.starts_with("system:"));
         found.extend(users.map(|user| (user.name.clone(), namespace.to_owned())));
     }
-    for account in cluster.all::<ServiceAccount>().iter().filter(|it| !it.metadata.namespace().starts_with("kube-")) {
+    for account in cluster
+        .all::<ServiceAccount>()
+        .iter()
+        .filter(|it| !it.metadata.namespace().starts_with("kube-"))
+    {
         let (namespace, name) = (account.metadata.namespace(), account.metadata.name());
         found.insert(format!("system:serviceaccount:{namespace}:{name}"), namespace.to_owned());
     }
@@ -90,15 +100,25 @@ pub(crate) fn acting_as(cluster: &Cluster) -> Option<String> {
 
 /// Why the learner may not list a kind.
 pub(super) fn list_error(cluster: &Cluster, kind: Kind, namespace: &str) -> Option<String> {
-    cluster.check_permission(&cluster.kubeconfig().credentials(), Permission { verb: "list", kind, namespace }).err()
+    cluster
+        .check_permission(
+            &cluster.kubeconfig().credentials(),
+            Permission { verb: "list", kind, namespace },
+        )
+        .err()
 }
 
 impl Identity {
     /// The kubectl lines that switch to it.
     fn commands(&self, cluster: &Cluster) -> Vec<String> {
         let config = cluster.kubeconfig();
-        let is_plain = self.name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter));
-        let name = if is_plain { self.name.clone() } else { format!("'{}'", self.name.replace('\'', r"'\''")) };
+        let is_plain =
+            self.name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter));
+        let name = if is_plain {
+            self.name.clone()
+        } else {
+            format!("'{}'", self.name.replace('\'', r"'\''"))
+        };
         let lines = match self.login {
             Some(_) => [
                 config.user(ADMIN).act_as.map(|_| format!("unset users.{ADMIN}.act-as")),
@@ -112,7 +132,12 @@ impl Identity {
         lines.into_iter().flatten().map(|line| format!("kubectl config {line}")).collect()
     }
 
-    fn row(&self, context: &ScreenContext<'_>, is_selected: bool, is_current: bool) -> Line<'static> {
+    fn row(
+        &self,
+        context: &ScreenContext<'_>,
+        is_selected: bool,
+        is_current: bool,
+    ) -> Line<'static> {
         let method = context.text(match &self.login {
             None => "users-impersonation",
             Some(AuthInfo { certificate: Some(_), .. }) => "users-certificate",
@@ -127,20 +152,46 @@ impl Identity {
                 context.style(if is_selected { Meaning::Selected } else { Meaning::Text }),
             ),
             (format!(" {}", text::fit(&method, 20, "~")), context.style(Meaning::Muted)),
-            (if is_current { context.text("users-you") } else { String::new() }, context.style(Meaning::Accent)),
+            (
+                if is_current { context.text("users-you") } else { String::new() },
+                context.style(Meaning::Accent),
+            ),
         ])
     }
 
-    fn details(&self, context: &ScreenContext<'_>, cluster: &Cluster, columns: usize) -> Vec<Line<'static>> {
+    fn details(
+        &self,
+        context: &ScreenContext<'_>,
+        cluster: &Cluster,
+        columns: usize,
+    ) -> Vec<Line<'static>> {
         let line = |text: String, meaning| {
-            text::line(text::cut(&format!(" {text}"), columns, context.theme.pick("…", "~")), context.style(meaning))
+            text::line(
+                text::cut(&format!(" {text}"), columns, context.theme.pick("…", "~")),
+                context.style(meaning),
+            )
         };
-        let credentials = self.login.as_ref().map_or_else(|| cluster.credentials_of(&self.name), AuthInfo::credentials);
+        let credentials = self
+            .login
+            .as_ref()
+            .map_or_else(|| cluster.credentials_of(&self.name), AuthInfo::credentials);
         let user = match cluster.identify(&credentials) {
             Ok(user) => user,
-            Err(message) => return vec![line(format!("{} {message}", context.text("users-rejected")), Meaning::Bad)],
+            Err(message) => {
+                return vec![line(
+                    format!("{} {message}", context.text("users-rejected")),
+                    Meaning::Bad,
+                )];
+            }
         };
-        let modes: Vec<_> = cluster.deciding_server().server.options().modes.iter().map(|mode| mode.as_str()).collect();
+        let modes: Vec<_> = cluster
+            .deciding_server()
+            .server
+            .options()
+            .modes
+            .iter()
+            .map(|mode| mode.as_str())
+            .collect();
         let chain = [
             ("namespace", self.namespace.as_str().into()),
             ("modes", modes.join(context.theme.pick(" → ", " > ")).into()),
@@ -156,7 +207,11 @@ impl Identity {
                 &cluster.opinions(&user, Permission { verb, kind, namespace: &self.namespace }),
             );
             lines.push(line(
-                format!("{} {:<22}{why}", context.theme.symbol(meaning), format!("{verb} {}", kind.plural())),
+                format!(
+                    "{} {:<22}{why}",
+                    context.theme.symbol(meaning),
+                    format!("{verb} {}", kind.plural())
+                ),
                 meaning,
             ));
         }
@@ -168,12 +223,18 @@ fn verdict(context: &ScreenContext<'_>, user: &User, opinions: &[Opinion]) -> (M
     let because = |opinion: &Opinion| match opinion.reason.trim_start_matches("RBAC: allowed by ") {
         "" => opinion.mode.as_str().to_owned(),
         reason => {
-            format!("{}: {}", opinion.mode.as_str(), reason.split("\" to ").next().unwrap_or(reason).replace('"', ""))
+            format!(
+                "{}: {}",
+                opinion.mode.as_str(),
+                reason.split("\" to ").next().unwrap_or(reason).replace('"', "")
+            )
         }
     };
     match opinions.last() {
         _ if user.is_in(User::MASTERS) => (Meaning::Good, context.text("users-superuser")),
-        Some(last) if last.decision.is_none() => (Meaning::Bad, context.text("users-up-to-webhook")),
+        Some(last) if last.decision.is_none() => {
+            (Meaning::Bad, context.text("users-up-to-webhook"))
+        }
         _ if opinions.iter().any(|opinion| opinion.decision.is_none()) => {
             (Meaning::Warning, context.text("users-not-asked"))
         }
@@ -201,20 +262,33 @@ impl Screen for UsersScreen {
             return vec![UiCommand::Handled];
         }
         match action {
-            Action::Enter => identities[self.cursor].commands(cluster).into_iter().map(UiCommand::Kubectl).collect(),
+            Action::Enter => identities[self.cursor]
+                .commands(cluster)
+                .into_iter()
+                .map(UiCommand::Kubectl)
+                .collect(),
             _ => Vec::new(),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(cluster) = context.cluster() else { return };
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let identities = identities(cluster);
-        let current = acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());
-        let (cursor, height) =
-            (self.cursor.min(identities.len() - 1), usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1));
-        let shown = identities.iter().enumerate().skip(scroll::first(cursor, identities.len(), height)).take(height);
-        let mut lines: Vec<_> = shown.map(|(index, it)| it.row(context, index == cursor, it.name == current)).collect();
+        let current =
+            acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());
+        let (cursor, height) = (
+            self.cursor.min(identities.len() - 1),
+            usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1),
+        );
+        let shown = identities
+            .iter()
+            .enumerate()
+            .skip(scroll::first(cursor, identities.len(), height))
+            .take(height);
+        let mut lines: Vec<_> =
+            shown.map(|(index, it)| it.row(context, index == cursor, it.name == current)).collect();
         lines.push(Line::default());
         lines.extend(identities[cursor].details(context, cluster, usize::from(inside.width)));
         text::put_lines(buffer, inside, &lines);

@@ -1,4 +1,5 @@
-//! Explains an object: its status, the causes of its last change, and what would have to be different.
+//! Explains an object: its status, the causes of its last change, and what would have to be
+//! different.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -36,7 +37,8 @@ impl WhyScreen {
         let why = why(cluster, &self.key);
         let locale = context.locale;
         let mut page = Page { context, columns, lines: self.head(&why, context, columns) };
-        let problems = crate::control_plane_problem::sentences(locale, &cluster.control_plane_problems());
+        let problems =
+            crate::control_plane_problem::sentences(locale, &cluster.control_plane_problems());
         page.section("why-control-plane", Meaning::Bad, problems);
         page.section("why-waits", Meaning::Warning, waiting_reasons(&why, context));
         page.section(
@@ -44,7 +46,10 @@ impl WhyScreen {
             Meaning::Good,
             sentences(&why.counterfactuals, |one| explanation::counterfactual(locale, one)),
         );
-        let preemption = why.room.iter().flat_map(|(preemptor, info)| explanation::preemption(locale, preemptor, info));
+        let preemption = why
+            .room
+            .iter()
+            .flat_map(|(preemptor, info)| explanation::preemption(locale, preemptor, info));
         page.section("why-room", Meaning::Warning, preemption.collect());
         page.section("why-refused", Meaning::Warning, sentences(&why.refusals, Refusal::sentence));
         page.section("why-order", Meaning::Text, self.order(&why, context));
@@ -52,7 +57,13 @@ impl WhyScreen {
             page.head("why-signals");
             for signal in &why.signals {
                 let entries = signal_outcome::describe(locale, signal);
-                page.lines.extend(timestamped(context, context.theme.pick("↯", "!"), signal.at, &entries, columns));
+                page.lines.extend(timestamped(
+                    context,
+                    context.theme.pick("↯", "!"),
+                    signal.at,
+                    &entries,
+                    columns,
+                ));
             }
         }
         page.chain(&why.chain, &self.key);
@@ -66,7 +77,10 @@ impl WhyScreen {
         let meaning = pod.map_or(default_meaning, |pod| status::pod_status(pod).1);
         let status = pod.map(|pod| status::pod_status(pod).0).unwrap_or_default();
         let mut lines = vec![Line::from(vec![
-            Span::styled(format!("{} {}", context.theme.symbol(meaning), self.key), context.style(Meaning::Accent)),
+            Span::styled(
+                format!("{} {}", context.theme.symbol(meaning), self.key),
+                context.style(Meaning::Accent),
+            ),
             Span::styled(format!("  {status}"), context.style(meaning)),
         ])];
         let says_nothing = why.state == status || pod.is_some_and(|pod| why.state == pod.phase());
@@ -80,14 +94,18 @@ impl WhyScreen {
         if why.order.len() < 2 {
             return Vec::new();
         }
-        let own = why.order.iter().position(|(pod, _)| **pod == *self.key.name && self.key.kind == Kind::Pod);
+        let own = why
+            .order
+            .iter()
+            .position(|(pod, _)| **pod == *self.key.name && self.key.kind == Kind::Pod);
         let shown = |place: &usize| *place < ORDER_MAX || Some(*place) == own;
         let places = (0..why.order.len()).filter(shown);
         let entries = places.map(|place| {
             let (pod, ground) = &why.order[place];
             let mark = if Some(place) == own { context.theme.pick(" ◂", " <") } else { "" };
-            let ground =
-                ground.map(|ground| format!(": {}", explanation::deletion_order_reason(context.locale, ground)));
+            let ground = ground.map(|ground| {
+                format!(": {}", explanation::deletion_order_reason(context.locale, ground))
+            });
             format!("{}. {pod}{}{mark}", place + 1, ground.unwrap_or_default())
         });
         entries.collect()
@@ -101,7 +119,8 @@ fn sentences<T>(all: &[T], sentence: impl Fn(&T) -> String) -> Vec<String> {
     all.iter().map(sentence).collect()
 }
 
-/// A component that does not run, or else what the workload waits for. Without its controller the status of a workload is stale.
+/// A component that does not run, or else what the workload waits for. Without its controller the
+/// status of a workload is stale.
 fn waiting_reasons(why: &Why, context: &ScreenContext<'_>) -> Vec<String> {
     match (&why.absent, &why.standing) {
         (Some(absent), _) => vec![explanation::absent_component(context.locale, absent)],
@@ -129,7 +148,8 @@ impl Page<'_> {
         }
         self.head(title);
         for sentence in sentences {
-            let parts = text::wrap(&sentence, self.columns.saturating_sub(2)).into_iter().enumerate();
+            let parts =
+                text::wrap(&sentence, self.columns.saturating_sub(2)).into_iter().enumerate();
             self.lines.extend(parts.map(|(row, part)| {
                 // Numbered sentences have no bullet.
                 let is_numbered = part.starts_with(|first: char| first.is_ascii_digit());
@@ -144,16 +164,25 @@ impl Page<'_> {
         let (context, columns) = (self.context, self.columns);
         self.head("why-chain");
         if chain.is_empty() {
-            self.lines.push(text::line(context.text("why-no-chain"), context.style(Meaning::Muted)));
+            self.lines
+                .push(text::line(context.text("why-no-chain"), context.style(Meaning::Muted)));
         }
-        let mut entries: Vec<_> =
-            chain.iter().map(|link| (link.at, cause_sentence::sentence(context.locale, link, about))).collect();
+        let mut entries: Vec<_> = chain
+            .iter()
+            .map(|link| (link.at, cause_sentence::sentence(context.locale, link, about)))
+            .collect();
         // A request and its execution may have the same sentence; it is shown once.
         entries.dedup_by_key(|(at, sentence)| (context.clock(*at), sentence.clone()));
         for (number, entries) in cause_sentence::collapse_repeats(entries).into_iter().enumerate() {
-            let joint = if number == 0 { context.theme.pick("●", "o") } else { context.theme.pick("↑", "^") };
+            let joint = if number == 0 {
+                context.theme.pick("●", "o")
+            } else {
+                context.theme.pick("↑", "^")
+            };
             self.lines.extend(match entries {
-                ChainEntry::Single(at, sentence) => timestamped(context, joint, at, &sentence, columns),
+                ChainEntry::Single(at, sentence) => {
+                    timestamped(context, joint, at, &sentence, columns)
+                }
                 ChainEntry::Repeated(at, times) => {
                     let again = context.locale.with("did-again", &[("count", times.into())]);
                     timestamped(context, context.theme.pick("⋮", ":"), at, &again, columns)
@@ -161,7 +190,10 @@ impl Page<'_> {
             });
         }
         if let Some(root) = chain.last() {
-            self.lines.push(text::line(context.text(origin(context, root)), context.style(Meaning::Muted)));
+            self.lines.push(text::line(
+                context.text(origin(context, root)),
+                context.style(Meaning::Muted),
+            ));
         }
     }
 }
@@ -178,7 +210,10 @@ fn timestamped(
     let parts = text::wrap(sentence, columns.saturating_sub(indent)).into_iter().enumerate();
     let line = |(row, part)| {
         let head = if row == 0 { when.clone() } else { " ".repeat(indent) };
-        text::spans(vec![(head, context.style(Meaning::Muted)), (part, context.style(Meaning::Text))])
+        text::spans(vec![
+            (head, context.style(Meaning::Muted)),
+            (part, context.style(Meaning::Text)),
+        ])
     };
     parts.map(line).collect()
 }
@@ -218,9 +253,16 @@ impl Screen for WhyScreen {
         }
         match action {
             // `r` views the instant of the first cause.
-            Action::Rewind if context.session().is_some_and(|session| !session.is_in_the_past()) => {
-                let chain = context.cluster().map(|cluster| why(cluster, &self.key).chain).unwrap_or_default();
-                chain.last().map_or_else(Vec::new, |link| vec![UiCommand::Time(TimeCommand::LookAt(link.at))])
+            Action::Rewind
+                if context.session().is_some_and(|session| !session.is_in_the_past()) =>
+            {
+                let chain = context
+                    .cluster()
+                    .map(|cluster| why(cluster, &self.key).chain)
+                    .unwrap_or_default();
+                chain.last().map_or_else(Vec::new, |link| {
+                    vec![UiCommand::Time(TimeCommand::LookAt(link.at))]
+                })
             }
             _ => Vec::new(),
         }

@@ -1,4 +1,5 @@
-//! Tests of the places where beginners get stuck: questions, stray keys, faults, waits and wide output.
+//! Tests of the places where beginners get stuck: questions, stray keys, faults, waits and wide
+//! output.
 
 use super::newcomer::{first_lesson, hello};
 use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
@@ -23,17 +24,33 @@ fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
 #[test]
 fn a_question_waits_although_the_goal_is_reached() {
     let mut app = hello();
-    expect(&mut app, &format!("{RUN_HELLO} space wait:10s"), &["Step 3/5", "✔ Goal: hello", "Which part"]);
+    expect(
+        &mut app,
+        &format!("{RUN_HELLO} space wait:10s"),
+        &["Step 3/5", "✔ Goal: hello", "Which part"],
+    );
     expect(&mut app, "enter enter", &["Choose an answer first"]);
-    expect(&mut app, "down enter", &["Not quite.", "starts the container.", "Goal reached. Press enter"]);
+    expect(
+        &mut app,
+        "down enter",
+        &["Not quite.", "starts the container.", "Goal reached. Press enter"],
+    );
     expect(&mut app, "enter", &["Step 4/5"]);
-    let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text()).unwrap().replay().unwrap().finish();
+    let again = Attempt::parse("attempt", &app.session().unwrap().attempt_text())
+        .unwrap()
+        .replay()
+        .unwrap()
+        .finish();
     assert_eq!((again.lesson().shown(), again.lesson().steps()[2].answer.unwrap().option), (3, 0));
 }
 
 #[test]
 fn a_goal_does_not_take_away_an_explanation_that_is_being_read() {
-    expect(&mut hello(), &format!("{RUN_HELLO} down down down enter space wait:10s"), &["Correct.", "Goal reached."]);
+    expect(
+        &mut hello(),
+        &format!("{RUN_HELLO} down down down enter space wait:10s"),
+        &["Correct.", "Goal reached."],
+    );
 }
 
 #[test]
@@ -42,13 +59,18 @@ fn a_recorded_answer_after_a_skipped_question_belongs_to_the_later_step() {
     frame(&mut app, &format!("{RUN_HELLO} space wait:10s"), SMALL);
     app.session_mut().unwrap().perform(LessonAction::Answer(1));
     let lesson = app.session().unwrap().lesson();
-    assert!(lesson.shown() == 3 && lesson.steps()[2].answer.is_none() && lesson.steps()[3].answer.unwrap().is_right);
+    assert!(
+        lesson.shown() == 3
+            && lesson.steps()[2].answer.is_none()
+            && lesson.steps()[3].answer.unwrap().is_right
+    );
 }
 
 #[test]
 fn a_question_waits_in_the_plain_mode_too() {
     let (mut app, mut mode) = (hello(), PlainMode::default());
-    let mut enter = |line| mode.enter(&mut app, line).iter().map(Block::to_string).collect::<String>();
+    let mut enter =
+        |line| mode.enter(&mut app, line).iter().map(Block::to_string).collect::<String>();
     enter("run hello --image=nginx:1.27");
     assert!(enter("wait 10s").ends_with("Goal reached: hello is running nginx\n"));
     assert!(enter("3").starts_with("Right:"));
@@ -86,9 +108,15 @@ fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     let run = "'run box --image=busybox:1.36 -- sleep 999' enter";
     for ends in ["wait:32s", "ctrl-c wait:1s"] {
         let mut app = hello();
-        let keys = format!("space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter {run} wait:1s");
+        let keys = format!(
+            "space 'get pods -w' enter {run} wait:8s ctrl-l 'delete pod box' enter {run} wait:1s"
+        );
         expect(&mut app, &keys, &["s for the Pod to stop", "(queued)"]);
-        expect(&mut app, ends, &[if ends == "wait:32s" { "pod/box created" } else { "AlreadyExists" }]);
+        expect(
+            &mut app,
+            ends,
+            &[if ends == "wait:32s" { "pod/box created" } else { "AlreadyExists" }],
+        );
     }
 }
 
@@ -104,7 +132,11 @@ fn a_fault_says_what_it_costs_and_how_to_undo_it() {
 #[test]
 fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
-    expect(&mut app, "x 'stop manager' enter > x enter > > > > >", &["waiting for the old lease: 15 s"]);
+    expect(
+        &mut app,
+        "x 'stop manager' enter > x enter > > > > >",
+        &["waiting for the old lease: 15 s"],
+    );
     assert!(!expect(&mut app, "space wait:15s 2", &["✔ controllers ★"]).contains("old lease"));
 }
 
@@ -143,13 +175,20 @@ fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
 #[test]
 fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
     let shown = seen("9", LARGE);
-    assert!([" 0/s", "-30s", "█ answered  ▒ lost"].iter().all(|text| shown.contains(text)), "{shown}");
+    assert!(
+        [" 0/s", "-30s", "█ answered  ▒ lost"].iter().all(|text| shown.contains(text)),
+        "{shown}"
+    );
     let shown = seen("", (100, 30));
     assert!(!shown.contains('…'), "{shown}");
 }
 
 #[test]
 fn nothing_is_suggested_that_is_used_up() {
-    expect(&mut hello(), "space 'run hello --image=nginx' enter wait:10s", &["$ kubectl get pods -o wide  (right"]);
+    expect(
+        &mut hello(),
+        "space 'run hello --image=nginx' enter wait:10s",
+        &["$ kubectl get pods -o wide  (right"],
+    );
     expect(&mut hello(), "down enter h h h", &["▶ Type a kubectl command"]);
 }

@@ -1,4 +1,5 @@
-//! Every text of every lesson fits the story at three sizes in three languages. Only the layout runs, and no cluster.
+//! Every text of every lesson fits the story at three sizes in three languages. Only the layout
+//! runs, and no cluster.
 
 use pulldown_cmark::{Event, Options, Parser};
 use ratatui::layout::Rect;
@@ -28,7 +29,9 @@ fn texts(spec: &ScenarioSpec) -> Vec<&Text> {
     for step in &spec.steps {
         texts.push(&step.say);
         texts.extend(step.goal.iter().map(|goal| &goal.title));
-        texts.extend(step.predict.iter().flat_map(|it| it.options.iter().chain([&it.ask, &it.because])));
+        texts.extend(
+            step.predict.iter().flat_map(|it| it.options.iter().chain([&it.ask, &it.because])),
+        );
         texts.extend(step.hints.iter().flat_map(|hint| match hint {
             Hint::Plain(say) => vec![say],
             Hint::When { say, otherwise, .. } => vec![say, otherwise],
@@ -37,18 +40,28 @@ fn texts(spec: &ScenarioSpec) -> Vec<&Text> {
     texts
 }
 
-/// Lines that are too wide or show markup, and words that are lost or broken although a line has room for them.
+/// Lines that are too wide or show markup, and words that are lost or broken although a line has
+/// room for them.
 fn damage(source: &str, columns: usize) -> Vec<String> {
-    let mut lines: Vec<String> = markdown::lines(source, columns, plain()).iter().map(ToString::to_string).collect();
+    let mut lines: Vec<String> =
+        markdown::lines(source, columns, plain()).iter().map(ToString::to_string).collect();
     let shown = lines.join("\n");
     lines.retain(|line| text::width(line.trim_end()) > columns || line.contains("**"));
     for event in Parser::new_ext(source, Options::ENABLE_TABLES) {
-        let (Event::Text(words) | Event::Code(words) | Event::InlineHtml(words) | Event::Html(words)) = event else {
+        let (Event::Text(words)
+        | Event::Code(words)
+        | Event::InlineHtml(words)
+        | Event::Html(words)) = event
+        else {
             continue;
         };
-        let words = words.split(|letter: char| !letter.is_ascii_graphic()).map(|word| word.trim_matches('*'));
+        let words = words
+            .split(|letter: char| !letter.is_ascii_graphic())
+            .map(|word| word.trim_matches('*'));
         lines.extend(
-            words.filter(|word| word.len() + INDENT_MAX <= columns && !shown.contains(word)).map(str::to_owned),
+            words
+                .filter(|word| word.len() + INDENT_MAX <= columns && !shown.contains(word))
+                .map(str::to_owned),
         );
     }
     lines
@@ -58,10 +71,16 @@ fn damage(source: &str, columns: usize) -> Vec<String> {
 fn every_text_of_every_lesson_fits() {
     let mut found = Vec::new();
     for scenario in catalog::all().unwrap().into_iter().chain([catalog::sandbox().unwrap()]) {
-        for source in texts(scenario.spec()).iter().flat_map(|text| Language::ALL.map(|language| text.get(language))) {
+        for source in texts(scenario.spec())
+            .iter()
+            .flat_map(|text| Language::ALL.map(|language| text.get(language)))
+        {
             for columns in widths() {
-                found
-                    .extend(damage(source, columns).iter().map(|it| format!("{} in {columns}: {it}", scenario.name())));
+                found.extend(
+                    damage(source, columns)
+                        .iter()
+                        .map(|it| format!("{} in {columns}: {it}", scenario.name())),
+                );
             }
         }
     }
@@ -78,10 +97,13 @@ fn awkward_texts_fit_too() {
 
 #[test]
 fn every_instruction_fits_its_row() {
-    let ids = include_str!("../../../assets/locales/en.ftl").lines().filter_map(|line| line.split(' ').next());
+    let ids = include_str!("../../../assets/locales/en.ftl")
+        .lines()
+        .filter_map(|line| line.split(' ').next());
     for locale in Language::ALL.map(Locale::new) {
         for id in ids.clone().filter(|id| id.starts_with("lesson-do-")) {
-            let row = format!("▶ {}", locale.with(id, &[("seconds", 100.into()), ("hold", 600.into())]));
+            let row =
+                format!("▶ {}", locale.with(id, &[("seconds", 100.into()), ("hold", 600.into())]));
             assert!(widths().iter().all(|columns| text::width(&row) <= *columns), "{row}");
         }
     }

@@ -1,4 +1,5 @@
-//! Tests of the app: keys in, frames out. Time is simulated, so a frame is the same on every machine.
+//! Tests of the app: keys in, frames out. Time is simulated, so a frame is the same on every
+//! machine.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -102,7 +103,10 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
             let mut app = sandbox(plain(), Language::English);
             let shown = picture::text(&frame(&mut app, keys, size));
             assert!(shown.lines().next().unwrap().contains("Sandbox"), "{name} {size:?}\n{shown}");
-            assert!(shown.lines().filter(|line| !line.trim().is_empty()).count() > 6, "{name} {size:?}\n{shown}");
+            assert!(
+                shown.lines().filter(|line| !line.trim().is_empty()).count() > 6,
+                "{name} {size:?}\n{shown}"
+            );
             // Very small windows must not cause a panic.
             [(20, 8), (34, 9), (7, 2)].into_iter().for_each(|tiny| drop(frame(&mut app, "", tiny)));
         }
@@ -111,7 +115,8 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
 
 #[test]
 fn screens_stay_as_they_were_seen() {
-    // Screens with many times and numbers have no snapshots, since every changed delay would break them.
+    // Screens with many times and numbers have no snapshots, since every changed delay would break
+    // them.
     let still = ["lesson", "topology", "pods", "tree", "help", "fault", "command"];
     for (name, keys) in SCREENS.into_iter().filter(|(name, _)| still.contains(name)) {
         insta::assert_snapshot!(format!("{name}-80x24"), seen(keys, SMALL));
@@ -127,8 +132,12 @@ fn ascii_terminals_get_ascii_and_no_colour_means_none() {
     let theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
     for (name, keys) in SCREENS {
         let buffer = frame(&mut sandbox(theme, Language::English), keys, SMALL);
-        let strange: BTreeSet<&str> =
-            buffer.content().iter().map(ratatui::buffer::Cell::symbol).filter(|symbol| !symbol.is_ascii()).collect();
+        let strange: BTreeSet<&str> = buffer
+            .content()
+            .iter()
+            .map(ratatui::buffer::Cell::symbol)
+            .filter(|symbol| !symbol.is_ascii())
+            .collect();
         assert!(strange.is_empty(), "{name}: {strange:?}");
         let is_coloured = |cell: &ratatui::buffer::Cell| {
             cell.fg != ratatui::style::Color::Reset || cell.bg != ratatui::style::Color::Reset
@@ -142,7 +151,10 @@ fn chinese_keeps_its_columns() {
     for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
         for (name, keys) in SCREENS {
             let shown = picture::text(&frame(&mut sandbox(plain(), language), keys, SMALL));
-            assert!(shown.lines().all(|line| super::widget::text::width(line) <= 80), "{name}\n{shown}");
+            assert!(
+                shown.lines().all(|line| super::widget::text::width(line) <= 80),
+                "{name}\n{shown}"
+            );
         }
     }
 }
@@ -169,7 +181,8 @@ fn the_end_of_a_pod_is_told_moment_by_moment() {
     }
     let beside = seen(&format!("{deletes} tab"), LARGE);
     assert_eq!(beside.matches("preStop").count(), 2, "{beside}");
-    let forked = seen("f esc ; 'delete pod --all --wait=false' enter esc > > > > > > tab esc t", LARGE);
+    let forked =
+        seen("f esc ; 'delete pod --all --wait=false' enter esc > > > > > > tab esc t", LARGE);
     assert!(forked.contains("Pod terminations"), "{forked}");
 }
 
@@ -187,13 +200,19 @@ fn a_service_shows_whom_it_finds_and_what_does_not_fit() {
     assert!(shown.contains("app=web") && shown.matches("listens on 80").count() == 3, "{shown}");
     let patch = "; 'set selector service web app=wbe' enter esc > : 'wiring' enter";
     let shown = seen(patch, LARGE);
-    assert!(shown.contains("No Pod here has the labels app=wbe.") && shown.contains("it has app=web."), "{shown}");
+    assert!(
+        shown.contains("No Pod here has the labels app=wbe.") && shown.contains("it has app=web."),
+        "{shown}"
+    );
 }
 
 #[test]
 fn a_request_is_drawn_from_machine_to_machine_and_told_hop_by_hop() {
     let shown = seen("3 T", LARGE);
-    assert!(shown.contains("arrives at pod/web-") && shown.contains("web.default.svc.cluster.local"), "{shown}");
+    assert!(
+        shown.contains("arrives at pod/web-") && shown.contains("web.default.svc.cluster.local"),
+        "{shown}"
+    );
     let shown = seen("T enter '9' enter", LARGE);
     assert!(shown.contains("lost at"), "{shown}");
 }
@@ -215,7 +234,11 @@ fn looking_back_changes_nothing_and_rewinding_does() {
 #[test]
 fn two_futures_are_compared_where_they_differ() {
     let mut app = sandbox(plain(), Language::English);
-    let shown = picture::text(&frame(&mut app, "f esc ; 'scale deployment web --replicas=1' enter esc > > > f", LARGE));
+    let shown = picture::text(&frame(
+        &mut app,
+        "f esc ; 'scale deployment web --replicas=1' enter esc > > > f",
+        LARGE,
+    ));
     assert!(shown.contains("≠"), "{shown}");
 }
 
@@ -261,7 +284,8 @@ fn every_text_that_is_asked_for_exists() {
         ] {
             for (at, _) in text.match_indices(call) {
                 let quoted = text[at..].split('"').nth(1).unwrap_or_default();
-                let is_id = quoted.contains('-') && quoted.chars().all(|c| c.is_ascii_lowercase() || c == '-');
+                let is_id = quoted.contains('-')
+                    && quoted.chars().all(|c| c.is_ascii_lowercase() || c == '-');
                 if is_id && !quoted.ends_with('-') && !english.has(quoted) {
                     missing.insert(format!("{file}: {quoted}"));
                 }
@@ -278,7 +302,10 @@ fn sources(folder: &Path) -> Vec<(String, String)> {
         if path.is_dir() {
             found.extend(sources(&path));
         } else if !path.ends_with("tests.rs") {
-            found.push((path.display().to_string(), std::fs::read_to_string(&path).unwrap_or_default()));
+            found.push((
+                path.display().to_string(),
+                std::fs::read_to_string(&path).unwrap_or_default(),
+            ));
         }
     }
     found
@@ -287,9 +314,13 @@ fn sources(folder: &Path) -> Vec<(String, String)> {
 #[test]
 fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
     let mut app = sandbox(plain(), Language::English);
-    let name = app.session().unwrap().cluster().objects(podlab_model::Kind::Pod)[0].key().name.to_string();
-    let shown =
-        picture::text(&frame(&mut app, &format!("; 'exec -it {name} -- sh' enter 'echo a$((1+1))b' enter"), SMALL));
+    let name =
+        app.session().unwrap().cluster().objects(podlab_model::Kind::Pod)[0].key().name.to_string();
+    let shown = picture::text(&frame(
+        &mut app,
+        &format!("; 'exec -it {name} -- sh' enter 'echo a$((1+1))b' enter"),
+        SMALL,
+    ));
     assert!(shown.contains("# echo a$((1+1))b") && shown.contains("\u{2502}a2b"), "{shown}");
     assert!(shown.contains(" exit leave this shell "), "{shown}");
     let shown = picture::text(&frame(&mut app, "'exit' enter 'get ns' enter", SMALL));
@@ -300,7 +331,10 @@ fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
 fn what_happened_is_told_in_plain_sentences() {
     let mut app = sandbox(plain(), Language::English);
     app.session_mut().unwrap().kubectl("create deployment cut --image=nginx --replicas=2");
-    app.session_mut().unwrap().fault(podlab_session::Fault::NodeDown { node: "node-1".into() }).unwrap();
+    app.session_mut()
+        .unwrap()
+        .fault(podlab_session::Fault::NodeDown { node: "node-1".into() })
+        .unwrap();
     app.session_mut().unwrap().run_for(SimDuration::from_secs(60));
     let locale = Locale::new(Language::English);
     let trace = app.session().unwrap().cluster().trace().clone();
@@ -308,7 +342,10 @@ fn what_happened_is_told_in_plain_sentences() {
         .iter()
         .map(|(_, cause)| cause)
         // Faults have texts of their own.
-        .filter(|cause| &*cause.actor != "fault" && !locale.has(&format!("did-{}", cause.verb.replace(' ', "-"))))
+        .filter(|cause| {
+            &*cause.actor != "fault"
+                && !locale.has(&format!("did-{}", cause.verb.replace(' ', "-")))
+        })
         .map(|cause| cause.verb)
         .collect();
     assert_eq!(silent, BTreeSet::new());

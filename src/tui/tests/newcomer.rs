@@ -152,7 +152,9 @@ fn a_small_screen_shows_the_pods_beside_the_story() {
 #[test]
 fn why_tells_the_way_of_a_pod_in_plain_sentences() {
     let shown = first_lesson("w", LARGE);
-    for expected in ["starts its container greeter: busybox:1.36", "the scheduler binds it to node-"] {
+    for expected in
+        ["starts its container greeter: busybox:1.36", "the scheduler binds it to node-"]
+    {
         assert!(shown.contains(expected), "{expected} is missing\n{shown}");
     }
 }
@@ -160,6 +162,10 @@ fn why_tells_the_way_of_a_pod_in_plain_sentences() {
 #[test]
 fn a_quota_says_whom_it_refuses() {
     let quota = "; 'create quota small --hard=pods=3' enter esc > >";
-    let shown = seen(&format!("{quota} ; 'scale deployment web --replicas=5' enter esc > > > 8"), LARGE);
-    assert!(shown.contains("deployment/web: ") && shown.contains("exceeded quota: small"), "{shown}");
+    let shown =
+        seen(&format!("{quota} ; 'scale deployment web --replicas=5' enter esc > > > 8"), LARGE);
+    assert!(
+        shown.contains("deployment/web: ") && shown.contains("exceeded quota: small"),
+        "{shown}"
+    );
 }

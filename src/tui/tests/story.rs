@@ -95,11 +95,17 @@ impl ProgressStore for MemoryStore {
 fn home_remembers_which_lesson_was_played_last() {
     let store = MemoryStore::default();
     let lesson_list = || {
-        let lessons = ["one-roof", "hello-pod", "naked-pod"].map(|name| catalog::find(name).unwrap().unwrap());
+        let lessons = ["one-roof", "hello-pod", "naked-pod"]
+            .map(|name| catalog::find(name).unwrap().unwrap());
         LessonList::open(lessons.to_vec(), Some(Box::new(store.clone()))).unwrap()
     };
     let seen = |lesson_list: LessonList, keys: &str| {
-        let mut app = App::new(lesson_list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 });
+        let mut app = App::new(
+            lesson_list,
+            plain(),
+            Locale::new(Language::English),
+            Start { seed: 1, speed: 1_000 },
+        );
         picture::text(&frame(&mut app, keys, SMALL))
     };
     let hello = "▶ ○ Hello, Pod";
@@ -174,7 +180,10 @@ fn whoever_ran_time_to_wait_reads_on_at_the_usual_pace() {
     frame(&mut app, "+ + +", SMALL);
     assert_eq!(app.session().unwrap().pace().speed(), 10_000);
     frame(&mut app, "; 'create namespace tea' enter esc >", SMALL);
-    assert_eq!((app.session().unwrap().lesson().current(), app.session().unwrap().pace().speed()), (1, 1_000));
+    assert_eq!(
+        (app.session().unwrap().lesson().current(), app.session().unwrap().pace().speed()),
+        (1, 1_000)
+    );
 }
 
 #[test]
@@ -184,7 +193,10 @@ fn nobody_goes_home_before_the_debrief_was_read() {
     let shown = picture::text(&frame(&mut app, solves, SMALL));
     assert!(shown.contains("More below: press enter") && !shown.contains("last"), "{shown}");
     let shown = picture::text(&frame(&mut app, "enter", SMALL));
-    assert!(shown.contains("Press enter for the list of lessons") && shown.contains("last"), "{shown}");
+    assert!(
+        shown.contains("Press enter for the list of lessons") && shown.contains("last"),
+        "{shown}"
+    );
     frame(&mut app, "enter", SMALL);
     assert!(app.session().is_none());
 }

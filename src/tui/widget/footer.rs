@@ -32,22 +32,26 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     let has_goal = lesson.is_some_and(|it| !instruction::awaits_key(it));
     let has_no_hint = lesson.is_some_and(|it| it.hints_left() == 0 || it.is_behind());
     // A shell in a container has its own history and commands.
-    let is_in_shell =
-        screen == ScreenName::Prompt && context.active.is_some_and(|it| it.console.is_in_shell(&it.session));
+    let is_in_shell = screen == ScreenName::Prompt
+        && context.active.is_some_and(|it| it.console.is_in_shell(&it.session));
     let is_idle = |entry: &&Entry| {
         has_goal && entry.action == Action::Enter
             || screen == ScreenName::Lesson && entry.action == Action::Back
             || context.session().is_some_and(|session| assessment::forbids(session, &entry.action))
-            || entry.action == Action::HandIn && context.session().and_then(assessment::running).is_none()
+            || entry.action == Action::HandIn
+                && context.session().and_then(assessment::running).is_none()
             || screen == ScreenName::Roster
                 && entry.action != Action::Quit
                 && context.class.is_some_and(|it| it.teacher().is_none())
             || has_no_hint && entry.action == Action::Hint
             || is_in_shell && matches!(entry.hint, "key-from-story" | "key-clear")
     };
-    let is_needed =
-        |entry: &&Entry| is_past && keymap::is_of_the_past(entry) || is_paused && entry.action == Action::TogglePause;
-    let rest = entries.iter().filter(|entry| entry.hint != "key-help" && !is_needed(entry) && !is_idle(entry));
+    let is_needed = |entry: &&Entry| {
+        is_past && keymap::is_of_the_past(entry) || is_paused && entry.action == Action::TogglePause
+    };
+    let rest = entries
+        .iter()
+        .filter(|entry| entry.hint != "key-help" && !is_needed(entry) && !is_idle(entry));
     let rest = rest.filter(|entry| entry.rank < RANK_HELP_ONLY);
     let mut put = |key: &str, hint: &str, meaning: Meaning| {
         let size = text::width(key) + text::width(hint) + 3;
@@ -67,7 +71,8 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
             _ if is_way_back => "key-present",
             _ => entry.hint,
         };
-        let danger = if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Muted };
+        let danger =
+            if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Muted };
         put(&entry.chord.caption(), &context.text(hint), danger);
     }
     text::put(buffer, area, 0, &line);

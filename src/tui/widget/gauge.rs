@@ -5,12 +5,19 @@ use crate::theme::{Meaning, Theme};
 /// A bar of this many columns, filled by the share of `used` in `hard`.
 #[must_use]
 pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
-    let eighths = if hard == 0 { 0 } else { (u128::from(used) * columns as u128 * 8 / u128::from(hard)) as usize };
+    let eighths = if hard == 0 {
+        0
+    } else {
+        (u128::from(used) * columns as u128 * 8 / u128::from(hard)) as usize
+    };
     let eighths = eighths.min(columns * 8);
     let (full, rest) = (eighths / 8, eighths % 8);
     let mut out = theme.pick("█", "#").repeat(full);
     if full < columns && rest > 0 {
-        out.push_str(theme.pick(["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"][rest], if rest >= 4 { "=" } else { "-" }));
+        out.push_str(theme.pick(
+            ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"][rest],
+            if rest >= 4 { "=" } else { "-" },
+        ));
     }
     let drawn = full + usize::from(full < columns && rest > 0);
     out.push_str(&theme.pick("░", ".").repeat(columns - drawn));

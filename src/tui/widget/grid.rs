@@ -32,7 +32,10 @@ impl Grid<'_> {
     pub fn draw(&self, theme: Theme, area: Rect, buffer: &mut Buffer) {
         let columns = self.columns(usize::from(area.width).saturating_sub(2));
         self.draw_row(theme, area, 0, &columns, buffer, |column| {
-            (self.captions[column].clone(), theme.style(Meaning::Muted).add_modifier(Modifier::BOLD))
+            (
+                self.captions[column].clone(),
+                theme.style(Meaning::Muted).add_modifier(Modifier::BOLD),
+            )
         });
         for (number, row) in (1..area.height).zip(self.rows) {
             let is_selected = self.selected == Some(usize::from(number) - 1);
@@ -63,7 +66,8 @@ impl Grid<'_> {
             let (content, style) = cell(*column);
             let ellipsis = theme.pick("…", "~");
             // Names, also as `kind/name`, differ at their end.
-            let fitted = if *column == self.keep || content.contains('/') && !content.contains(' ') {
+            let fitted = if *column == self.keep || content.contains('/') && !content.contains(' ')
+            {
                 text::squeeze(&content, *width, ellipsis)
             } else {
                 text::cut(&content, *width, ellipsis)
@@ -76,11 +80,17 @@ impl Grid<'_> {
     /// The visible columns with their widths.
     fn columns(&self, available: usize) -> Vec<(usize, usize)> {
         let natural = |column: usize| {
-            let cells = self.rows.iter().filter_map(|row| row.get(column)).map(|(content, _)| text::width(content));
+            let cells = self
+                .rows
+                .iter()
+                .filter_map(|row| row.get(column))
+                .map(|(content, _)| text::width(content));
             cells.max().unwrap_or(0).max(text::width(&self.captions[column]))
         };
-        let shown = (0..self.captions.len()).filter(|column| *column <= self.keep || *column > self.keep + self.shift);
-        let mut columns: Vec<(usize, usize)> = shown.map(|column| (column, natural(column))).collect();
+        let shown = (0..self.captions.len())
+            .filter(|column| *column <= self.keep || *column > self.keep + self.shift);
+        let mut columns: Vec<(usize, usize)> =
+            shown.map(|column| (column, natural(column))).collect();
         let total = |columns: &[(usize, usize)]| {
             columns.iter().map(|(_, width)| width + GAP).sum::<usize>().saturating_sub(GAP)
         };
@@ -97,7 +107,12 @@ impl Grid<'_> {
 }
 
 /// Makes the widest columns narrower by `over` in total, each down to `least`.
-fn shrink(columns: &mut [(usize, usize)], mut over: usize, least: usize, may: impl Fn(usize) -> bool) {
+fn shrink(
+    columns: &mut [(usize, usize)],
+    mut over: usize,
+    least: usize,
+    may: impl Fn(usize) -> bool,
+) {
     while over > 0 {
         let widest = columns.iter_mut().filter(|(column, width)| may(*column) && *width > least);
         let Some((_, width)) = widest.max_by_key(|(_, width)| *width) else { return };

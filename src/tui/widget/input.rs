@@ -9,7 +9,8 @@ use unicode_width::UnicodeWidthStr;
 /// Longer than any name or selector.
 const SEARCH_BYTES_MAX: usize = 1024;
 
-/// A line of text that is being edited. It may be megabytes long: keys and frames look only at the text around the cursor.
+/// A line of text that is being edited. It may be megabytes long: keys and frames look only at the
+/// text around the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Input {
     text: String,
@@ -33,7 +34,8 @@ impl Input {
         &self.text
     }
 
-    /// The beginning of the text, for filters. They compare it with every row and show it in every frame.
+    /// The beginning of the text, for filters. They compare it with every row and show it in every
+    /// frame.
     pub(crate) fn search_text(&self) -> String {
         self.text[..self.text.floor_char_boundary(SEARCH_BYTES_MAX)].to_owned()
     }
@@ -53,7 +55,8 @@ impl Input {
         self.paste(&text.replace(['\n', '\r'], " "));
     }
 
-    /// Inserts text at the cursor and keeps line breaks, for callers that accept several lines. They are shown as spaces.
+    /// Inserts text at the cursor and keeps line breaks, for callers that accept several lines.
+    /// They are shown as spaces.
     pub fn paste(&mut self, text: &str) {
         let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
         self.text.insert_str(self.cursor, &text);
@@ -108,7 +111,10 @@ impl Input {
     }
 
     fn start_of_word(&self) -> usize {
-        self.text[..self.cursor].trim_end().trim_end_matches(|letter: char| !letter.is_whitespace()).len()
+        self.text[..self.cursor]
+            .trim_end()
+            .trim_end_matches(|letter: char| !letter.is_whitespace())
+            .len()
     }
 
     /// The first visible byte, and the column of the cursor.

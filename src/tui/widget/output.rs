@@ -1,5 +1,5 @@
-//! Fits the output of a command to a width. A table that is too wide keeps its columns: they move closer together, those with
-//! nothing but `<none>` go, and the rest continue in a second table.
+//! Fits the output of a command to a width. A table that is too wide keeps its columns: they move
+//! closer together, those with nothing but `<none>` go, and the rest continue in a second table.
 
 use super::text;
 use crate::locale::Locale;
@@ -7,7 +7,8 @@ use crate::locale::Locale;
 const GAP: &str = "  ";
 /// A last column of sentences is wrapped in place if it gets this much room.
 const SENTENCE_MIN: usize = 24;
-/// A longer line, which would fill a dozen screens, is shown without its middle: it is wrapped for every frame.
+/// A longer line, which would fill a dozen screens, is shown without its middle: it is wrapped for
+/// every frame.
 const LINE_BYTES_MAX: usize = 32 * 1024;
 
 #[must_use]
@@ -43,14 +44,18 @@ struct Table<'t> {
 }
 
 impl<'t> Table<'t> {
-    /// The table that `lines` begin with. `get` writes its header in capitals, `describe` underlines it.
+    /// The table that `lines` begin with. `get` writes its header in capitals, `describe`
+    /// underlines it.
     fn parse(lines: &[&'t str]) -> Option<Self> {
         let [header, second, ..] = *lines else { return None };
-        let is_capitals = header.starts_with(char::is_uppercase) && !header.contains(char::is_lowercase);
+        let is_capitals =
+            header.starts_with(char::is_uppercase) && !header.contains(char::is_lowercase);
         if !header.is_ascii() || !(is_capitals || second.trim_start().starts_with("----")) {
             return None;
         }
-        let begins_cell = |at: &usize| !header[*at..].starts_with(' ') && (*at == 0 || header[..*at].ends_with(GAP));
+        let begins_cell = |at: &usize| {
+            !header[*at..].starts_with(' ') && (*at == 0 || header[..*at].ends_with(GAP))
+        };
         let starts: Vec<usize> = (0..header.len()).filter(begins_cell).collect();
         if starts.len() < 2 {
             return None;
@@ -71,17 +76,24 @@ impl<'t> Table<'t> {
     fn lines(&self, columns: usize, locale: &Locale) -> Vec<String> {
         let header = &self.rows[0];
         let (mut shown, mut hidden) = (Vec::from_iter(0..header.len()), Vec::new());
-        let is_empty = |column: &usize| *column > 0 && self.rows[1..].iter().all(|row| row[*column] == "<none>");
+        let is_empty = |column: &usize| {
+            *column > 0 && self.rows[1..].iter().all(|row| row[*column] == "<none>")
+        };
         while self.offset(&shown) > columns + GAP.len()
             && let Some(place) = shown.iter().rposition(is_empty)
         {
             hidden.insert(0, header[shown.remove(place)]);
         }
-        let name = header.iter().position(|caption| matches!(*caption, "NAME" | "OBJECT" | "Reason")).unwrap_or(0);
+        let name = header
+            .iter()
+            .position(|caption| matches!(*caption, "NAME" | "OBJECT" | "Reason"))
+            .unwrap_or(0);
         let (mut lines, mut part) = (Vec::new(), Vec::new());
         for column in shown {
-            let is_message = column + 1 == header.len() && header[column].eq_ignore_ascii_case("message");
-            let needed = if is_message { self.width(column).min(SENTENCE_MIN) } else { self.width(column) };
+            let is_message =
+                column + 1 == header.len() && header[column].eq_ignore_ascii_case("message");
+            let needed =
+                if is_message { self.width(column).min(SENTENCE_MIN) } else { self.width(column) };
             if part.len() > 1 && self.offset(&part) + needed > columns {
                 lines.extend(self.part_lines(&part, columns));
                 lines.push(String::new());
@@ -91,7 +103,10 @@ impl<'t> Table<'t> {
         }
         lines.extend(self.part_lines(&part, columns));
         if !hidden.is_empty() {
-            lines.extend(wrapped(&locale.with("prompt-hidden", &[("columns", hidden.join(", ").into())]), columns));
+            lines.extend(wrapped(
+                &locale.with("prompt-hidden", &[("columns", hidden.join(", ").into())]),
+                columns,
+            ));
         }
         lines
     }
@@ -99,10 +114,14 @@ impl<'t> Table<'t> {
     /// Some of the columns; the last of them is wrapped.
     fn part_lines(&self, part: &[usize], columns: usize) -> Vec<String> {
         let (last, others) = part.split_last().expect("the first column is never hidden");
-        let widths: Vec<usize> = others.iter().map(|column| self.width(*column) + GAP.len()).collect();
+        let widths: Vec<usize> =
+            others.iter().map(|column| self.width(*column) + GAP.len()).collect();
         let lines = |row: &Vec<&str>| {
-            let head: String =
-                others.iter().zip(&widths).map(|(column, width)| text::fit(row[*column], *width, "")).collect();
+            let head: String = others
+                .iter()
+                .zip(&widths)
+                .map(|(column, width)| text::fit(row[*column], *width, ""))
+                .collect();
             let room = columns.saturating_sub(text::width(&head));
             if text::width(row[*last]) > room && room >= SENTENCE_MIN {
                 text::hanging(&head, row[*last], columns)
@@ -116,15 +135,20 @@ impl<'t> Table<'t> {
 
 /// The cells of a line whose columns begin at `starts`; `None` if it is no row of that table.
 fn cells<'t>(line: &'t str, starts: &[usize]) -> Option<Vec<&'t str>> {
-    let is_edge = |at: &usize| *at == 0 || *at >= line.len() || line.get(..*at).is_some_and(|head| head.ends_with(GAP));
-    let spaced: Vec<&str> = line.split(GAP).map(str::trim).filter(|cell| !cell.is_empty()).collect();
+    let is_edge = |at: &usize| {
+        *at == 0 || *at >= line.len() || line.get(..*at).is_some_and(|head| head.ends_with(GAP))
+    };
+    let spaced: Vec<&str> =
+        line.split(GAP).map(str::trim).filter(|cell| !cell.is_empty()).collect();
     // The rows that a watch adds are not aligned with the header.
     if spaced.len() == starts.len() {
         return Some(spaced);
     }
     let ends = starts[1..].iter().copied().chain([line.len()]);
-    let cell = |(start, end): (&usize, usize)| line[line.len().min(*start)..line.len().min(end)].trim();
-    (spaced.len() > 1 && starts.iter().all(is_edge)).then(|| starts.iter().zip(ends).map(cell).collect())
+    let cell =
+        |(start, end): (&usize, usize)| line[line.len().min(*start)..line.len().min(end)].trim();
+    (spaced.len() > 1 && starts.iter().all(is_edge))
+        .then(|| starts.iter().zip(ends).map(cell).collect())
 }
 
 #[cfg(test)]
@@ -160,10 +184,14 @@ web    3 (6s ago)           10.244.1.2   <none>
 
     #[test]
     fn any_output_fits_any_width() {
-        let output =
-            format!("{PODS}節點節點  é  節點節點節點節點節點\n\nA  B\n----\n      indented words that go on\n");
+        let output = format!(
+            "{PODS}節點節點  é  節點節點節點節點節點\n\nA  B\n----\n      indented words that go on\n"
+        );
         for columns in 8..60 {
-            assert!(shown(&output, columns).iter().all(|line| text::width(line) <= columns), "{columns}");
+            assert!(
+                shown(&output, columns).iter().all(|line| text::width(line) <= columns),
+                "{columns}"
+            );
         }
     }
 }

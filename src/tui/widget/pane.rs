@@ -38,16 +38,35 @@ pub fn frame(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str, focus
 }
 
 /// Draws a frame with a styled caption and returns the area inside.
-pub fn framed(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &Line<'_>, style: Style) -> Rect {
+pub fn framed(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    caption: &Line<'_>,
+    style: Style,
+) -> Rect {
     bordered(buffer, area, theme, caption, style, Borders::ALL)
 }
 
 /// Draws a frame without its lower edge, for a box that continues below the screen.
-pub fn open_below(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &Line<'_>, style: Style) -> Rect {
+pub fn open_below(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    caption: &Line<'_>,
+    style: Style,
+) -> Rect {
     bordered(buffer, area, theme, caption, style, Borders::ALL ^ Borders::BOTTOM)
 }
 
-fn bordered(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &Line<'_>, style: Style, borders: Borders) -> Rect {
+fn bordered(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    caption: &Line<'_>,
+    style: Style,
+    borders: Borders,
+) -> Rect {
     let set = if theme.glyphs == Glyphs::Ascii { ASCII } else { border::ROUNDED };
     let mut block = Block::bordered().borders(borders).border_set(set).border_style(style);
     if caption.width() > 0 {

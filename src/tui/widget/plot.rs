@@ -37,12 +37,15 @@ impl Plot<'_> {
         for row in 0..rows {
             // The part of each value that lies in this row.
             let below = u64::from(rows - 1 - row) * STEPS;
-            let parts: Vec<u64> =
-                values.iter().map(|value| (value * height).div_ceil(most).saturating_sub(below).min(STEPS)).collect();
+            let parts: Vec<u64> = values
+                .iter()
+                .map(|value| (value * height).div_ceil(most).saturating_sub(below).min(STEPS))
+                .collect();
             let line = sparkline::bars(context.theme, &parts, STEPS).concat();
             text::put_at(buffer, area, (SIDE, row + 1), &line, context.style(self.meaning));
         }
-        let side = |value: u64| format!("{:>width$} ", (self.shown)(value), width = usize::from(SIDE) - 1);
+        let side =
+            |value: u64| format!("{:>width$} ", (self.shown)(value), width = usize::from(SIDE) - 1);
         text::put_at(buffer, area, (0, 1), &side(most), context.style(Meaning::Muted));
         text::put_at(buffer, area, (0, rows), &side(0), context.style(Meaning::Muted));
     }

@@ -1,6 +1,8 @@
-//! The lines that a terminal shows after some output, with carriage returns, backspaces and the like applied.
+//! The lines that a terminal shows after some output, with carriage returns, backspaces and the
+//! like applied.
 //!
-//! **Not modelled.** Colours and cursor movement over the whole screen: no program of the simulated images uses them.
+//! **Not modelled.** Colours and cursor movement over the whole screen: no program of the simulated
+//! images uses them.
 
 /// The lines of a terminal, and the column of the cursor in the last line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,10 +26,13 @@ impl TerminalBuffer {
                 '\r' => buffer.column = 0,
                 '\u{8}' => buffer.column = buffer.column.saturating_sub(1),
                 '\t' => (0..8 - buffer.column % 8).for_each(|_| buffer.put(' ')),
-                // An escape sequence ends with its first letter. Only `J`, which clears the screen, is supported.
+                // An escape sequence ends with its first letter. Only `J`, which clears the screen,
+                // is supported.
                 '\u{1b}' => {
                     characters.next_if_eq(&'[');
-                    if characters.by_ref().find(|character| !matches!(character, '0'..='?')) == Some('J') {
+                    if characters.by_ref().find(|character| !matches!(character, '0'..='?'))
+                        == Some('J')
+                    {
                         buffer = Self { lines: vec![Vec::new()], column: 0 };
                     }
                 }
@@ -69,6 +74,9 @@ mod tests {
         let buffer = TerminalBuffer::of("/ # lx\u{8} \u{8}s\r\nbin  etc\r\n/ # echo\u{8}\u{8}");
         assert_eq!(buffer.lines().collect::<Vec<_>>(), ["/ # ls", "bin  etc", "/ # echo"]);
         assert_eq!(buffer.before_cursor(), "/ # ec");
-        assert_eq!(TerminalBuffer::of("old\n\u{1b}[H\u{1b}[Jnew").lines().collect::<Vec<_>>(), ["new"]);
+        assert_eq!(
+            TerminalBuffer::of("old\n\u{1b}[H\u{1b}[Jnew").lines().collect::<Vec<_>>(),
+            ["new"]
+        );
     }
 }

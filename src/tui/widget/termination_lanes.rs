@@ -1,5 +1,5 @@
-//! The termination of a Pod as a chart: endpoint removal, preStop hook, grace period, containers with their signals, and lost
-//! requests over one time axis.
+//! The termination of a Pod as a chart: endpoint removal, preStop hook, grace period, containers
+//! with their signals, and lost requests over one time axis.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -29,7 +29,13 @@ impl Lane {
         (u128::from(at.since(self.started_at).as_micros()).min(whole) * width / whole) as u16
     }
 
-    fn bar(&self, buffer: &mut Buffer, (from, to): (SimTime, SimTime), symbol: &str, style: ratatui::style::Style) {
+    fn bar(
+        &self,
+        buffer: &mut Buffer,
+        (from, to): (SimTime, SimTime),
+        symbol: &str,
+        style: ratatui::style::Style,
+    ) {
         for column in self.column(from)..=self.column(to) {
             text::put_at(buffer, self.area, (column, 0), symbol, style);
         }
@@ -55,8 +61,13 @@ pub fn draw(
         started_at: termination.started_at,
         axis,
     };
-    let labels =
-        ["ending-lane-chosen", "ending-lane-hook", "ending-lane-grace", "ending-lane-life", "ending-lane-lost"];
+    let labels = [
+        "ending-lane-chosen",
+        "ending-lane-hook",
+        "ending-lane-grace",
+        "ending-lane-life",
+        "ending-lane-lost",
+    ];
     for (row, label) in (1..).zip(labels) {
         text::put_at(
             buffer,
@@ -82,10 +93,19 @@ fn draw_axis(context: &ScreenContext<'_>, lane: &Lane, buffer: &mut Buffer) {
     text::put_at(buffer, lane.area, (0, 0), "0s", style);
     for part in 1..=4 {
         let at = millis * part / 4;
-        let text =
-            if millis < 10_000 { format!("{}.{}s", at / 1_000, at % 1_000 / 100) } else { format!("{}s", at / 1_000) };
+        let text = if millis < 10_000 {
+            format!("{}.{}s", at / 1_000, at % 1_000 / 100)
+        } else {
+            format!("{}s", at / 1_000)
+        };
         let column = lane.column(lane.started_at + SimDuration::from_millis(at)) + 1;
-        text::put_at(buffer, lane.area, (column.saturating_sub(text.len() as u16), 0), &text, style);
+        text::put_at(
+            buffer,
+            lane.area,
+            (column.saturating_sub(text.len() as u16), 0),
+            &text,
+            style,
+        );
     }
 }
 
@@ -102,8 +122,10 @@ fn draw_endpoints(
         .iter()
         .filter(|event| matches!(&event.what, TerminationEvent::EndpointRemoved { by, .. } if !by.is_empty()));
     let learnt: Vec<SimTime> = by_machines.map(|event| event.at).collect();
-    let is_behind_service =
-        termination.moments.iter().any(|event| matches!(event.what, TerminationEvent::EndpointRemoved { .. }));
+    let is_behind_service = termination
+        .moments
+        .iter()
+        .any(|event| matches!(event.what, TerminationEvent::EndpointRemoved { .. }));
     match (learnt.first(), learnt.last()) {
         (Some(first), Some(last)) => {
             lane.bar(
@@ -139,12 +161,16 @@ fn draw_hook(
     let mut is_empty = true;
     for event in &termination.moments {
         let TerminationEvent::PreStopStarted(container) = &event.what else { continue };
-        let ended = termination
-            .moments
-            .iter()
-            .find(|other| matches!(&other.what, TerminationEvent::PreStopEnded(of, _) if of == container));
+        let ended = termination.moments.iter().find(
+            |other| matches!(&other.what, TerminationEvent::PreStopEnded(of, _) if of == container),
+        );
         let to = ended.map_or(until, |ended| ended.at);
-        lane.bar(buffer, (event.at, to), context.theme.pick("█", "#"), context.style(Meaning::Busy));
+        lane.bar(
+            buffer,
+            (event.at, to),
+            context.theme.pick("█", "#"),
+            context.style(Meaning::Busy),
+        );
         is_empty = false;
     }
     if is_empty {
@@ -152,10 +178,23 @@ fn draw_hook(
     }
 }
 
-fn draw_grace(context: &ScreenContext<'_>, termination: &PodTermination, lane: &Lane, buffer: &mut Buffer) {
-    let stopping = termination.moments.iter().find(|event| matches!(event.what, TerminationEvent::Stopping { .. }));
+fn draw_grace(
+    context: &ScreenContext<'_>,
+    termination: &PodTermination,
+    lane: &Lane,
+    buffer: &mut Buffer,
+) {
+    let stopping = termination
+        .moments
+        .iter()
+        .find(|event| matches!(event.what, TerminationEvent::Stopping { .. }));
     let (Some(stopping), Some(deadline)) = (stopping, termination.deadline()) else { return };
-    lane.bar(buffer, (stopping.at, deadline), context.theme.pick("░", "."), context.style(Meaning::Muted));
+    lane.bar(
+        buffer,
+        (stopping.at, deadline),
+        context.theme.pick("░", "."),
+        context.style(Meaning::Muted),
+    );
     if deadline <= lane.started_at + lane.axis {
         lane.mark(buffer, deadline, context.theme.pick("┃", "|"), context.style(Meaning::Bad));
     }
@@ -175,8 +214,17 @@ fn draw_life(
         .filter(|event| matches!(event.what, TerminationEvent::Exited { .. }))
         .map(|event| event.at);
     let last = exits.clone().max().unwrap_or(until);
-    lane.bar(buffer, (termination.started_at, last), context.theme.pick("━", "="), context.style(Meaning::Good));
-    for event in termination.moments.iter().filter(|event| matches!(event.what, TerminationEvent::LogLine(..))) {
+    lane.bar(
+        buffer,
+        (termination.started_at, last),
+        context.theme.pick("━", "="),
+        context.style(Meaning::Good),
+    );
+    for event in termination
+        .moments
+        .iter()
+        .filter(|event| matches!(event.what, TerminationEvent::LogLine(..)))
+    {
         lane.mark(buffer, event.at, context.theme.pick("•", "."), context.style(Meaning::Text));
     }
     for at in exits {
@@ -190,7 +238,12 @@ fn draw_life(
     }
 }
 
-fn draw_lost(context: &ScreenContext<'_>, termination: &PodTermination, lane: &Lane, buffer: &mut Buffer) {
+fn draw_lost(
+    context: &ScreenContext<'_>,
+    termination: &PodTermination,
+    lane: &Lane,
+    buffer: &mut Buffer,
+) {
     let mut lost = vec![0; usize::from(lane.area.width)];
     for event in &termination.moments {
         if let TerminationEvent::RequestsLost { count, .. } = event.what
@@ -200,7 +253,11 @@ fn draw_lost(context: &ScreenContext<'_>, termination: &PodTermination, lane: &L
         }
     }
     let most = lost.iter().copied().max().unwrap_or(0);
-    let symbols = if most == 0 { "-".to_owned() } else { sparkline::bars(context.theme, &lost, most).concat() };
+    let symbols = if most == 0 {
+        "-".to_owned()
+    } else {
+        sparkline::bars(context.theme, &lost, most).concat()
+    };
     let meaning = if most == 0 { Meaning::Muted } else { Meaning::Bad };
     text::put_at(buffer, lane.area, (0, 0), &symbols, context.style(meaning));
 }

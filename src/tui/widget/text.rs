@@ -1,4 +1,5 @@
-//! Shortens, pads and measures text in terminal columns, where a Chinese character is two columns wide.
+//! Shortens, pads and measures text in terminal columns, where a Chinese character is two columns
+//! wide.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -34,7 +35,8 @@ pub fn cut(text: &str, columns: usize, ellipsis: &str) -> String {
     out
 }
 
-/// A text of any length, without its middle if it has more than `bytes_max`. Unlike [`squeeze`], it does not read all of it.
+/// A text of any length, without its middle if it has more than `bytes_max`. Unlike [`squeeze`], it
+/// does not read all of it.
 pub(crate) fn abridged(text: &str, bytes_max: usize) -> std::borrow::Cow<'_, str> {
     if text.len() <= bytes_max {
         return text.into();
@@ -90,7 +92,8 @@ pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
     format!("{}{ellipsis}{}", cut(text, head, ""), end.concat())
 }
 
-/// Shortens the name of a Pod. The hash of its ReplicaSet goes first: people know a Pod by its workload and its suffix.
+/// Shortens the name of a Pod. The hash of its ReplicaSet goes first: people know a Pod by its
+/// workload and its suffix.
 #[must_use]
 pub fn pod_name(name: &str, columns: usize, ellipsis: &str) -> String {
     match name.rsplit_once('-') {
@@ -109,11 +112,23 @@ pub fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
 }
 
 /// Writes a text into an area, at a column and row.
-pub fn put_at(buffer: &mut Buffer, area: Rect, (column, row): (u16, u16), text: &str, style: Style) {
+pub fn put_at(
+    buffer: &mut Buffer,
+    area: Rect,
+    (column, row): (u16, u16),
+    text: &str,
+    style: Style,
+) {
     // The area may be larger than a small terminal.
     let area = area.intersection(buffer.area);
     if row < area.height && column < area.width {
-        buffer.set_stringn(area.x + column, area.y + row, text, usize::from(area.width - column), style);
+        buffer.set_stringn(
+            area.x + column,
+            area.y + row,
+            text,
+            usize::from(area.width - column),
+            style,
+        );
     }
 }
 
@@ -131,7 +146,9 @@ pub fn line(text: impl Into<String>, style: Style) -> Line<'static> {
 
 #[must_use]
 pub fn spans(pieces: Vec<(String, Style)>) -> Line<'static> {
-    Line::from(pieces.into_iter().map(|(text, style)| Span::styled(text, style)).collect::<Vec<_>>())
+    Line::from(
+        pieces.into_iter().map(|(text, style)| Span::styled(text, style)).collect::<Vec<_>>(),
+    )
 }
 
 /// Breaks a line exactly at `columns`, as a terminal does. An empty text gives one empty line.
@@ -139,7 +156,9 @@ pub fn spans(pieces: Vec<(String, Style)>) -> Line<'static> {
 pub fn folded(line: &str, columns: usize) -> Vec<String> {
     let mut lines = vec![String::new()];
     for grapheme in line.graphemes(true) {
-        if let Some(last) = lines.last_mut().filter(|last| last.width() + grapheme.width() <= columns.max(2)) {
+        if let Some(last) =
+            lines.last_mut().filter(|last| last.width() + grapheme.width() <= columns.max(2))
+        {
             last.push_str(grapheme);
         } else {
             lines.push(grapheme.to_owned());
@@ -158,7 +177,8 @@ pub fn split(line: &str, letters: usize) -> (&str, &str) {
 #[must_use]
 pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let plain = Style::new();
-    let lines = text.lines().flat_map(|line| crate::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
+    let lines =
+        text.lines().flat_map(|line| crate::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
     lines.map(|line| line.into_iter().map(|(text, _)| text).collect()).collect()
 }
 
@@ -184,6 +204,10 @@ mod tests {
         assert_eq!(squeeze("web-7c5ddbdf54-abcde", 12, "~"), "web-7c~abcde");
         assert_eq!(untabbed("Server:\t\t10.96.0.10"), "Server:         10.96.0.10");
         assert_eq!(untabbed("Address:\t10.96.0.10"), "Address:        10.96.0.10");
-        assert_eq!(wrap("ENDPOINTS      AGE", 14), ["ENDPOINTS", "AGE"], "columns do not run into each other");
+        assert_eq!(
+            wrap("ENDPOINTS      AGE", 14),
+            ["ENDPOINTS", "AGE"],
+            "columns do not run into each other"
+        );
     }
 }

@@ -17,7 +17,8 @@ const TRACK_MIN: u16 = 12;
 pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let (Some(active), Some(session)) = (context.active, context.session()) else { return };
     buffer.set_style(area, context.style(Meaning::Bar));
-    let is_live = !session.is_in_the_past() && context.class.is_some_and(|link| link.follows(session));
+    let is_live =
+        !session.is_in_the_past() && context.class.is_some_and(|link| link.follows(session));
     let (symbol, word, meaning) = if is_live {
         (context.theme.pick("●", "*"), "class-time-live", Meaning::Accent)
     } else {
@@ -26,15 +27,24 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let mut line = Line::from(vec![
         Span::styled(format!(" {symbol} "), context.style(meaning)),
         Span::styled(context.text(word), context.style(meaning)),
-        Span::styled(format!("  {}", context.clock(session.now())), Style::new().add_modifier(Modifier::BOLD)),
         Span::styled(
-            format!("  {}  ", session.pace().to_string().replace('×', context.theme.pick("×", "x"))),
+            format!("  {}", context.clock(session.now())),
+            Style::new().add_modifier(Modifier::BOLD),
+        ),
+        Span::styled(
+            format!(
+                "  {}  ",
+                session.pace().to_string().replace('×', context.theme.pick("×", "x"))
+            ),
             context.style(Meaning::Muted),
         ),
     ]);
     if active.other.is_some() {
         let name = if active.is_fork { "B" } else { "A" };
-        line.push_span(Span::styled(format!("{} {name}  ", context.text("time-future")), context.style(Meaning::Key)));
+        line.push_span(Span::styled(
+            format!("{} {name}  ", context.text("time-future")),
+            context.style(Meaning::Key),
+        ));
     }
     text::put(buffer, area, 0, &line);
     let used = line.width() as u16;
@@ -75,10 +85,28 @@ fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffe
         text::put_at(buffer, track, (x, 0), symbol, context.style(meaning));
     }
     for at in session.learner_actions().filter(|at| *at >= from) {
-        text::put_at(buffer, track, (column(at), 0), context.theme.pick("╋", "+"), context.style(Meaning::Key));
+        text::put_at(
+            buffer,
+            track,
+            (column(at), 0),
+            context.theme.pick("╋", "+"),
+            context.style(Meaning::Key),
+        );
     }
     for (at, _) in session.bookmarks() {
-        text::put_at(buffer, track, (column(*at), 0), context.theme.pick("◆", "o"), context.style(Meaning::Key));
+        text::put_at(
+            buffer,
+            track,
+            (column(*at), 0),
+            context.theme.pick("◆", "o"),
+            context.style(Meaning::Key),
+        );
     }
-    text::put_at(buffer, track, (here, 0), context.theme.pick("●", "O"), context.style(Meaning::Accent));
+    text::put_at(
+        buffer,
+        track,
+        (here, 0),
+        context.theme.pick("●", "O"),
+        context.style(Meaning::Accent),
+    );
 }

@@ -12,10 +12,18 @@ use crate::theme::Meaning;
 use crate::{tabs, waits};
 
 /// Draws the path of the open screens into the first line and the tabs into the second.
-pub fn draw(context: &ScreenContext<'_>, path: &[String], view: Option<View>, area: Rect, buffer: &mut Buffer) {
+pub fn draw(
+    context: &ScreenContext<'_>,
+    path: &[String],
+    view: Option<View>,
+    area: Rect,
+    buffer: &mut Buffer,
+) {
     buffer.set_style(Rect { height: area.height.min(1), ..area }, context.style(Meaning::Bar));
-    let mut line =
-        Line::from(Span::styled(" podlab ", context.style(Meaning::Accent).add_modifier(Modifier::REVERSED)));
+    let mut line = Line::from(Span::styled(
+        " podlab ",
+        context.style(Meaning::Accent).add_modifier(Modifier::REVERSED),
+    ));
     if let Some(user) = context.cluster().and_then(crate::screen::users::acting_as) {
         let user = text::cut(user.trim_start_matches("system:serviceaccount:"), 24, "~");
         let badge = context.locale.with("users-badge", &[("user", user.into())]);
@@ -26,11 +34,21 @@ pub fn draw(context: &ScreenContext<'_>, path: &[String], view: Option<View>, ar
     }
     let health = health(context);
     let taken = line.width() + health.as_ref().map_or(0, |(text, _)| text::width(text));
-    let path = shortened(path, usize::from(area.width).saturating_sub(taken), context.theme.pick("…", "~"));
+    let path = shortened(
+        path,
+        usize::from(area.width).saturating_sub(taken),
+        context.theme.pick("…", "~"),
+    );
     for (number, part) in path.iter().enumerate() {
         let last = number + 1 == path.len();
-        line.push_span(Span::styled(context.theme.pick(" › ", " > "), context.style(Meaning::Muted)));
-        line.push_span(Span::styled(part.clone(), context.style(if last { Meaning::Text } else { Meaning::Muted })));
+        line.push_span(Span::styled(
+            context.theme.pick(" › ", " > "),
+            context.style(Meaning::Muted),
+        ));
+        line.push_span(Span::styled(
+            part.clone(),
+            context.style(if last { Meaning::Text } else { Meaning::Muted }),
+        ));
     }
     text::put(buffer, area, 0, &line);
     if let Some((text, meaning)) = health {
@@ -64,8 +82,10 @@ fn health(context: &ScreenContext<'_>) -> Option<(String, Meaning)> {
     let cluster = context.cluster()?;
     let states = cluster.components();
     // In a hall some server is always down, and its view counts them.
-    let is_server = |node: &str| cluster.hall().is_some_and(|hall| hall.find_server(node).is_some());
-    let down = states.iter().filter(|component| !component.is_up && !is_server(&component.node)).count();
+    let is_server =
+        |node: &str| cluster.hall().is_some_and(|hall| hall.find_server(node).is_some());
+    let down =
+        states.iter().filter(|component| !component.is_up && !is_server(&component.node)).count();
     let has_leader = cluster
         .control_plane_nodes()
         .iter()
@@ -73,10 +93,15 @@ fn health(context: &ScreenContext<'_>) -> Option<(String, Meaning)> {
     let (id, meaning) = match (has_leader, down) {
         (false, _) => ("health-no-quorum", Meaning::Bad),
         (true, _) if let Some((component, seconds)) = waits::lease(context, &states) => {
-            let values =
-                [("component", component.as_str().trim_start_matches("kube-").into()), ("seconds", seconds.into())];
+            let values = [
+                ("component", component.as_str().trim_start_matches("kube-").into()),
+                ("seconds", seconds.into()),
+            ];
             let text = context.locale.with("health-lease", &values);
-            return Some((format!(" {} {text} ", context.theme.symbol(Meaning::Busy)), Meaning::Busy));
+            return Some((
+                format!(" {} {text} ", context.theme.symbol(Meaning::Busy)),
+                Meaning::Busy,
+            ));
         }
         (true, 0) => return None,
         (true, _) => ("health-down", Meaning::Warning),
@@ -89,7 +114,11 @@ fn views(context: &ScreenContext<'_>, view: Option<View>, area: Rect, buffer: &m
     let here = tab_of(view);
     let mut line = Line::default();
     for (tab, caption) in captions(context, view, area.width) {
-        let style = if Some(tab) == here { context.style(Meaning::Selected) } else { context.style(Meaning::Muted) };
+        let style = if Some(tab) == here {
+            context.style(Meaning::Selected)
+        } else {
+            context.style(Meaning::Muted)
+        };
         line.push_span(Span::styled(caption, style));
     }
     text::put(buffer, area, 0, &line);
@@ -106,16 +135,20 @@ fn tab_of(view: Option<View>) -> Option<View> {
 /// The tabs with their captions, shortened so that all of them fit.
 fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<(View, String)> {
     let name = |tab: View| match (tab, view) {
-        (View::Table(_), Some(View::Table(kind))) | (View::Table(kind), _) => kind.plural().to_owned(),
+        (View::Table(_), Some(View::Table(kind))) | (View::Table(kind), _) => {
+            kind.plural().to_owned()
+        }
         (View::Topology, _) if context.hall().is_some() => context.text("view-hall"),
         _ => context.text(tab.caption()),
     };
-    let is_shown =
-        |(number, tab): &(usize, View)| tab_of(view) == Some(*tab) || tabs::is_offered(context, *tab, *number);
+    let is_shown = |(number, tab): &(usize, View)| {
+        tab_of(view) == Some(*tab) || tabs::is_offered(context, *tab, *number)
+    };
     let shown: Vec<(usize, View)> = (1..).zip(View::TABS).filter(is_shown).collect();
     let cut = |(most, tail): (usize, &str)| {
         let tabs = shown.iter().copied();
-        let caption = |(number, tab)| (tab, format!(" {number} {}{tail}", text::cut(&name(tab), most, "")));
+        let caption =
+            |(number, tab)| (tab, format!(" {number} {}{tail}", text::cut(&name(tab), most, "")));
         tabs.map(caption).collect::<Vec<_>>()
     };
     let fits = |tabs: &Vec<(View, String)>| {
@@ -128,7 +161,12 @@ fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<
 
 /// The tab at a column of the second line.
 #[must_use]
-pub fn view_at(context: &ScreenContext<'_>, view: Option<View>, width: u16, column: u16) -> Option<View> {
+pub fn view_at(
+    context: &ScreenContext<'_>,
+    view: Option<View>,
+    width: u16,
+    column: u16,
+) -> Option<View> {
     let mut x = 0;
     captions(context, view, width).into_iter().find_map(|(tab, caption)| {
         x += text::width(&caption) as u16;
@@ -144,7 +182,10 @@ mod tests {
     fn a_long_path_keeps_where_one_is() {
         let path = ["The Pod that would not come back", "Lesson", "Logs of web"].map(str::to_owned);
         assert_eq!(shortened(&path, 60, "…"), path);
-        assert_eq!(shortened(&path, 54, "…").join(" › "), "The Pod that would not come back › … › Logs of web");
+        assert_eq!(
+            shortened(&path, 54, "…").join(" › "),
+            "The Pod that would not come back › … › Logs of web"
+        );
         assert_eq!(shortened(&path, 30, "…").join(" › "), "… › Logs of web");
         assert_eq!(shortened(&path, 14, "…").join(" › "), "… › Logs o…");
     }

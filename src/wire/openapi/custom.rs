@@ -20,7 +20,12 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
     for (resource, schema) in resources {
         let name = definition_name(resource);
         let object = object_schema(OpenApiVersion::V3, resource, schema);
-        let list = definitions::list(OpenApiVersion::V3, resource, &OpenApiVersion::V3.reference(&name), &object);
+        let list = definitions::list(
+            OpenApiVersion::V3,
+            resource,
+            &OpenApiVersion::V3.reference(&name),
+            &object,
+        );
         roots.extend([name.clone(), format!("{name}List")]);
         all.insert(format!("{name}List"), list);
         all.insert(name.clone(), Value::Object(object));
@@ -36,7 +41,11 @@ pub(super) fn definition_name(resource: &Resource) -> String {
 }
 
 /// Adds `apiVersion`, `kind` and `metadata` to the CRD's schema.
-pub(super) fn object_schema(version: OpenApiVersion, resource: &Resource, schema: &Value) -> Map<String, Value> {
+pub(super) fn object_schema(
+    version: OpenApiVersion,
+    resource: &Resource,
+    schema: &Value,
+) -> Map<String, Value> {
     let mut object = schema.as_object().cloned().unwrap_or_default();
     if version == OpenApiVersion::V2 && schema[PRESERVES_UNKNOWN] == true {
         // Clients would reject every field that is not listed.
@@ -46,11 +55,13 @@ pub(super) fn object_schema(version: OpenApiVersion, resource: &Resource, schema
             reduce_to_v2(&mut object);
         }
         let common = &definitions::built_in()["io.k8s.api.core.v1.ConfigMap"]["properties"];
-        let description = Map::from_iter([("description".to_owned(), common["metadata"]["description"].clone())]);
+        let description =
+            Map::from_iter([("description".to_owned(), common["metadata"]["description"].clone())]);
         let properties = object.entry("properties").or_insert_with(|| json!({}));
         properties["apiVersion"] = common["apiVersion"].clone();
         properties["kind"] = common["kind"].clone();
-        properties["metadata"] = reference_with_siblings(version, &version.reference(&meta("ObjectMeta")), description);
+        properties["metadata"] =
+            reference_with_siblings(version, &version.reference(&meta("ObjectMeta")), description);
     }
     object.insert("type".into(), "object".into());
     let kind = gvk(&resource.group, &resource.version, &resource.kind);
@@ -58,17 +69,20 @@ pub(super) fn object_schema(version: OpenApiVersion, resource: &Resource, schema
     object
 }
 
-/// Removes what version 2 cannot express, so that clients accept at least what the server does. Source:
-/// `apiextensions-apiserver/pkg/controller/openapi/v2`.
+/// Removes what version 2 cannot express, so that clients accept at least what the server does.
+/// Source: `apiextensions-apiserver/pkg/controller/openapi/v2`.
 fn reduce_to_v2(schema: &mut Map<String, Value>) {
-    let is_open = ["nullable", PRESERVES_UNKNOWN].iter().any(|key| schema.get(*key) == Some(&Value::Bool(true)));
+    let is_open = ["nullable", PRESERVES_UNKNOWN]
+        .iter()
+        .any(|key| schema.get(*key) == Some(&Value::Bool(true)));
     schema.retain(|key, _| match key.as_str() {
         "allOf" | "oneOf" | "anyOf" | "not" | "nullable" | "default" => false,
         "type" | "items" | "properties" => !is_open,
         _ => true,
     });
     if let Some(Value::Array(mut required)) = schema.remove("required") {
-        let is_nullable = |name: &Value| schema.get("properties")?.get(name.as_str()?)?["nullable"].as_bool();
+        let is_nullable =
+            |name: &Value| schema.get("properties")?.get(name.as_str()?)?["nullable"].as_bool();
         required.retain(|name| is_nullable(name) != Some(true));
         if !required.is_empty() {
             schema.insert("required".into(), required.into());

@@ -50,7 +50,10 @@ pub(super) fn built_in() -> &'static Map<String, Value> {
 }
 
 /// Every type of the API.
-pub(super) fn definitions(openapi_version: OpenApiVersion, catalog: &Catalog) -> Map<String, Value> {
+pub(super) fn definitions(
+    openapi_version: OpenApiVersion,
+    catalog: &Catalog,
+) -> Map<String, Value> {
     let fields = Fields::get();
     let mut all = Map::new();
     for (name, schema) in schema::definitions() {
@@ -68,12 +71,27 @@ pub(super) fn definitions(openapi_version: OpenApiVersion, catalog: &Catalog) ->
             add_kind(openapi_version, resource, &mut all);
         }
     }
-    let kinds = versions.iter().map(|(group, version)| gvk(group, version, "DeleteOptions")).collect();
+    let kinds =
+        versions.iter().map(|(group, version)| gvk(group, version, "DeleteOptions")).collect();
     set_extension(&mut all, &meta("DeleteOptions"), "x-kubernetes-group-version-kind", kinds);
-    set_extension(&mut all, &meta("Status"), "x-kubernetes-group-version-kind", json!([gvk("", "v1", "Status")]));
-    for (kind, group) in [("Scale", "autoscaling"), ("Eviction", "policy"), ("TokenRequest", "authentication.k8s.io")] {
+    set_extension(
+        &mut all,
+        &meta("Status"),
+        "x-kubernetes-group-version-kind",
+        json!([gvk("", "v1", "Status")]),
+    );
+    for (kind, group) in [
+        ("Scale", "autoscaling"),
+        ("Eviction", "policy"),
+        ("TokenRequest", "authentication.k8s.io"),
+    ] {
         if let Some(name) = kind_definition_name(&format!("{group}/v1"), kind) {
-            set_extension(&mut all, &name, "x-kubernetes-group-version-kind", json!([gvk(group, "v1", kind)]));
+            set_extension(
+                &mut all,
+                &name,
+                "x-kubernetes-group-version-kind",
+                json!([gvk(group, "v1", kind)]),
+            );
         }
     }
     all
@@ -117,7 +135,11 @@ pub(super) fn list(
     schema: &Map<String, Value>,
 ) -> Value {
     let item_property = |field: &str| {
-        schema.get("properties").and_then(|all| all.get(field)).cloned().unwrap_or_else(|| json!({"type": "string"}))
+        schema
+            .get("properties")
+            .and_then(|all| all.get(field))
+            .cloned()
+            .unwrap_or_else(|| json!({"type": "string"}))
     };
     let kind = format!("{}List", resource.kind);
     let metadata = reference_with_siblings(
@@ -160,16 +182,26 @@ fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
             // JSONSchemaProps has a property of this name.
             let is_reference = object.get("$ref").is_some_and(Value::is_string);
             let reference = is_reference.then(|| object.remove("$ref")).flatten();
-            let rest: Map<_, _> =
-                object.into_iter().map(|(name, inner)| (name, convert_references(openapi_version, inner))).collect();
-            match reference.as_ref().and_then(Value::as_str).and_then(|text| text.strip_prefix("#/$defs/")) {
-                Some(target) => reference_with_siblings(openapi_version, &openapi_version.reference(target), rest),
+            let rest: Map<_, _> = object
+                .into_iter()
+                .map(|(name, inner)| (name, convert_references(openapi_version, inner)))
+                .collect();
+            match reference
+                .as_ref()
+                .and_then(Value::as_str)
+                .and_then(|text| text.strip_prefix("#/$defs/"))
+            {
+                Some(target) => reference_with_siblings(
+                    openapi_version,
+                    &openapi_version.reference(target),
+                    rest,
+                ),
                 None => Value::Object(rest),
             }
         }
-        Value::Array(list) => {
-            Value::Array(list.into_iter().map(|inner| convert_references(openapi_version, inner)).collect())
-        }
+        Value::Array(list) => Value::Array(
+            list.into_iter().map(|inner| convert_references(openapi_version, inner)).collect(),
+        ),
         other => other,
     }
 }
@@ -188,8 +220,16 @@ fn fix_union_types(openapi_version: OpenApiVersion, name: &str, schema: &mut Val
             object.insert("oneOf".into(), one_of("integer", "string"));
         }
         ("Quantity", OpenApiVersion::V2) => drop(object.insert("type".into(), "string".into())),
-        ("Quantity", OpenApiVersion::V3) => drop(object.insert("oneOf".into(), one_of("string", "number"))),
-        ("JSON" | "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrBool" | "JSONSchemaPropsOrStringArray", _) => {
+        ("Quantity", OpenApiVersion::V3) => {
+            drop(object.insert("oneOf".into(), one_of("string", "number")))
+        }
+        (
+            "JSON"
+            | "JSONSchemaPropsOrArray"
+            | "JSONSchemaPropsOrBool"
+            | "JSONSchemaPropsOrStringArray",
+            _,
+        ) => {
             object.retain(|key, _| key == "description");
         }
         _ => {}
@@ -210,7 +250,8 @@ fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
             }
             continue;
         };
-        if let Some(property) = schema.pointer_mut("/properties").and_then(|all| all.get_mut(name)) {
+        if let Some(property) = schema.pointer_mut("/properties").and_then(|all| all.get_mut(name))
+        {
             annotate_field(field, property);
         }
     }

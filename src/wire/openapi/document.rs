@@ -90,7 +90,9 @@ fn document(resources: &[Resource], all: &Map<String, Value>) -> Value {
     let mut paths = Map::new();
     let mut roots = Vec::new();
     for resource in resources {
-        if let Some(name) = definitions::kind_definition_name(&resource.api_version(), &resource.kind) {
+        if let Some(name) =
+            definitions::kind_definition_name(&resource.api_version(), &resource.kind)
+        {
             paths::add(resource, &name, false, &mut paths);
             roots.push(name);
         }
@@ -99,7 +101,11 @@ fn document(resources: &[Resource], all: &Map<String, Value>) -> Value {
 }
 
 /// A document of these paths and of the types that they and `roots` need.
-pub(super) fn assemble(paths: Map<String, Value>, all: &Map<String, Value>, roots: &[String]) -> Value {
+pub(super) fn assemble(
+    paths: Map<String, Value>,
+    all: &Map<String, Value>,
+    roots: &[String],
+) -> Value {
     let paths = Value::Object(paths);
     let mut referenced: Vec<_> = roots.iter().map(String::as_str).collect();
     collect_references(&paths, &mut referenced);
@@ -107,7 +113,8 @@ pub(super) fn assemble(paths: Map<String, Value>, all: &Map<String, Value>, root
     for name in referenced {
         collect_reachable(name, all, &mut wanted);
     }
-    let schemas: Map<_, _> = all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
+    let schemas: Map<_, _> =
+        all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
     let bearer = json!({
         "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",
     });

@@ -13,7 +13,8 @@ use super::swagger;
 pub const SWAGGER_PROTOBUF: &str = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 
 /// The media type of the response; `@` is not valid in a `Content-Type`.
-pub const SWAGGER_PROTOBUF_CONTENT_TYPE: &str = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
+pub const SWAGGER_PROTOBUF_CONTENT_TYPE: &str =
+    "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
 /// `/openapi/v2` for clients that accept [`SWAGGER_PROTOBUF`].
 #[must_use]
@@ -51,7 +52,9 @@ impl Message {
             match object.get(*name) {
                 Some(Value::String(text)) => self.bytes(*number, text.as_bytes()),
                 Some(Value::Array(list)) => {
-                    list.iter().filter_map(Value::as_str).for_each(|text| self.bytes(*number, text.as_bytes()));
+                    list.iter()
+                        .filter_map(Value::as_str)
+                        .for_each(|text| self.bytes(*number, text.as_bytes()));
                 }
                 _ => {}
             }
@@ -72,7 +75,10 @@ impl Message {
     fn extensions(&mut self, number: u64, object: &Map<String, Value>) {
         self.named(
             number,
-            object.iter().filter(|(name, _)| name.starts_with("x-")).map(|(name, value)| (name, any(value))),
+            object
+                .iter()
+                .filter(|(name, _)| name.starts_with("x-"))
+                .map(|(name, value)| (name, any(value))),
         );
     }
 }
@@ -131,12 +137,18 @@ fn path_item(item: &Value) -> Vec<u8> {
 fn operation(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
-    message.strings(object, &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)]);
+    message.strings(
+        object,
+        &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)],
+    );
     for one in object.get("parameters").and_then(Value::as_array).into_iter().flatten() {
         message.bytes(8, &parameter(one));
     }
     let mut responses = Message::default();
-    responses.named(1, entries(object.get("responses")).map(|(code, value)| (code, wrap(1, &response(value)))));
+    responses.named(
+        1,
+        entries(object.get("responses")).map(|(code, value)| (code, wrap(1, &response(value)))),
+    );
     message.bytes(9, &responses.0);
     message.extensions(13, object);
     message.0

@@ -1,7 +1,8 @@
 //! OpenAPI documents, which clients use for `kubectl explain`, patch computation and validation.
 //!
-//! Version 3 is one document for each group and version and an index of them; version 2 is one document for everything. Both
-//! are built from the schemas of the wire types and the table of fields.
+//! Version 3 is one document for each group and version and an index of them; version 2 is one
+//! document for everything. Both are built from the schemas of the wire types and the table of
+//! fields.
 //!
 //! **Simplified:** default values, unions and descriptions of enum values are omitted.
 

@@ -65,9 +65,12 @@ impl Action {
             Self::Create | Self::Update => {
                 &[("dryRun", "string"), ("fieldManager", "string"), ("fieldValidation", "string")]
             }
-            Self::Patch => {
-                &[("dryRun", "string"), ("fieldManager", "string"), ("fieldValidation", "string"), ("force", "boolean")]
-            }
+            Self::Patch => &[
+                ("dryRun", "string"),
+                ("fieldManager", "string"),
+                ("fieldValidation", "string"),
+                ("force", "boolean"),
+            ],
             Self::Delete => &[
                 ("dryRun", "string"),
                 ("gracePeriodSeconds", "integer"),
@@ -106,7 +109,11 @@ impl Target<'_> {
         let (group, version) = subresource
             .and_then(|subresource| subresource.group_version)
             .unwrap_or((&resource.group, &resource.version));
-        (group, version, subresource.and_then(|subresource| subresource.kind).unwrap_or(&resource.kind))
+        (
+            group,
+            version,
+            subresource.and_then(|subresource| subresource.kind).unwrap_or(&resource.kind),
+        )
     }
 
     /// The definition name of the request and response.
@@ -115,7 +122,10 @@ impl Target<'_> {
             return Some(self.type_.to_owned());
         }
         let (group, version, kind) = self.gvk();
-        kind_definition_name(&if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }, kind)
+        kind_definition_name(
+            &if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") },
+            kind,
+        )
     }
 }
 
@@ -124,7 +134,8 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
     let (group, version, kind) = target.gvk();
     let resource = target.resource;
     let group_name = camel_case_group(&resource.group);
-    let subresource: String = target.subresource.map(|subresource| capitalize(subresource.name)).unwrap_or_default();
+    let subresource: String =
+        target.subresource.map(|subresource| capitalize(subresource.name)).unwrap_or_default();
     let id = format!(
         "{}{}{}{scope}{}{subresource}",
         action.id_prefix(),
@@ -133,12 +144,16 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
         resource.kind
     );
     let mut operation = Map::new();
-    operation.insert("description".into(), format!("{} {}", action.id_prefix(), describe(&target)).into());
+    operation.insert(
+        "description".into(),
+        format!("{} {}", action.id_prefix(), describe(&target)).into(),
+    );
     operation.insert("operationId".into(), id.into());
     operation.insert("tags".into(), json!([format!("{group_name}_{}", resource.version)]));
     operation.insert("x-kubernetes-action".into(), action.name().into());
     operation.insert("x-kubernetes-group-version-kind".into(), gvk(group, version, kind));
-    let parameters: Vec<_> = action.parameters().iter().map(|(name, type_)| query(name, type_)).collect();
+    let parameters: Vec<_> =
+        action.parameters().iter().map(|(name, type_)| query(name, type_)).collect();
     if !parameters.is_empty() {
         operation.insert("parameters".into(), parameters.into());
     }
@@ -162,7 +177,9 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
 
 fn describe(target: &Target<'_>) -> String {
     match target.subresource {
-        Some(subresource) => format!("{} of the specified {}", subresource.name, target.resource.kind),
+        Some(subresource) => {
+            format!("{} of the specified {}", subresource.name, target.resource.kind)
+        }
         None => format!("objects of kind {}", target.resource.kind),
     }
 }
@@ -173,11 +190,15 @@ fn body(target: &Target<'_>, action: Action) -> Option<Value> {
         Action::Create | Action::Update => {
             json!({"required": true, "content": {"*/*": reference(&target.type_name()?)}})
         }
-        Action::Delete | Action::DeleteCollection => json!({"content": {"*/*": reference(&meta("DeleteOptions"))}}),
+        Action::Delete | Action::DeleteCollection => {
+            json!({"content": {"*/*": reference(&meta("DeleteOptions"))}})
+        }
         Action::Patch => {
-            let known = PATCH_TYPES.iter().filter(|name| !target.is_custom || !name.contains("strategic"));
-            let content: Map<_, _> =
-                known.map(|name| ((*name).to_owned(), json!({"schema": {"type": "object"}}))).collect();
+            let known =
+                PATCH_TYPES.iter().filter(|name| !target.is_custom || !name.contains("strategic"));
+            let content: Map<_, _> = known
+                .map(|name| ((*name).to_owned(), json!({"schema": {"type": "object"}})))
+                .collect();
             json!({"required": true, "content": content})
         }
         _ => return None,
@@ -191,12 +212,15 @@ pub(super) fn query(name: &str, type_: &str) -> Value {
 
 /// `core`, `apps`, `rbacAuthorization`: a group as operation ids and tags spell it.
 pub(super) fn camel_case_group(group: &str) -> String {
-    let mut parts = group.trim_end_matches(".k8s.io").split('.').filter(|subresource| !subresource.is_empty());
+    let mut parts =
+        group.trim_end_matches(".k8s.io").split('.').filter(|subresource| !subresource.is_empty());
     let first = parts.next().unwrap_or("core");
     parts.fold(first.to_owned(), |word, subresource| word + &capitalize(subresource))
 }
 
 fn capitalize(word: &str) -> String {
     let mut chars = word.chars();
-    chars.next().map_or_else(String::new, |first| first.to_ascii_uppercase().to_string() + chars.as_str())
+    chars
+        .next()
+        .map_or_else(String::new, |first| first.to_ascii_uppercase().to_string() + chars.as_str())
 }

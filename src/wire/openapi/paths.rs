@@ -8,7 +8,12 @@ use podlab_model::api_types::{Cardinality, Fields, Type};
 use super::operation::{Action, Target, operation, query};
 
 /// Adds the paths of a resource to `paths`, in the form of version 3.
-pub(super) fn add(resource: &Resource, type_: &str, is_custom: bool, paths: &mut Map<String, Value>) {
+pub(super) fn add(
+    resource: &Resource,
+    type_: &str,
+    is_custom: bool,
+    paths: &mut Map<String, Value>,
+) {
     let target = Target { resource, subresource: None, type_, is_custom };
     let prefix = if resource.group.is_empty() { "/api" } else { "/apis" };
     let base = format!("{prefix}/{}", resource.api_version());
@@ -96,7 +101,9 @@ fn insert(paths: &mut Map<String, Value>, target: Target<'_>, path: &str, rows: 
     let mut parameters = Vec::new();
     for name in ["name", "namespace"] {
         if path.contains(&format!("{{{name}}}")) {
-            parameters.push(json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}}));
+            parameters.push(
+                json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}}),
+            );
         }
     }
     parameters.extend(target.subresource.into_iter().flat_map(options));
@@ -117,7 +124,8 @@ fn options(subresource: &SubresourceInfo) -> Vec<Value> {
         subresource.kind.filter(|_| is_stream(subresource))
     };
     let fields = Fields::get();
-    let message = kind.and_then(|kind| fields.message_for_kind("v1", kind)).and_then(|id| fields.message(id));
+    let message =
+        kind.and_then(|kind| fields.message_for_kind("v1", kind)).and_then(|id| fields.message(id));
     let known = message.into_iter().flat_map(|message| &message.fields);
     let parameters = known.filter_map(|field| {
         let type_ = match (field.type_, field.cardinality) {

@@ -19,7 +19,9 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
     let mut paths = Map::new();
     for (_, _, resources) in catalog.versions() {
         for resource in resources {
-            if let Some(name) = definitions::kind_definition_name(&resource.api_version(), &resource.kind) {
+            if let Some(name) =
+                definitions::kind_definition_name(&resource.api_version(), &resource.kind)
+            {
                 paths::add(resource, &name, false, &mut paths);
             }
         }
@@ -28,7 +30,12 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
     for (resource, schema) in custom_resources {
         let name = custom::definition_name(resource);
         let object = custom::object_schema(OpenApiVersion::V2, resource, schema);
-        let list = definitions::list(OpenApiVersion::V2, resource, &OpenApiVersion::V2.reference(&name), &object);
+        let list = definitions::list(
+            OpenApiVersion::V2,
+            resource,
+            &OpenApiVersion::V2.reference(&name),
+            &object,
+        );
         paths::add(resource, &name, true, &mut paths);
         all.insert(format!("{name}List"), list);
         all.insert(name, Value::Object(object));
@@ -61,10 +68,12 @@ fn operation(operation: Value) -> Value {
     let mut list = operation.remove("parameters").map(parameters).unwrap_or_else(|| json!([]));
     if let (Some(body), Some(list)) = (operation.remove("requestBody"), list.as_array_mut()) {
         let content = body.get("content").and_then(Value::as_object);
-        let schema = content.and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
+        let schema =
+            content.and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
         let is_required = body.get("required").cloned().unwrap_or(Value::Bool(false));
         let schema = schema_to_v2(schema.cloned().unwrap_or_default());
-        let consumed: Vec<_> = content.into_iter().flat_map(|content| content.keys().cloned()).collect();
+        let consumed: Vec<_> =
+            content.into_iter().flat_map(|content| content.keys().cloned()).collect();
         operation.insert("consumes".into(), consumed.into());
         list.push(json!({"name": "body", "in": "body", "required": is_required, "schema": schema}));
     }
@@ -73,8 +82,10 @@ fn operation(operation: Value) -> Value {
     if let Some(responses) = operation.get_mut("responses").and_then(Value::as_object_mut) {
         for response in responses.values_mut().filter_map(Value::as_object_mut) {
             let content = response.remove("content").unwrap_or_default();
-            let schema =
-                content.as_object().and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
+            let schema = content
+                .as_object()
+                .and_then(|content| content.values().next())
+                .and_then(|one| one.get("schema"));
             if let Some(schema) = schema {
                 response.insert("schema".into(), schema_to_v2(schema.clone()));
             }
@@ -98,7 +109,9 @@ fn parameters(list: Value) -> Value {
 
 /// Converts a request or response schema, which is a reference or a plain type.
 fn schema_to_v2(schema: Value) -> Value {
-    let name =
-        schema.get("$ref").and_then(Value::as_str).and_then(|text| text.strip_prefix(OpenApiVersion::V3.prefix()));
+    let name = schema
+        .get("$ref")
+        .and_then(Value::as_str)
+        .and_then(|text| text.strip_prefix(OpenApiVersion::V3.prefix()));
     name.map_or(schema.clone(), |name| OpenApiVersion::V2.reference(name))
 }

@@ -35,8 +35,12 @@ fn references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
 
 #[test]
 fn every_reference_resolves() {
-    let mut documents: Vec<Value> =
-        Documents::built_in().index()["paths"].as_object().unwrap().keys().map(|path| read(path)).collect();
+    let mut documents: Vec<Value> = Documents::built_in().index()["paths"]
+        .as_object()
+        .unwrap()
+        .keys()
+        .map(|path| read(path))
+        .collect();
     documents.push(serde_json::from_slice(&swagger(&[]).body).unwrap());
     for document in documents {
         let mut all = Vec::new();
@@ -55,13 +59,19 @@ fn every_resource_has_a_path_with_its_kind_and_a_schema_of_that_kind() {
         let document = read(&format!("{prefix}/{}", group.api_version(version)));
         for resource in resources {
             let scope = if resource.is_namespaced { "/namespaces/{namespace}" } else { "" };
-            let path = format!("/{prefix}/{}{scope}/{}", group.api_version(version), resource.plural);
+            let path =
+                format!("/{prefix}/{}{scope}/{}", group.api_version(version), resource.plural);
             let methods = document["paths"][&path].as_object().unwrap_or_else(|| panic!("{path}"));
             let kind = json!({"group": group.name, "version": version, "kind": resource.kind});
-            assert!(methods.values().any(|method| method["x-kubernetes-group-version-kind"] == kind), "{path}");
+            assert!(
+                methods.values().any(|method| method["x-kubernetes-group-version-kind"] == kind),
+                "{path}"
+            );
             let schemas = document["components"]["schemas"].as_object().unwrap();
             let has_kind = |schema: &Value| {
-                schema["x-kubernetes-group-version-kind"].as_array().is_some_and(|all| all.contains(&kind))
+                schema["x-kubernetes-group-version-kind"]
+                    .as_array()
+                    .is_some_and(|all| all.contains(&kind))
             };
             assert!(schemas.values().any(has_kind), "{kind}");
         }
@@ -75,7 +85,9 @@ fn types_say_how_they_are_patched_and_which_values_they_take() {
     assert_eq!(pod["containers"]["x-kubernetes-patch-merge-key"], "name");
     assert_eq!(pod["containers"]["x-kubernetes-list-map-keys"], json!(["name"]));
     assert_eq!(pod["restartPolicy"]["enum"], json!(["Always", "Never", "OnFailure"]));
-    assert!(pod["restartPolicy"]["description"].as_str().unwrap().ends_with("\n - `\"OnFailure\"`"));
+    assert!(
+        pod["restartPolicy"]["description"].as_str().unwrap().ends_with("\n - `\"OnFailure\"`")
+    );
     let affinity = json!([{"$ref": "#/components/schemas/io.k8s.api.core.v1.Affinity"}]);
     assert_eq!(pod["affinity"]["allOf"], affinity);
 }
@@ -84,7 +96,9 @@ fn types_say_how_they_are_patched_and_which_values_they_take() {
 fn servers_say_that_they_validate_fields_and_know_strategic_merge() {
     let apps = read("apis/apps/v1");
     let patch = &apps["paths"]["/apis/apps/v1/namespaces/{namespace}/deployments/{name}"]["patch"];
-    assert!(patch["parameters"].as_array().unwrap().iter().any(|one| one["name"] == "fieldValidation"));
+    assert!(
+        patch["parameters"].as_array().unwrap().iter().any(|one| one["name"] == "fieldValidation")
+    );
     assert!(patch["requestBody"]["content"]["application/strategic-merge-patch+json"].is_object());
     assert_eq!(patch["operationId"], "patchAppsV1NamespacedDeployment");
 }
@@ -96,7 +110,11 @@ fn custom_resources_bring_their_own_schema() {
     let document: Value = serde_json::from_slice(&custom(&[(resource, schema)]).body).unwrap();
     let object = &document["components"]["schemas"]["com.example.stable.v1.CronTab"];
     assert_eq!(object["properties"]["spec"]["type"], "object");
-    assert!(document["components"]["schemas"]["io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference"].is_object());
-    let patch = &document["paths"]["/apis/stable.example.com/v1/namespaces/{namespace}/crontabs/{name}"]["patch"];
+    assert!(
+        document["components"]["schemas"]["io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference"]
+            .is_object()
+    );
+    let patch = &document["paths"]["/apis/stable.example.com/v1/namespaces/{namespace}/crontabs/{name}"]
+        ["patch"];
     assert!(patch["requestBody"]["content"]["application/strategic-merge-patch+json"].is_null());
 }

@@ -1,10 +1,13 @@
-//! For random policies and chains, a request gets in exactly if the first authoriser with an opinion allows it.
+//! For random policies and chains, a request gets in exactly if the first authoriser with an
+//! opinion allows it.
 
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab::apiserver::{Body, Mode, Request, ServerOptions, Standalone, User, Verb, WebhookCall, WebhookCallResult};
+use podlab::apiserver::{
+    Body, Mode, Request, ServerOptions, Standalone, User, Verb, WebhookCall, WebhookCallResult,
+};
 use podlab::engine::{Seed, SimDuration, SimTime, Stream};
 use podlab::model::Kind;
 
@@ -52,11 +55,22 @@ impl Setup {
 
     fn install(&self, server: &mut Standalone) {
         let mut args = vec![format!("--authorization-webhook-cache-unauthorized-ttl={}", self.ttl)];
-        args.extend(self.chain.iter().map(|mode| format!("--authorization-mode={}", mode.as_str())));
-        args.extend(self.chain.contains(&Mode::Abac).then(|| "--authorization-policy-file=abac".into()));
-        args.extend(self.chain.contains(&Mode::Webhook).then(|| "--authorization-webhook-config-file=hook".into()));
+        args.extend(
+            self.chain.iter().map(|mode| format!("--authorization-mode={}", mode.as_str())),
+        );
+        args.extend(
+            self.chain.contains(&Mode::Abac).then(|| "--authorization-policy-file=abac".into()),
+        );
+        args.extend(
+            self.chain
+                .contains(&Mode::Webhook)
+                .then(|| "--authorization-webhook-config-file=hook".into()),
+        );
         let read = |path: &str| match path {
-            "abac" => Some(json!({"user": self.abac.0, "namespace": self.abac.1, "readonly": true}).to_string()),
+            "abac" => Some(
+                json!({"user": self.abac.0, "namespace": self.abac.1, "readonly": true})
+                    .to_string(),
+            ),
             _ => Some("clusters: [{cluster: {server: 'https://192.0.2.1'}}]".into()),
         };
         server.restart(ServerOptions::parse(&args, &[], &read).unwrap());
@@ -65,7 +79,10 @@ impl Setup {
             "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
             "subjects": [{"kind": "User", "name": self.rbac}]});
         server
-            .call(Standalone::request(Verb::Create, Kind::ClusterRoleBinding, "", "").body(Body::Manifest(binding)))
+            .call(
+                Standalone::request(Verb::Create, Kind::ClusterRoleBinding, "", "")
+                    .body(Body::Manifest(binding)),
+            )
             .unwrap();
     }
 
@@ -77,7 +94,9 @@ impl Setup {
             Mode::Abac => (self.abac == (user, namespace) && verb == Verb::Get).then_some(true),
             Mode::Rbac => (self.rbac == user).then_some(true),
             Mode::Node => (user == USERS[2] && verb == Verb::Get).then_some(true),
-            Mode::Webhook => ["allowed", "denied"].contains(&namespace).then_some(namespace == "allowed"),
+            Mode::Webhook => {
+                ["allowed", "denied"].contains(&namespace).then_some(namespace == "allowed")
+            }
         };
         self.chain.iter().filter_map(decide).collect()
     }
@@ -94,8 +113,11 @@ fn no_order_lets_in_whom_the_first_decisive_authorizer_refuses() {
         let setup = Setup::random(random);
         setup.install(&mut server);
         for _ in 0..20 {
-            let (user, verb, namespace) =
-                (pick(&users.each_ref(), random), pick(&[Verb::Get, Verb::Delete], random), pick(&NAMESPACES, random));
+            let (user, verb, namespace) = (
+                pick(&users.each_ref(), random),
+                pick(&[Verb::Get, Verb::Delete], random),
+                pick(&NAMESPACES, random),
+            );
             let request = Standalone::request(verb, Kind::Service, namespace, "missing");
             let request = match random.below(3) {
                 0 => Request { impersonate: Some(Arc::clone(user)), ..request },
@@ -117,5 +139,8 @@ fn no_order_lets_in_whom_the_first_decisive_authorizer_refuses() {
             server.advance(server.now() + SimDuration::from_secs(random.below(3)));
         }
     }
-    assert!(overruled > 50, "only {overruled} requests were denied before an authoriser that would allow them");
+    assert!(
+        overruled > 50,
+        "only {overruled} requests were denied before an authoriser that would allow them"
+    );
 }

@@ -18,8 +18,9 @@ hostFiles:
 
 /// Pods that sleep, by name and `securityContext`.
 fn pods(contexts: &[(&str, &str)]) -> String {
-    let container =
-        |context| format!("image: 'busybox:1.36', command: [sleep, '9999'], securityContext: {{{context}}}");
+    let container = |context| {
+        format!("image: 'busybox:1.36', command: [sleep, '9999'], securityContext: {{{context}}}")
+    };
     contexts.iter().map(|(name, context)| pod(name, &container(context), "")).collect()
 }
 

@@ -1,4 +1,5 @@
-//! One client sends many slow lists at once. What happens to the others depends on the configuration.
+//! One client sends many slow lists at once. What happens to the others depends on the
+//! configuration.
 
 use std::sync::Arc;
 
@@ -11,7 +12,8 @@ use super::{cluster, kubectl, wait};
 const REJECTED: &str = "Error from server (TooManyRequests): the server has received too many requests and has asked us to try again later\n";
 const SERVED: &str = "pod/one\n";
 
-/// The level `staff` has one seat, and a list of Pods holds it for a second. `greedy` has just sent 30 lists.
+/// The level `staff` has one seat, and a list of Pods holds it for a second. `greedy` has just sent
+/// 30 lists.
 fn flooded(has_fairness: bool, level: &str, distinguisher: &str) -> Cluster {
     let spec = format!(
         "
@@ -43,7 +45,8 @@ spec:
     let mut cluster = cluster(&spec, &manifests);
     let user = Arc::new(User::new("greedy", &["staff", User::AUTHENTICATED]));
     for call in 0..30 {
-        let request = Box::new(Request::new(&user, &"agent".into(), Verb::List, Kind::Pod, "default"));
+        let request =
+            Box::new(Request::new(&user, &"agent".into(), Verb::List, Kind::Pod, "default"));
         cluster.submit(Input::Api { call, request });
     }
     cluster
@@ -52,7 +55,10 @@ spec:
 /// The output, and the seconds that it took.
 fn get_pod(cluster: &mut Cluster, context: &str) -> (String, u64) {
     let start = cluster.now();
-    (kubectl(cluster, &format!("--context={context} get pod one -o name")), cluster.now().since(start).as_secs())
+    (
+        kubectl(cluster, &format!("--context={context} get pod one -o name")),
+        cluster.now().since(start).as_secs(),
+    )
 }
 
 const SHORT_QUEUES: &str = "{type: Queue, queuing: {queues: 64, handSize: 2, queueLengthLimit: 5}}";
@@ -73,7 +79,11 @@ fn a_greedy_client_starves_its_own_flow_but_no_other_level() {
     assert_eq!(get_pod(&mut cluster, "modest"), (SERVED.into(), 0));
     wait(&mut cluster, 12);
     let usage = &cluster.deciding_server().server.flow_control().usage()["greedy"];
-    assert_eq!((usage.served, usage.rejected), (11, 19), "the deleted level serves its seat and two full queues");
+    assert_eq!(
+        (usage.served, usage.rejected),
+        (11, 19),
+        "the deleted level serves its seat and two full queues"
+    );
 }
 
 #[test]

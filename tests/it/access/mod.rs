@@ -22,8 +22,13 @@ fn spec(text: &str) -> ClusterSpec {
 
 /// A cluster of one worker, 20 s after `manifests` were applied.
 fn cluster(spec_text: &str, manifests: &str) -> Cluster {
-    let mut cluster =
-        Cluster::boot(spec(spec_text), Arc::new(Catalogue::built_in().unwrap()), Seed(1), Recording::On).unwrap();
+    let mut cluster = Cluster::boot(
+        spec(spec_text),
+        Arc::new(Catalogue::built_in().unwrap()),
+        Seed(1),
+        Recording::On,
+    )
+    .unwrap();
     wait(&mut cluster, 25);
     let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&format!("---\n{manifests}")));
     assert!(output.lines().all(|line| line.ends_with(" created")), "{output}");

@@ -78,7 +78,10 @@ fn a_service_account_token_works_until_the_account_is_deleted() {
     let token = kubectl(&mut cluster, "create token bot");
     kubectl(&mut cluster, &format!("config set-credentials bot --token={token}"));
     kubectl(&mut cluster, "config set-context bot --user=bot");
-    assert!(kubectl(&mut cluster, "--context=bot auth whoami").contains("system:serviceaccount:default:bot"));
+    assert!(
+        kubectl(&mut cluster, "--context=bot auth whoami")
+            .contains("system:serviceaccount:default:bot")
+    );
     kubectl(&mut cluster, "delete serviceaccount bot");
     assert!(kubectl(&mut cluster, "--context=bot get pods").contains("Unauthorized"));
 }
@@ -136,6 +139,8 @@ fn bad_settings_are_explained() {
         "apiServer: {extraArgs: [--max-requests-inflight=-1]}",
         "users: [{name: podlab}]",
     ];
-    let errors = specs.map(|text| spec(&format!("hostFiles: {{/a: oops}}\n{text}")).check().unwrap_err().to_string());
+    let errors = specs.map(|text| {
+        spec(&format!("hostFiles: {{/a: oops}}\n{text}")).check().unwrap_err().to_string()
+    });
     insta::assert_snapshot!(errors.join("\n"));
 }

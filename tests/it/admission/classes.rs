@@ -32,17 +32,24 @@ spec: {{runtimeClassName: {class}, containers: [{{name: c, image: nginx}}]{more}
         )
     };
     assert!(
-        apply(&mut cluster, &pod("a", "gvisor", ""))
-            .ends_with("pods \"a\" is forbidden: pod rejected: RuntimeClass \"gvisor\" not found\n")
+        apply(&mut cluster, &pod("a", "gvisor", "")).ends_with(
+            "pods \"a\" is forbidden: pod rejected: RuntimeClass \"gvisor\" not found\n"
+        )
     );
     assert!(apply(&mut cluster, &pod("a", "sandboxed", ", nodeSelector: {sandbox: 'no'}")).ends_with(
         "conflict: runtimeClass.scheduling.nodeSelector[sandbox] = yes; pod.spec.nodeSelector[sandbox] = no\n"
     ));
     assert_eq!(apply(&mut cluster, &pod("a", "sandboxed", "")), "pod/a created\n");
-    let output = kubectl(&mut cluster, "get pod a -o jsonpath='{.spec.overhead.cpu} {.spec.nodeSelector.sandbox}'");
+    let output = kubectl(
+        &mut cluster,
+        "get pod a -o jsonpath='{.spec.overhead.cpu} {.spec.nodeSelector.sandbox}'",
+    );
     assert_eq!(output, "250m yes");
     kubectl(&mut cluster, "create ingress shop --rule=a.b/=x:80");
-    assert_eq!(kubectl(&mut cluster, "get ingress shop -o jsonpath='{.spec.ingressClassName}'"), "nginx");
+    assert_eq!(
+        kubectl(&mut cluster, "get ingress shop -o jsonpath='{.spec.ingressClassName}'"),
+        "nginx"
+    );
 }
 
 #[test]

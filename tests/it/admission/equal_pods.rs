@@ -1,4 +1,5 @@
-//! The equal Pods of one controller are admitted by the rules that hold when each of them is created.
+//! The equal Pods of one controller are admitted by the rules that hold when each of them is
+//! created.
 
 use podlab::cluster::Cluster;
 
@@ -16,7 +17,8 @@ fn cluster_with_three_pods() -> Cluster {
 fn scale(cluster: &mut Cluster, replicas: u32, field: &str) -> Vec<String> {
     kubectl(cluster, &format!("scale deployment web --replicas={replicas}"));
     wait(cluster, 2);
-    let output = kubectl(cluster, &format!("get pods --no-headers -o 'custom-columns=FIELD:{field}'"));
+    let output =
+        kubectl(cluster, &format!("get pods --no-headers -o 'custom-columns=FIELD:{field}'"));
     let mut values: Vec<String> = output.lines().map(str::to_owned).collect();
     values.sort();
     values
@@ -26,7 +28,11 @@ fn scale(cluster: &mut Cluster, replicas: u32, field: &str) -> Vec<String> {
 fn each_has_a_token_volume_of_its_own() {
     let mut names = scale(&mut cluster_with_three_pods(), 6, ".spec.volumes[0].name");
     names.dedup();
-    assert_eq!(names.iter().filter(|name| name.starts_with("kube-api-access-")).count(), 6, "{names:?}");
+    assert_eq!(
+        names.iter().filter(|name| name.starts_with("kube-api-access-")).count(),
+        6,
+        "{names:?}"
+    );
 }
 
 #[test]
@@ -44,7 +50,10 @@ spec: {limits: [{type: Container, defaultRequest: {cpu: 50m}}]}";
 #[test]
 fn a_changed_service_account_takes_the_token_from_the_later_ones() {
     let mut cluster = cluster_with_three_pods();
-    kubectl(&mut cluster, r#"patch serviceaccount default -p '{"automountServiceAccountToken":false}'"#);
+    kubectl(
+        &mut cluster,
+        r#"patch serviceaccount default -p '{"automountServiceAccountToken":false}'"#,
+    );
     let volumes = scale(&mut cluster, 5, ".spec.volumes[0].name");
     assert_eq!(volumes.iter().filter(|name| *name == "<none>").count(), 2, "{volumes:?}");
 }

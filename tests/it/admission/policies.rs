@@ -45,9 +45,15 @@ spec:
     assert!(kubectl(&mut cluster, "create deployment bad --image=nginx").ends_with(
         "ValidatingAdmissionPolicy 'few' with binding 'few-here' denied request: failed expression: object.metadata.name != 'bad'\n"
     ));
-    assert_eq!(kubectl(&mut cluster, "create deployment ok --image=nginx"), "deployment.apps/ok created\n");
+    assert_eq!(
+        kubectl(&mut cluster, "create deployment ok --image=nginx"),
+        "deployment.apps/ok created\n"
+    );
     // The policy does not match the `scale` subresource.
-    assert_eq!(kubectl(&mut cluster, "scale deployment ok --replicas=5"), "deployment.apps/ok scaled\n");
+    assert_eq!(
+        kubectl(&mut cluster, "scale deployment ok --replicas=5"),
+        "deployment.apps/ok scaled\n"
+    );
     kubectl(&mut cluster, "delete configmap limits");
     assert!(kubectl(&mut cluster, "create deployment lost --image=nginx").ends_with(
         "denied request: failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction\n"
@@ -137,7 +143,10 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
         &mut cluster,
         "patch mutatingadmissionpolicy wrong --type=merge -p '{\"spec\":{\"failurePolicy\":\"Ignore\"}}'",
     );
-    assert_eq!(kubectl(&mut cluster, "create deployment web --image=nginx"), "deployment.apps/web created\n");
+    assert_eq!(
+        kubectl(&mut cluster, "create deployment web --image=nginx"),
+        "deployment.apps/web created\n"
+    );
 }
 
 #[test]
@@ -192,6 +201,12 @@ metadata: {name: web, labels: {prod: 'yes'}}
 spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}}
 ";
     let output = kubectl_with_stdin(&mut cluster, "create --as ann -f -", Some(prod));
-    assert!(output.ends_with("with binding 'owners' denied request: only who may approve releases\n"), "{output}");
-    assert_eq!(kubectl_with_stdin(&mut cluster, "create -f -", Some(prod)), "deployment.apps/web created\n");
+    assert!(
+        output.ends_with("with binding 'owners' denied request: only who may approve releases\n"),
+        "{output}"
+    );
+    assert_eq!(
+        kubectl_with_stdin(&mut cluster, "create -f -", Some(prod)),
+        "deployment.apps/web created\n"
+    );
 }

@@ -6,7 +6,8 @@ use podlab::engine::SimDuration;
 use super::{apply, booted_cluster, wait};
 use crate::ha::kubectl;
 
-/// Deploys a webhook server with `rules` in the namespace `guard`, waits 30 s and applies `webhooks`.
+/// Deploys a webhook server with `rules` in the namespace `guard`, waits 30 s and applies
+/// `webhooks`.
 fn cluster_with_webhook(rules: &str, webhooks: &str) -> Cluster {
     let mut cluster = booted_cluster();
     kubectl(&mut cluster, "create namespace guard");
@@ -90,7 +91,8 @@ fn a_validating_webhook_refuses_in_its_own_words() {
 #[test]
 fn a_mutating_webhook_changes_what_is_created() {
     let rules = "- patch: [{op: add, path: /metadata/labels/team, value: shop}]";
-    let mut cluster = cluster_with_webhook(rules, &configuration("Mutating", "pods", "failurePolicy: Fail"));
+    let mut cluster =
+        cluster_with_webhook(rules, &configuration("Mutating", "pods", "failurePolicy: Fail"));
     assert_eq!(kubectl(&mut cluster, "run web --image=nginx:1.27"), "pod/web created\n");
     assert_eq!(kubectl(&mut cluster, "get pod web -o jsonpath={.metadata.labels.team}"), "shop");
     // A patch for a missing path fails the request with an internal error.
@@ -98,7 +100,10 @@ fn a_mutating_webhook_changes_what_is_created() {
         &mut cluster,
         "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{name: a, image: nginx}]}\n",
     );
-    assert!(output.contains("(InternalError)") && output.contains("doc is missing path"), "{output}");
+    assert!(
+        output.contains("(InternalError)") && output.contains("doc is missing path"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -125,8 +130,10 @@ fn the_guard_locked_inside() {
 
 #[test]
 fn a_webhook_that_hangs_takes_its_time_and_fails_as_it_was_told() {
-    let mut cluster =
-        cluster_with_webhook("- hang: true", &configuration("Validating", "configmaps", "timeoutSeconds: 3"));
+    let mut cluster = cluster_with_webhook(
+        "- hang: true",
+        &configuration("Validating", "configmaps", "timeoutSeconds: 3"),
+    );
     let started = cluster.now();
     let output = kubectl(&mut cluster, "create configmap one");
     assert_eq!(
@@ -148,14 +155,21 @@ fn a_webhook_that_hangs_takes_its_time_and_fails_as_it_was_told() {
 fn selectors_and_conditions_say_who_is_asked() {
     let more = "namespaceSelector: {matchLabels: {guarded: 'yes'}}
   matchConditions: [{name: no-robots, expression: \"!request.userInfo.username.startsWith('system:')\"}]";
-    let mut cluster = cluster_with_webhook("- deny: never", &configuration("Validating", "configmaps", more));
+    let mut cluster =
+        cluster_with_webhook("- deny: never", &configuration("Validating", "configmaps", more));
     assert_eq!(kubectl(&mut cluster, "create configmap free"), "configmap/free created\n");
     kubectl(&mut cluster, "label namespace default guarded=yes");
     let output = kubectl(&mut cluster, "create configmap caught");
-    assert!(output.contains("admission webhook \"guard.podlab.dev\" denied the request: never"), "{output}");
+    assert!(
+        output.contains("admission webhook \"guard.podlab.dev\" denied the request: never"),
+        "{output}"
+    );
     // The match condition excludes writes by controllers.
     wait(&mut cluster, 1);
-    kubectl(&mut cluster, "delete configmap kube-root-ca.crt --as=system:robot --as-group=system:masters");
+    kubectl(
+        &mut cluster,
+        "delete configmap kube-root-ca.crt --as=system:robot --as-group=system:masters",
+    );
     wait(&mut cluster, 10);
     assert!(kubectl(&mut cluster, "get configmap kube-root-ca.crt").contains("kube-root-ca.crt"));
 }

@@ -37,7 +37,8 @@ fn server_with(definition: &str) -> (Standalone, Kind, Kind) {
     server.set_webhook(rename_field);
     let created = create(&mut server, Kind::CustomResourceDefinition, definition);
     assert!(created.is_object(), "{created}");
-    let kinds = kinds_of(server.get(Kind::CustomResourceDefinition, "", NAME).unwrap().get().unwrap());
+    let kinds =
+        kinds_of(server.get(Kind::CustomResourceDefinition, "", NAME).unwrap().get().unwrap());
     (server, kinds[1], kinds[0])
 }
 
@@ -61,13 +62,17 @@ fn a_webhook_converts_for_every_verb() {
     assert_eq!(send(&mut server, request(Verb::Get, v2, "a"))["host"], "one");
     assert_eq!(send(&mut server, selecting(Verb::List, v2, "host=two")), json!(["b"]));
     for (name, host) in [("a", "two"), ("b", "one")] {
-        let patch = Body::Patch(PatchType::Json, json!([{"op": "replace", "path": "/host", "value": host}]));
+        let patch = Body::Patch(
+            PatchType::Json,
+            json!([{"op": "replace", "path": "/host", "value": host}]),
+        );
         assert_eq!(send(&mut server, request(Verb::Patch, v2, name).body(patch))["host"], host);
     }
     send(&mut server, selecting(Verb::DeleteCollection, v2, "host=one"));
     assert_eq!(send(&mut server, request(Verb::List, v1, "")), json!(["a"]));
     let events = server.take_watched().into_iter().flat_map(|(_, events)| events);
-    let events: Vec<_> = events.map(|event| format!("{:?} {}", event.kind, event.object.name())).collect();
+    let events: Vec<_> =
+        events.map(|event| format!("{:?} {}", event.kind, event.object.name())).collect();
     assert_eq!(events, ["Added a", "Deleted a", "Added b", "Deleted b"]);
 }
 
@@ -89,20 +94,31 @@ fn a_default_shows_in_older_objects_as_long_as_the_schema_has_it() {
     let (mut server, v1, _) = server_with(DEFINITION);
     create(&mut server, v1, "metadata: {name: a}");
     let path = "/spec/versions/0/schema/openAPIV3Schema/properties/address/default";
-    for (operation, address, found) in [("add", json!("here"), json!(["a"])), ("remove", Value::Null, json!([]))] {
-        let patch = Body::Patch(PatchType::Json, json!([{"op": operation, "path": path, "value": "here"}]));
+    for (operation, address, found) in
+        [("add", json!("here"), json!(["a"])), ("remove", Value::Null, json!([]))]
+    {
+        let patch =
+            Body::Patch(PatchType::Json, json!([{"op": operation, "path": path, "value": "here"}]));
         send(&mut server, request(Verb::Patch, Kind::CustomResourceDefinition, NAME).body(patch));
         assert_eq!(send(&mut server, request(Verb::Get, v1, "a"))["address"], address);
         assert_eq!(send(&mut server, selecting(Verb::List, v1, "address=here")), found);
     }
-    assert_eq!(send(&mut server, selecting(Verb::List, v1, "host=here")), "field label not supported: host");
+    assert_eq!(
+        send(&mut server, selecting(Verb::List, v1, "host=here")),
+        "field label not supported: host"
+    );
 }
 
 #[test]
 fn a_definition_needs_real_fields_and_a_whole_webhook() {
     let definition = DEFINITION.replace(".host", ".port") + "  conversion: {strategy: Webhook}";
-    let error = create(&mut Standalone::new(SimTime::ZERO), Kind::CustomResourceDefinition, &definition).to_string();
-    assert!(error.contains("spec.versions[1].selectableFields[0].jsonPath: Invalid value"), "{error}");
+    let error =
+        create(&mut Standalone::new(SimTime::ZERO), Kind::CustomResourceDefinition, &definition)
+            .to_string();
+    assert!(
+        error.contains("spec.versions[1].selectableFields[0].jsonPath: Invalid value"),
+        "{error}"
+    );
     assert!(error.contains("spec.conversion.webhookClientConfig: Required value"), "{error}");
 }
 
@@ -110,5 +126,8 @@ fn a_definition_needs_real_fields_and_a_whole_webhook() {
 fn a_field_named_limits_need_not_hold_quantities() {
     let limits = "limits: {type: object, additionalProperties: {type: string}}, address:";
     let (mut server, v1, _) = server_with(&DEFINITION.replace("address:", limits));
-    assert_eq!(create(&mut server, v1, "metadata: {name: a}\nlimits: {speed: low}")["limits"]["speed"], "low");
+    assert_eq!(
+        create(&mut server, v1, "metadata: {name: a}\nlimits: {speed: low}")["limits"]["speed"],
+        "low"
+    );
 }

@@ -22,7 +22,9 @@ fn one_host_port_leads_to_a_pod_for_each_address() {
     let cluster = &mut cluster_with(&agnhost("client", "", "hostNetwork: true"));
     let node = kubectl(cluster, "get pod client -o jsonpath={.status.hostIP}");
     for (name, ip) in [("outer", node.trim()), ("inner", "127.0.0.1")] {
-        let container = format!("args: [netexec], ports: [{{containerPort: 8080, hostPort: 5432, hostIP: {ip}}}]");
+        let container = format!(
+            "args: [netexec], ports: [{{containerPort: 8080, hostPort: 5432, hostIP: {ip}}}]"
+        );
         apply(cluster, &agnhost(name, &container, ""));
         assert_transcript(cluster, &format!("$ exec client -- curl -s {ip}:5432/hostname\n{name}"));
     }

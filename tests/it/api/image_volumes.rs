@@ -27,5 +27,8 @@ fn the_files_can_be_read_and_not_written() {
 #[test]
 fn a_missing_image_keeps_the_container_waiting() {
     let output = kubectl(&mut cluster_with(&pod("nginx:lates")), "describe pod web");
-    assert!(output.contains("Waiting") && output.contains(r#"Failed to pull image "nginx:lates""#), "{output}");
+    assert!(
+        output.contains("Waiting") && output.contains(r#"Failed to pull image "nginx:lates""#),
+        "{output}"
+    );
 }

@@ -18,8 +18,13 @@ fn rollout_names_the_kind_that_has_no_history() {
 fn one_timeout_ends_the_wait_for_every_object() {
     let mut cluster = cluster_with(CONFIG_MAPS);
     for condition in ["condition=Ready", "delete"] {
-        let output = kubectl(&mut cluster, &format!("wait cm/a cm/b --for={condition} --timeout=2s"));
-        assert_eq!(output.matches("timed out waiting for the condition on configmaps/").count(), 2, "{output}");
+        let output =
+            kubectl(&mut cluster, &format!("wait cm/a cm/b --for={condition} --timeout=2s"));
+        assert_eq!(
+            output.matches("timed out waiting for the condition on configmaps/").count(),
+            2,
+            "{output}"
+        );
     }
 }
 
@@ -73,7 +78,8 @@ fn load_balancer_addresses_are_printed_whole() {
     let mut cluster = cluster_with(
         "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: LoadBalancer, ports: [{port: 80}]}",
     );
-    let status = r#"{"status":{"loadBalancer":{"ingress":[{"hostname":"a-long-name.lb.example.com"}]}}}"#;
+    let status =
+        r#"{"status":{"loadBalancer":{"ingress":[{"hostname":"a-long-name.lb.example.com"}]}}}"#;
     kubectl(&mut cluster, &format!("patch svc web --subresource=status -p '{status}'"));
     let output = kubectl(&mut cluster, "get svc web -o wide");
     assert!(output.contains(" a-long-name.lb.example.com "), "{output}");

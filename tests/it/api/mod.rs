@@ -32,11 +32,15 @@ fn cluster_with(manifests: &str) -> Cluster {
 #[track_caller]
 fn apply(cluster: &mut Cluster, manifests: &str) {
     let output = kubectl_with_stdin(cluster, "apply -f -", Some(manifests));
-    assert!(output.lines().all(|line| line.ends_with(" created") || line.ends_with(" configured")), "{output}");
+    assert!(
+        output.lines().all(|line| line.ends_with(" created") || line.ends_with(" configured")),
+        "{output}"
+    );
     wait(cluster, 20);
 }
 
-/// Runs the lines that begin with `$` (kubectl's arguments, or `sleep SECONDS`); the others are the expected output.
+/// Runs the lines that begin with `$` (kubectl's arguments, or `sleep SECONDS`); the others are the
+/// expected output.
 #[track_caller]
 fn assert_transcript(cluster: &mut Cluster, expected: &str) {
     let expected: Vec<&str> = expected.trim().lines().map(str::trim).collect();
@@ -45,7 +49,9 @@ fn assert_transcript(cluster: &mut Cluster, expected: &str) {
         actual.push(format!("$ {command}"));
         match command.strip_prefix("sleep ") {
             Some(seconds) => wait(cluster, seconds.parse().unwrap()),
-            None => actual.extend(kubectl(cluster, command).lines().map(|line| line.trim().to_owned())),
+            None => {
+                actual.extend(kubectl(cluster, command).lines().map(|line| line.trim().to_owned()))
+            }
         }
     }
     assert!(actual == expected, "the transcript was:\n{}", actual.join("\n"));

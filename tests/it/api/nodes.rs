@@ -35,8 +35,10 @@ fn an_extended_resource_is_allocatable_until_it_is_removed() {
 
 #[test]
 fn a_sub_path_is_checked_after_expansion() {
-    let container = r#"env: [{name: P, valueFrom: {fieldRef: {fieldPath: "metadata.annotations['p']"}}}], "#.to_owned()
-        + "volumeMounts: [{name: v, mountPath: /v, subPathExpr: $(P)}]";
+    let container =
+        r#"env: [{name: P, valueFrom: {fieldRef: {fieldPath: "metadata.annotations['p']"}}}], "#
+            .to_owned()
+            + "volumeMounts: [{name: v, mountPath: /v, subPathExpr: $(P)}]";
     assert_transcript(
         &mut cluster_with(&pod("a", &container, "volumes: [{name: v, emptyDir: {}}]")),
         "$ get pod a -o 'jsonpath={..waiting.reason}: {..waiting.message}'

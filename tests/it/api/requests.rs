@@ -56,20 +56,26 @@ fn assert_webhook_was_called(answer: &Value) {
 #[test]
 fn a_name_narrows_the_field_selector() {
     let mut server = Standalone::new(SimTime::ZERO);
-    let mut list = |fields| send(&mut server, selecting(Verb::List, Kind::Namespace, fields).named("default"));
+    let mut list =
+        |fields| send(&mut server, selecting(Verb::List, Kind::Namespace, fields).named("default"));
     assert_eq!(list("status.phase=Active"), json!(["default"]));
     assert_eq!(list("status.phase=Terminating"), json!([]));
 }
 
 #[test]
 fn deleting_a_collection_reports_the_object_that_stays() {
-    let mut server = server_with_webhook(Kind::ValidatingWebhookConfiguration, "DELETE", "configmaps");
-    assert_webhook_was_called(&send(&mut server, request(Verb::DeleteCollection, Kind::ConfigMap, "")));
+    let mut server =
+        server_with_webhook(Kind::ValidatingWebhookConfiguration, "DELETE", "configmaps");
+    assert_webhook_was_called(&send(
+        &mut server,
+        request(Verb::DeleteCollection, Kind::ConfigMap, ""),
+    ));
 }
 
 #[test]
 fn mutating_webhooks_are_asked_about_deletions() {
-    let mut server = server_with_webhook(Kind::MutatingWebhookConfiguration, "DELETE", "configmaps");
+    let mut server =
+        server_with_webhook(Kind::MutatingWebhookConfiguration, "DELETE", "configmaps");
     assert_webhook_was_called(&send(&mut server, request(Verb::Delete, Kind::ConfigMap, "a")));
 }
 
@@ -77,9 +83,15 @@ fn mutating_webhooks_are_asked_about_deletions() {
 fn a_connection_is_admitted_whatever_its_method() {
     for kind in [Kind::MutatingWebhookConfiguration, Kind::ValidatingWebhookConfiguration] {
         let mut server = server_with_webhook(kind, "CONNECT", "pods/attach");
-        create(&mut server, Kind::Pod, "metadata: {name: a}\nspec: {nodeName: a, containers: [{name: a, image: a}]}");
+        create(
+            &mut server,
+            Kind::Pod,
+            "metadata: {name: a}\nspec: {nodeName: a, containers: [{name: a, image: a}]}",
+        );
         for verb in [Verb::Get, Verb::Create] {
-            let attach = request(verb, Kind::Pod, "a").part(Subresource::Attach).body(Body::Attach(Default::default()));
+            let attach = request(verb, Kind::Pod, "a")
+                .part(Subresource::Attach)
+                .body(Body::Attach(Default::default()));
             assert_webhook_was_called(&send(&mut server, attach));
         }
     }
@@ -94,9 +106,14 @@ fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
         let spec = format!("{{request: {pem}, signerName: example.com/{name}, usages: [any]}}");
         create(&mut server, kind, &format!("metadata: {{name: {name}}}\nspec: {spec}"));
     }
-    assert_eq!(send(&mut server, selecting(Verb::List, kind, "spec.signerName=example.com/b")), json!(["b"]));
-    let patch = Body::Patch(PatchType::Merge, json!({"metadata": {"annotations": {"seen": "yes"}}}));
-    let patched = send(&mut server, request(Verb::Patch, kind, "a").part(Subresource::Approval).body(patch));
+    assert_eq!(
+        send(&mut server, selecting(Verb::List, kind, "spec.signerName=example.com/b")),
+        json!(["b"])
+    );
+    let patch =
+        Body::Patch(PatchType::Merge, json!({"metadata": {"annotations": {"seen": "yes"}}}));
+    let patched =
+        send(&mut server, request(Verb::Patch, kind, "a").part(Subresource::Approval).body(patch));
     assert_eq!(patched["metadata"]["annotations"]["seen"], "yes");
 }
 
@@ -120,7 +137,8 @@ spec:
   containers: [{name: a, image: a}]
   securityContext: {sysctls: [{name: foo-}, {name: kernel/shmmax}, {name: safe-and-unsafe}, {name: bar..}]}";
     let error = create(&mut Standalone::new(SimTime::ZERO), Kind::Pod, pod).to_string();
-    let is_refused = [0, 1, 2, 3].map(|index| error.contains(&format!("sysctls[{index}].name: Invalid value")));
+    let is_refused =
+        [0, 1, 2, 3].map(|index| error.contains(&format!("sysctls[{index}].name: Invalid value")));
     assert_eq!(is_refused, [true, false, false, true], "{error}");
 }
 
@@ -135,14 +153,19 @@ fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
         create(
             &mut server,
             Kind::Pod,
-            &format!("metadata: {{name: {name}}}\nspec: {{nodeName: a, containers: [{{name: a, image: a}}]}}"),
+            &format!(
+                "metadata: {{name: {name}}}\nspec: {{nodeName: a, containers: [{{name: a, image: a}}]}}"
+            ),
         );
     }
     let first = delete(&mut server, "a");
     server.advance(SimTime::from_secs(5));
     for name in ["a", "b"] {
         let ended = Body::Patch(PatchType::Merge, json!({"status": {"phase": "Succeeded"}}));
-        send(&mut server, request(Verb::Patch, Kind::Pod, name).part(Subresource::Status).body(ended));
+        send(
+            &mut server,
+            request(Verb::Patch, Kind::Pod, name).part(Subresource::Status).body(ended),
+        );
     }
     assert_eq!(delete(&mut server, "a"), first);
     assert_eq!(delete(&mut server, "b"), json!([0, podlab::model::time::time(server.now())]));
@@ -155,8 +178,15 @@ fn cluster_ips_and_their_range_are_objects() {
         send(&mut server, request(Verb::Get, Kind::ServiceCIDR, "kubernetes"))["spec"]["cidrs"],
         json!(["10.96.0.0/12"])
     );
-    create(&mut server, Kind::Service, "metadata: {name: web}\nspec: {clusterIP: 10.96.0.7, ports: [{port: 80}]}");
-    assert_eq!(send(&mut server, request(Verb::Get, Kind::IPAddress, "10.96.0.7"))["spec"]["parentRef"]["name"], "web");
+    create(
+        &mut server,
+        Kind::Service,
+        "metadata: {name: web}\nspec: {clusterIP: 10.96.0.7, ports: [{port: 80}]}",
+    );
+    assert_eq!(
+        send(&mut server, request(Verb::Get, Kind::IPAddress, "10.96.0.7"))["spec"]["parentRef"]["name"],
+        "web"
+    );
     send(&mut server, request(Verb::Delete, Kind::Service, "web"));
     for name in ["fe80::1", "fe80::0:2", "web"] {
         create(
@@ -165,5 +195,8 @@ fn cluster_ips_and_their_range_are_objects() {
             &format!("metadata: {{name: '{name}'}}\nspec: {{parentRef: {{resource: a, name: a}}}}"),
         );
     }
-    assert_eq!(send(&mut server, request(Verb::List, Kind::IPAddress, "")), json!(["10.96.0.1", "fe80::1"]));
+    assert_eq!(
+        send(&mut server, request(Verb::List, Kind::IPAddress, "")),
+        json!(["10.96.0.1", "fe80::1"])
+    );
 }

@@ -31,7 +31,10 @@ spec:
 #[test]
 fn they_hold_in_map_lists_and_in_the_status() {
     let cluster = &mut cluster_with(DEFINITION);
-    apply(cluster, "apiVersion: example.com/v1\nkind: Pool\nmetadata: {name: p}\ndisks: [{name: a, size: 5}]");
+    apply(
+        cluster,
+        "apiVersion: example.com/v1\nkind: Pool\nmetadata: {name: p}\ndisks: [{name: a, size: 5}]",
+    );
     assert_transcript(
         cluster,
         r#"

@@ -48,7 +48,9 @@ allowVolumeExpansion: true";
     );
     let events = crate::ha::kubectl(&mut cluster, "events --for pvc/data");
     assert!(
-        ["ExternalExpanding", "Resizing", "VolumeResizeSuccessful"].iter().all(|it| events.contains(it)),
+        ["ExternalExpanding", "Resizing", "VolumeResizeSuccessful"]
+            .iter()
+            .all(|it| events.contains(it)),
         "{events}"
     );
 }

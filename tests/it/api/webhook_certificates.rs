@@ -42,7 +42,10 @@ fn the_bundle_must_vouch_for_the_name_of_the_service() {
         ("other", &pem, "x509: certificate is valid for guard.default.svc, not other.default.svc"),
         ("guard", &pem, "configmap/a created"),
     ] {
-        kubectl(&mut cluster, &format!("expose pod guard --name={service} --port=443 --target-port=8443"));
+        kubectl(
+            &mut cluster,
+            &format!("expose pod guard --name={service} --port=443 --target-port=8443"),
+        );
         apply(&mut cluster, &CONFIGURATION.replace("SERVICE", service).replace("PEM", bundle));
         let output = kubectl(&mut cluster, "create configmap a");
         assert!(output.contains(wanted), "{output}");

@@ -28,8 +28,10 @@ fn played(lesson: &str, commands: &[&str]) -> String {
 #[test]
 fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
     let folder = tempfile::tempdir().unwrap();
-    let (solved, idle) =
-        (played(LESSON, &["create secret generic flag", "create configmap flag"]), played(LESSON, &["get pods"]));
+    let (solved, idle) = (
+        played(LESSON, &["create secret generic flag", "create configmap flag"]),
+        played(LESSON, &["get pods"]),
+    );
     let (start, last) = idle.trim_end().rsplit_once("\"history\":").unwrap();
     let files = [
         ("ada/attempt.jsonl", solved.clone()),
@@ -43,17 +45,21 @@ fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
     ];
     fs::create_dir_all(folder.path().join("class/ada")).unwrap();
     fs::write(folder.path().join("lesson.yaml"), LESSON).unwrap();
-    files.iter().for_each(|(name, text)| fs::write(folder.path().join("class").join(name), text).unwrap());
+    files
+        .iter()
+        .for_each(|(name, text)| fs::write(folder.path().join("class").join(name), text).unwrap());
     let outputs =
-        ["class --lessons lesson.yaml", "class --lessons lesson.yaml -o csv", "class/ada -o json"].map(|words| {
-            let (code, text) = podlab(folder.path(), &format!("grade {words}"));
-            // As Windows writes the path.
-            let text = text.replace("ada\\attempt", "ada/attempt");
-            format!("$ podlab grade {words}\n{text}exit {code}\n")
-        });
+        ["class --lessons lesson.yaml", "class --lessons lesson.yaml -o csv", "class/ada -o json"]
+            .map(|words| {
+                let (code, text) = podlab(folder.path(), &format!("grade {words}"));
+                // As Windows writes the path.
+                let text = text.replace("ada\\attempt", "ada/attempt");
+                format!("$ podlab grade {words}\n{text}exit {code}\n")
+            });
     insta::assert_snapshot!(outputs.join("\n"));
 
-    fs::write(folder.path().join("endless.jsonl"), idle + "{\"at\":18446744073709551615}\n").unwrap();
+    fs::write(folder.path().join("endless.jsonl"), idle + "{\"at\":18446744073709551615}\n")
+        .unwrap();
     let (code, text) = podlab(folder.path(), "grade endless.jsonl --timeout 300ms");
     assert!(code == 1 && text.contains("the replay took longer than 300ms"), "{text}");
 }

@@ -20,8 +20,10 @@ fn started(folder: &Path) -> App {
 }
 
 fn names(folder: &Path) -> Vec<String> {
-    let mut names: Vec<_> =
-        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().display().to_string()).collect();
+    let mut names: Vec<_> = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().display().to_string())
+        .collect();
     names.sort();
     names
 }
@@ -51,9 +53,15 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
     assert_shows(&mut first, "enter", "the saved attempt cannot be read");
     press(&mut started(folder.path()), "enter ; 'get second' enter esc q");
     press(&mut first, "; 'get first' enter esc : 'home' enter");
-    let texts: Vec<_> =
-        names(folder.path()).iter().map(|name| fs::read_to_string(folder.path().join(name)).unwrap()).collect();
-    assert!(texts[0] == "{damaged\n" && texts[1].contains("get first") && texts[2].contains("get second"));
+    let texts: Vec<_> = names(folder.path())
+        .iter()
+        .map(|name| fs::read_to_string(folder.path().join(name)).unwrap())
+        .collect();
+    assert!(
+        texts[0] == "{damaged\n"
+            && texts[1].contains("get first")
+            && texts[2].contains("get second")
+    );
 }
 
 /// While it is full, it takes the first half of what is appended.
@@ -87,9 +95,11 @@ impl AttemptStore for Disk {
 
 #[test]
 fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
-    let (folder, is_full, mut app) = (tempfile::tempdir().unwrap(), Rc::new(Cell::new(false)), at_home());
+    let (folder, is_full, mut app) =
+        (tempfile::tempdir().unwrap(), Rc::new(Cell::new(false)), at_home());
     let store = || AttemptFolder::new(folder.path().to_owned());
-    let commands = || replay(&store().latest("hello-pod").unwrap().unwrap()).learner_actions().count();
+    let commands =
+        || replay(&store().latest("hello-pod").unwrap().unwrap()).learner_actions().count();
     app.keep_attempts_in(Box::new(Disk(store(), Rc::clone(&is_full))));
     press(&mut app, "enter ; 'get pods' enter wait:1s");
     is_full.set(true);
@@ -105,18 +115,28 @@ fn assert_survives_kills(count: usize) {
     let (folder, mut random) = (tempfile::tempdir().unwrap(), Seed(18).stream("kills"));
     let clock = regex::Regex::new(r"(\d+):(\d\d)\.(\d\d\d)").unwrap();
     let millis = |screen: &str| {
-        let [minutes, seconds, millis] =
-            clock.captures_iter(screen).last().unwrap().extract().1.map(|it| it.parse::<u64>().unwrap());
+        let [minutes, seconds, millis] = clock
+            .captures_iter(screen)
+            .last()
+            .unwrap()
+            .extract()
+            .1
+            .map(|it| it.parse::<u64>().unwrap());
         (minutes * 60 + seconds) * 1_000 + millis
     };
     for round in 0..count {
         let mut terminal = Terminal::start(folder.path(), "play pending-cpu");
         terminal.sees(if round == 0 { "Goals" } else { "You are back at" });
-        terminal.types(&format!(";create configmap round-{round}\r")).sees(&format!("round-{round} created"));
+        terminal
+            .types(&format!(";create configmap round-{round}\r"))
+            .sees(&format!("round-{round} created"));
         (0..random.below(60)).for_each(|_| assert!(terminal.read()));
         let seen = millis(&terminal.screen());
         drop(terminal);
-        let text = AttemptFolder::new(folder.path().join("attempts")).latest("pending-cpu").unwrap().unwrap();
+        let text = AttemptFolder::new(folder.path().join("attempts"))
+            .latest("pending-cpu")
+            .unwrap()
+            .unwrap();
         let kept = Summary::of(&text).unwrap().at.as_millis();
         assert!(kept + 1_000 >= seen, "round {round}: {seen} ms were seen, {kept} ms are kept");
         assert_eq!(text.matches("create configmap round-").count(), round + 1);
@@ -140,7 +160,8 @@ fn after_fifty_kills_too() {
 #[cfg(unix)]
 fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
     let folder = tempfile::tempdir().unwrap();
-    let lesson = include_str!("../../../scenarios/pending-cpu.yaml").replace("Full but idle", "Our own");
+    let lesson =
+        include_str!("../../../scenarios/pending-cpu.yaml").replace("Full but idle", "Our own");
     for (path, text) in [
         ("private/secret-project.yaml", lesson.replace("name: pending-cpu", "name: ../ours")),
         ("private/manifest.yaml", "kind: Pod".to_owned()),
@@ -151,7 +172,12 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
         fs::write(folder.path().join(path), text).unwrap();
     }
     let mut terminal = Terminal::start(folder.path(), "private");
-    terminal.sees("Your lessons").sees("left out: 1.").sees("broken.yaml:").types("\r").sees("Goals");
+    terminal
+        .sees("Your lessons")
+        .sees("left out: 1.")
+        .sees("broken.yaml:")
+        .types("\r")
+        .sees("Goals");
     terminal.types(";create configmap oops\r").sees("oops created");
     drop(terminal);
     assert_eq!(names(&folder.path().join("attempts")), ["%2E%2E%2Fours-1.jsonl"]);
@@ -163,7 +189,14 @@ fn own_lessons_are_at_home_and_a_report_replays_without_their_path() {
         .sees("A replay of")
         .types(";")
         .sees("create configmap oops");
-    Terminal::start(folder.path(), "replay old/sample.jsonl --at 2s").sees("A replay of").types("2").sees("0:02.000");
-    assert!(podlab(folder.path(), "replay old/sample.jsonl --at 2h").1.contains("after the end of the attempt"));
+    Terminal::start(folder.path(), "replay old/sample.jsonl --at 2s")
+        .sees("A replay of")
+        .types("2")
+        .sees("0:02.000");
+    assert!(
+        podlab(folder.path(), "replay old/sample.jsonl --at 2h")
+            .1
+            .contains("after the end of the attempt")
+    );
     assert_eq!(names(&folder.path().join("attempts")).len(), 1);
 }

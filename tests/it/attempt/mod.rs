@@ -33,7 +33,9 @@ fn assert_replays(session: &Session) {
     let again = again.finish();
     assert_eq!(history(again.cluster()).first_divergence(&history(session.cluster())), None);
     assert_eq!((again.journal(), again.files()), (session.journal(), session.files()));
-    let goals = |session: &Session| session.lesson().steps().iter().map(|step| step.goal.clone()).collect::<Vec<_>>();
+    let goals = |session: &Session| {
+        session.lesson().steps().iter().map(|step| step.goal.clone()).collect::<Vec<_>>()
+    };
     assert_eq!(goals(&again), goals(session));
     assert_eq!(again.attempt_text(), session.attempt_text());
 }
@@ -72,7 +74,11 @@ fn the_timeline_is_not_the_learners_and_happens_once() {
 fn version_1_opens_however_it_was_saved() {
     for text in [SAMPLE.to_owned(), format!("\u{feff}{}\r\n", SAMPLE.replace('\n', "\r\n"))] {
         let mut session = replay(&text);
-        assert!(session.lesson().is_solved() && session.pace().is_paused() && !session.cluster().is_on("node-1"));
+        assert!(
+            session.lesson().is_solved()
+                && session.pace().is_paused()
+                && !session.cluster().is_on("node-1")
+        );
         assert_eq!(session.lesson().hints_taken(), 1);
         assert_eq!(session.cluster().outcome_of(1), Some((0, "pod/web created\n")));
         assert_eq!(session.cluster().outcome_of(2).unwrap().0, 7);
@@ -88,6 +94,9 @@ fn a_damaged_attempt_is_refused_with_its_line() {
         error(&SAMPLE.replace("\"version\":1", "\"version\":2")),
         "a.jsonl:1: an attempt of version 2 needs a newer podlab"
     );
-    assert_eq!(error(&SAMPLE.replace("1500000", "5")), "a.jsonl:3: `at` is earlier than in the line before");
+    assert_eq!(
+        error(&SAMPLE.replace("1500000", "5")),
+        "a.jsonl:3: `at` is earlier than in the line before"
+    );
     assert!(error(&SAMPLE[..SAMPLE.len() - 5]).starts_with("a.jsonl:13: damaged line"));
 }

@@ -1,4 +1,5 @@
-//! Folders, kustomizations, templates and raw paths. The expected outputs are those of kubectl v1.36.
+//! Folders, kustomizations, templates and raw paths. The expected outputs are those of kubectl
+//! v1.36.
 
 use std::sync::Arc;
 
@@ -20,18 +21,34 @@ fn prompt() -> impl FnMut(&str) -> String {
 
 #[test]
 fn the_command_line_reads_folders_from_the_disk() {
-    let folder =
-        Folder::with(&[("m/a.yaml", &config_map("a")), ("m/deep/b.yml", &config_map("b")), ("t/note.txt", "hi")]);
-    assert_eq!(folder.podlab("kubectl -- apply -Rf @m/"), "configmap/a created\nconfigmap/b created\n[exit 0]");
-    assert_has(&folder.podlab("kubectl -- apply -f @t"), &["error reading [t]: recognized file extensions are"]);
-    assert_eq!(folder.podlab("kubectl -- create cm c --from-file=@t --template={{.data}}"), "map[note.txt:hi][exit 0]");
+    let folder = Folder::with(&[
+        ("m/a.yaml", &config_map("a")),
+        ("m/deep/b.yml", &config_map("b")),
+        ("t/note.txt", "hi"),
+    ]);
+    assert_eq!(
+        folder.podlab("kubectl -- apply -Rf @m/"),
+        "configmap/a created\nconfigmap/b created\n[exit 0]"
+    );
+    assert_has(
+        &folder.podlab("kubectl -- apply -f @t"),
+        &["error reading [t]: recognized file extensions are"],
+    );
+    assert_eq!(
+        folder.podlab("kubectl -- create cm c --from-file=@t --template={{.data}}"),
+        "map[note.txt:hi][exit 0]"
+    );
 }
 
 #[test]
 fn an_overlay_is_built_as_by_kustomize() {
     let overlay = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/authoring/kustomize/prod");
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    podlab::cli::main(["podlab", "kubectl", "--", "kustomize", overlay].map(Into::into), &mut out, &mut err);
+    podlab::cli::main(
+        ["podlab", "kubectl", "--", "kustomize", overlay].map(Into::into),
+        &mut out,
+        &mut err,
+    );
     assert_eq!(String::from_utf8(out).unwrap(), include_str!("kustomize/prod.out"));
 }
 
@@ -61,7 +78,9 @@ fn many_objects_are_each_handled_once_and_in_order() {
         names().map(|name| config_map(&name)).collect::<String>()
     ));
     let created: String = names().map(|name| format!("configmap/{name} created\n")).collect();
-    assert!(type_in("kubectl apply -f .").starts_with(&(created + "The ConfigMap \"Bad\" is invalid")));
+    assert!(
+        type_in("kubectl apply -f .").starts_with(&(created + "The ConfigMap \"Bad\" is invalid"))
+    );
     assert_eq!(type_in("kubectl delete -f . --ignore-not-found").lines().count(), 100);
 }
 
@@ -70,11 +89,20 @@ fn go_templates_print_as_in_go() {
     let mut type_in = prompt();
     for (template, expected) in [
         (r#"{{range $k, $v := .data}}{{printf "%-6s|%q" $k $v}}{{end}}"#, r#"mode  |"slow""#),
-        (r#"{{if .no}}a{{else if eq .kind "Pod" "ConfigMap"}}b{{else}}c{{end}} {{- .no.x}}"#, "b<no value>"),
+        (
+            r#"{{if .no}}a{{else if eq .kind "Pod" "ConfigMap"}}b{{else}}c{{end}} {{- .no.x}}"#,
+            "b<no value>",
+        ),
         (r#"{{(index . "data").mode | len}} {{"aGk=" | base64decode}} {{or .no 7}}"#, "4 hi 7"),
-        ("{{end}}", "error: error parsing template {{end}}, template: output:1: unexpected {{end}}\n"),
+        (
+            "{{end}}",
+            "error: error parsing template {{end}}, template: output:1: unexpected {{end}}\n",
+        ),
     ] {
-        assert_eq!(type_in(&format!("kubectl get cm settings -o go-template='{template}'")), expected);
+        assert_eq!(
+            type_in(&format!("kubectl get cm settings -o go-template='{template}'")),
+            expected
+        );
     }
 }
 

@@ -50,11 +50,16 @@ impl Folder {
     /// `@` stands for the folder.
     fn podlab(&self, line: &str) -> String {
         let folder = format!("{}/", self.0.path().display());
-        let words =
-            ["podlab"].into_iter().chain(line.split(' ')).map(|word| OsString::from(word.replace('@', &folder)));
+        let words = ["podlab"]
+            .into_iter()
+            .chain(line.split(' '))
+            .map(|word| OsString::from(word.replace('@', &folder)));
         let (mut out, mut err) = (Vec::new(), Vec::new());
         let code = podlab::cli::main(words, &mut out, &mut err);
-        format!("{}[exit {code}]", String::from_utf8([out, err].concat()).unwrap().replace(&folder, ""))
+        format!(
+            "{}[exit {code}]",
+            String::from_utf8([out, err].concat()).unwrap().replace(&folder, "")
+        )
     }
 }
 
@@ -77,7 +82,10 @@ fn a_new_lesson_passes_and_is_never_overwritten() {
     let folder = Folder::with(&[]);
     assert_has(&folder.podlab("new @shop"), &["Wrote shop.yaml", "[exit 0]"]);
     assert_has(&folder.podlab("test @shop.yaml"), &["[exit 0]"]);
-    assert_has(&folder.podlab("lint @shop.yaml"), &["zh-Hant (all texts), zh-Hans (all texts)\n1 file, 1 finding\n"]);
+    assert_has(
+        &folder.podlab("lint @shop.yaml"),
+        &["zh-Hant (all texts), zh-Hans (all texts)\n1 file, 1 finding\n"],
+    );
     assert_has(&folder.podlab("new @shop"), &["exists already", "[exit 2]"]);
 }
 
@@ -135,8 +143,10 @@ fn mistakes_are_told_in_the_words_of_the_lesson() {
 
 #[test]
 fn a_goal_that_is_not_reached_shows_its_parts() {
-    let lesson =
-        lesson_with(&[("== 'fast'", "== 'quick' && nodes().all(n, n.ready && n.name == 'x')\n      within: 1s")]);
+    let lesson = lesson_with(&[(
+        "== 'fast'",
+        "== 'quick' && nodes().all(n, n.ready && n.name == 'x')\n      within: 1s",
+    )]);
     let output = Folder::with(&[("a.yaml", &lesson)]).podlab("test @a.yaml");
     assert_has(
         &output,
@@ -153,13 +163,21 @@ fn a_goal_that_is_not_reached_shows_its_parts() {
 fn mutation_finds_needless_commands_and_early_goals() {
     let lesson = lesson_with(&[
         ("title: Fast", "title: Fast\n      within: 2s"),
-        ("  solutions:", "  - {say: Again., goal: {title: Early, expr: 'nodes().size() > 0'}}\n  solutions:"),
+        (
+            "  solutions:",
+            "  - {say: Again., goal: {title: Early, expr: 'nodes().size() > 0'}}\n  solutions:",
+        ),
         ("run:", "run:\n    - kubectl get cm\n    - kubectl create namespace spare"),
     ]);
     let output = Folder::with(&[("a.yaml", &lesson)]).podlab("test @a.yaml --mutate --seeds 2");
     assert_has(
         &output,
-        &["seed 2", "also works without `kubectl create namespace spare`", "\"Early\" already holds", "[exit 0]"],
+        &[
+            "seed 2",
+            "also works without `kubectl create namespace spare`",
+            "\"Early\" already holds",
+            "[exit 0]",
+        ],
     );
     assert_eq!(output.matches("  weak  ").count(), 2, "{output}");
 }
@@ -169,18 +187,28 @@ fn an_exported_manifest_is_cleaned_and_a_refused_one_has_its_line() {
     let exported = "  - {apiVersion: v1, kind: Service, metadata: {name: web, resourceVersion: '7', uid: x}, \
                     spec: {clusterIP: 172.20.0.9, ports: [{port: 80}]}}\n  steps:";
     let good = lesson_with(&[("  steps:", exported)]);
-    let folder = Folder::with(&[("good.yaml", &good), ("bad.yaml", &good.replace("port: 80", "port: 0"))]);
-    assert_has(&folder.podlab("kubectl --in @good.yaml -- get service web"), &["ClusterIP   10.", "[exit 0]"]);
-    assert_has(&folder.podlab("test @bad.yaml"), &["bad.yaml:11:5: The Service \"web\" is invalid", "[exit 1]"]);
+    let folder =
+        Folder::with(&[("good.yaml", &good), ("bad.yaml", &good.replace("port: 80", "port: 0"))]);
+    assert_has(
+        &folder.podlab("kubectl --in @good.yaml -- get service web"),
+        &["ClusterIP   10.", "[exit 0]"],
+    );
+    assert_has(
+        &folder.podlab("test @bad.yaml"),
+        &["bad.yaml:11:5: The Service \"web\" is invalid", "[exit 1]"],
+    );
 }
 
 #[test]
 fn a_timeline_that_misses_its_target_is_reported() {
-    let timeline =
-        "minutes: 1\n  timeline: [{at: 1s, fault: {kind: NodeDown, node: pod/db-0}, run: [delete pod db-0]}]";
-    let output = Folder::with(&[("a.yaml", &lesson_with(&[("minutes: 0", timeline)]))]).podlab("test @a.yaml");
+    let timeline = "minutes: 1\n  timeline: [{at: 1s, fault: {kind: NodeDown, node: pod/db-0}, run: [delete pod db-0]}]";
+    let output = Folder::with(&[("a.yaml", &lesson_with(&[("minutes: 0", timeline)]))])
+        .podlab("test @a.yaml");
     assert_has(
         &output,
-        &["NodeDown did nothing: there is no Pod \"db-0\"", "`delete pod db-0` failed: Error from server"],
+        &[
+            "NodeDown did nothing: there is no Pod \"db-0\"",
+            "`delete pod db-0` failed: Error from server",
+        ],
     );
 }

@@ -19,7 +19,11 @@ use super::{Folder, LESSON, assert_has, lesson_with};
 fn screen(app: &mut App) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, 80, 24));
     app.draw(buffer.area, &mut buffer);
-    buffer.content.chunks(80).map(|row| row.iter().map(|cell| cell.symbol()).collect::<String>() + "\n").collect()
+    buffer
+        .content
+        .chunks(80)
+        .map(|row| row.iter().map(|cell| cell.symbol()).collect::<String>() + "\n")
+        .collect()
 }
 
 fn enter(session: &mut Session, line: &str) -> u64 {
@@ -30,14 +34,23 @@ fn enter(session: &mut Session, line: &str) -> u64 {
 
 #[test]
 fn a_saved_lesson_goes_on_at_the_same_instant() {
-    let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme: Theme::detect(|_| None) };
+    let options = Options {
+        seed: 1,
+        speed: 1_000,
+        language: None,
+        progress: None,
+        theme: Theme::detect(|_| None),
+    };
     let mut app = app(Some(Arc::new(load("a.yaml", LESSON).unwrap())), options).unwrap();
     app.show_author_pane(AuthorMode::Watch);
     enter(app.session_mut().unwrap(), r#"patch cm settings -p '{"data":{"mode":"quick"}}'"#);
     let now = app.session().unwrap().now();
     assert_has(&screen(&mut app), &["false    get(", "\"quick\"    get("]);
     app.reload_scenario(Ok(lesson_with(&[("== 'fast'", "= 'quick'")])));
-    assert_has(&screen(&mut app), &["Not reloaded: a.yaml:15:", "compare with `==`", "Make it fast."]);
+    assert_has(
+        &screen(&mut app),
+        &["Not reloaded: a.yaml:15:", "compare with `==`", "Make it fast."],
+    );
     app.reload_scenario(Ok(lesson_with(&[("== 'fast'", "== 'quick'")])));
     assert_has(&screen(&mut app), &["version 2", "true     get("]);
     assert!(app.session().unwrap().lesson().is_solved());
@@ -62,7 +75,13 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
     session.write_file("notes/a.txt", "one: 1\n");
     enter(session, "create cm notes --from-file=notes");
     let edit = enter(session, "edit cm settings");
-    let text = session.cluster().invocation(edit).unwrap().editing().unwrap().replace("mode: slow", "mode: fast");
+    let text = session
+        .cluster()
+        .invocation(edit)
+        .unwrap()
+        .editing()
+        .unwrap()
+        .replace("mode: slow", "mode: fast");
     session.finish_edit(edit, Some(text));
     session.run_for(SimDuration::from_secs(1));
     let path = folder.0.path().join("a.yaml");
@@ -87,12 +106,19 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
 
 #[test]
 fn a_solution_is_added_to_files_of_many_layouts() {
-    let solution = Solution { name: "no".into(), run: vec!["kubectl annotate cm a 'b=c: d #e'".into()] };
+    let solution =
+        Solution { name: "no".into(), run: vec!["kubectl annotate cm a 'b=c: d #e'".into()] };
     let (head, _) = LESSON.split_once("  solutions:").unwrap();
-    for tail in ["", "  solutions: []", "  solutions:\n    - {name: a, run: [next]}\n  debrief: x\n"] {
-        let edited = solution.added_to(&format!("\u{feff}{head}{tail}").replace('\n', "\r\n")).unwrap();
+    for tail in
+        ["", "  solutions: []", "  solutions:\n    - {name: a, run: [next]}\n  debrief: x\n"]
+    {
+        let edited =
+            solution.added_to(&format!("\u{feff}{head}{tail}").replace('\n', "\r\n")).unwrap();
         assert_eq!(load("a.yaml", &edited).unwrap().spec().solutions.last(), Some(&solution));
         assert_eq!(edited.matches('\n').count(), edited.matches("\r\n").count());
     }
-    assert_eq!(solution.added_to(&format!("{head}  solutions: [{{name: a, run: [next]}}]\n")), None);
+    assert_eq!(
+        solution.added_to(&format!("{head}  solutions: [{{name: a, run: [next]}}]\n")),
+        None
+    );
 }

@@ -8,8 +8,8 @@ use podlab::scenario::{Command, Run, load};
 
 const SCENARIO: &str = include_str!("small.yaml");
 
-/// Runs the commands behind `$ ` in a small cluster and compares what they print with the lines below them.
-/// A command that has `# quiet` behind it must succeed, and its output is left out.
+/// Runs the commands behind `$ ` in a small cluster and compares what they print with the lines
+/// below them. A command that has `# quiet` behind it must succeed, and its output is left out.
 #[track_caller]
 fn assert_transcript(transcript: &str) {
     let mut run = Run::open(Arc::new(load("small.yaml", SCENARIO).unwrap()), 1).unwrap();

@@ -96,7 +96,8 @@ The Pod "a" is invalid: spec.volumes[0].projected.sources[0].serviceAccountToken
 /// Found by `podlab fuzz --seed 9334`.
 #[test]
 fn goals_read_the_lowest_restart_count() {
-    let patch = r#"[{"op":"add","path":"/status/containerStatuses/0/restartCount","value":-2147483648}]"#;
+    let patch =
+        r#"[{"op":"add","path":"/status/containerStatuses/0/restartCount","value":-2147483648}]"#;
     let line = format!("patch pod $(pod app=shop) --subresource=status --type=json -p '{patch}'");
 
     let mut run = Run::open(catalog::find("probes").unwrap().unwrap(), 9334).unwrap();

@@ -28,7 +28,8 @@ fn a_seat_reads_neither_another_seat_nor_the_teachers_pages() {
     let note = "{\"at\":1,\"input\":{\"note\":\"of Ada\"}}\n";
     assert!(server.request("api/seat", &ada, upload(0, 0, note, json!({}))).1.contains("of Ada"));
     let have = json!({"id": {"seat": 1, "number": 0}, "position": {"generation": 0, "bytes": 0}, "disclosed": {}});
-    let (status, view) = server.request("api/seat", &eve, json!({"client": 1, "since": 0, "have": have}));
+    let (status, view) =
+        server.request("api/seat", &eve, json!({"client": 1, "since": 0, "have": have}));
     assert!(status == 200 && !view.contains("Ada") && !view.contains(&ada), "{view}");
 
     let projector = server.printed("Projector").rsplit('/').next().unwrap();
@@ -55,12 +56,24 @@ fn a_seat_gets_no_answer_that_is_not_on_its_record_and_no_grade_for_a_claim() {
         let pattern = regex::Regex::new(r#"SECRET[ a-z]*|answer\\": 1"#).unwrap();
         pattern.find_iter(&view).map(|found| found.as_str().to_owned()).collect::<Vec<_>>()
     };
-    assert_eq!(secrets(upload(0, 0, "", json!({"stepsDone": 99, "isFinished": true, "mistakes": [0, 7]}))), [""; 0]);
-    assert!(server.page("Results", "results.csv").contains("Eve,flag,false,0,1,2,The flag exists,not-reached,,0,1,0,"));
+    assert_eq!(
+        secrets(upload(0, 0, "", json!({"stepsDone": 99, "isFinished": true, "mistakes": [0, 7]}))),
+        [""; 0]
+    );
+    assert!(
+        server
+            .page("Results", "results.csv")
+            .contains("Eve,flag,false,0,1,2,The flag exists,not-reached,,0,1,0,")
+    );
     assert!(server.page("Projector", "").contains("Finished"));
     assert_eq!(secrets(upload(1, 0, "", json!({"hints": {"1": 1}}))), ["SECRET nudge"]);
     assert_eq!(secrets(upload(2, 0, "", json!({"answers": {"0": 0}}))).len(), 3);
-    secrets(upload(3, 0, "{\"at\":1,\"input\":{\"note\":\"lesson: answer 1\"}}\n", json!({"answers": {"0": 1}})));
+    secrets(upload(
+        3,
+        0,
+        "{\"at\":1,\"input\":{\"note\":\"lesson: answer 1\"}}\n",
+        json!({"answers": {"0": 1}}),
+    ));
     assert!(server.page("Results", "results.csv").contains("not-reached,,1,1,0,"));
 }
 
@@ -69,21 +82,33 @@ fn too_much_gets_a_refusal_and_the_class_goes_on() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(folder.path(), &["--seats", "2"]);
     let (ada, eve, client) = (seated(&server, "Ada"), seated(&server, "Eve"), server.client());
-    let join = |code: &str, name: &str| RUNTIME.block_on(client.join(code, name)).unwrap_err().to_string();
+    let join =
+        |code: &str, name: &str| RUNTIME.block_on(client.join(code, name)).unwrap_err().to_string();
     assert!(join(server.printed("Code"), "Third").starts_with("All 2 seats are taken"));
     for name in ["", "\x1b[2J", &"a".repeat(31)] {
         assert_eq!(join(server.printed("Code"), name), "Give a name of 1 to 30 characters.");
     }
-    assert!(server.request("api/seat", &eve, upload(0, 0, "é, no attempt\n", json!({}))).1.contains("\"revision\":1"));
+    assert!(
+        server
+            .request("api/seat", &eve, upload(0, 0, "é, no attempt\n", json!({})))
+            .1
+            .contains("\"revision\":1")
+    );
     for keep in [1, usize::MAX] {
-        assert!(server.request("api/seat", &eve, upload(1, keep, "x", json!({}))).1.contains("\"revision\":1"));
+        assert!(
+            server
+                .request("api/seat", &eve, upload(1, keep, "x", json!({})))
+                .1
+                .contains("\"revision\":1")
+        );
     }
     assert!(server.page("Results", "results.csv").contains("damaged line"));
-    let too_large = server.request("api/seat", &eve, upload(1, 0, &"x".repeat(384 << 10), json!({})));
+    let too_large =
+        server.request("api/seat", &eve, upload(1, 0, &"x".repeat(384 << 10), json!({})));
     assert_eq!(too_large, (413, "A request may have 384 KiB at most.".to_owned()));
-    assert!(
-        (1..40).any(|base| server.request("api/seat", &eve, upload(base, 0, &"x".repeat(300_000), json!({}))).0 == 429)
-    );
+    assert!((1..40).any(|base| {
+        server.request("api/seat", &eve, upload(base, 0, &"x".repeat(300_000), json!({}))).0 == 429
+    }));
     assert!((0..62).any(|_| join("222222", "Eve").starts_with("Too many wrong codes")));
     assert_eq!(server.request("api/seat", &ada, action(json!({"hand": true}))).0, 200);
     assert_eq!(RUNTIME.block_on(client.join(&ada, "")).unwrap(), ada);
@@ -105,13 +130,23 @@ fn a_removed_seat_is_forgotten_and_a_class_is_deleted_when_its_time_is_over() {
         server.greeting
     );
     assert_eq!(server.request("api/seat", &eve, action(Value::Null)).0, 401);
-    assert_eq!(server.request("api/seat", &ada, upload(0, 0, "", json!({}))), (410, "The class has ended.".to_owned()));
+    assert_eq!(
+        server.request("api/seat", &ada, upload(0, 0, "", json!({}))),
+        (410, "The class has ended.".to_owned())
+    );
     server.kill();
 
-    let mut short = Server::start(folder.path(), &["--class", "short", "--duration", "5s", "--keep", "0s"]);
+    let mut short =
+        Server::start(folder.path(), &["--class", "short", "--duration", "5s", "--keep", "0s"]);
     short.join("Short-lived");
     assert!(short.child.wait().unwrap().success());
-    let files = std::fs::read_dir(&folder).unwrap().flat_map(|entry| std::fs::read(entry.unwrap().path()).unwrap());
+    let files = std::fs::read_dir(&folder)
+        .unwrap()
+        .flat_map(|entry| std::fs::read(entry.unwrap().path()).unwrap());
     let stored = String::from_utf8_lossy(&files.collect::<Vec<u8>>()).into_owned();
-    assert!(stored.contains("\"Ada\"") && !stored.contains("\"Eve\"") && !stored.contains("Short-lived"));
+    assert!(
+        stored.contains("\"Ada\"")
+            && !stored.contains("\"Eve\"")
+            && !stored.contains("Short-lived")
+    );
 }

@@ -28,16 +28,24 @@ fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
     kubectl("wait deployment/classroom --for=jsonpath={.status.readyReplicas}=3");
     assert_eq!(kubectl("get endpointslices -o jsonpath={.items[0].ports[0].port}"), "7636");
 
-    // In the simulation a stand-in runs, so the real program is given the same arguments and probes here.
-    let container = kubectl("get deployment classroom -o jsonpath={.spec.template.spec.containers[0]}");
-    let (container, folder): (Value, _) = (serde_json::from_str(&container).unwrap(), tempfile::tempdir().unwrap());
-    let arguments = container["args"].as_array().unwrap()[1..].iter().map(|word| word.as_str().unwrap());
-    let arguments: Vec<&str> =
-        arguments.filter(|word| !word.starts_with("--listen=") && !word.starts_with("--url=")).collect();
+    // In the simulation a stand-in runs, so the real program is given the same arguments and probes
+    // here.
+    let container =
+        kubectl("get deployment classroom -o jsonpath={.spec.template.spec.containers[0]}");
+    let (container, folder): (Value, _) =
+        (serde_json::from_str(&container).unwrap(), tempfile::tempdir().unwrap());
+    let arguments =
+        container["args"].as_array().unwrap()[1..].iter().map(|word| word.as_str().unwrap());
+    let arguments: Vec<&str> = arguments
+        .filter(|word| !word.starts_with("--listen=") && !word.starts_with("--url="))
+        .collect();
     let server = Server::start(folder.path(), &arguments);
     for probe in ["readinessProbe", "livenessProbe"] {
         let mut stream = std::net::TcpStream::connect(server.socket()).unwrap();
-        let request = format!("GET {} HTTP/1.0\r\n\r\n", container[probe]["httpGet"]["path"].as_str().unwrap());
+        let request = format!(
+            "GET {} HTTP/1.0\r\n\r\n",
+            container[probe]["httpGet"]["path"].as_str().unwrap()
+        );
         std::io::Write::write_all(&mut stream, request.as_bytes()).unwrap();
         assert!(std::io::read_to_string(stream).unwrap().starts_with("HTTP/1.0 200"));
     }
@@ -45,11 +53,20 @@ fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
 
 #[test]
 fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
-    for whole in catalog::all().unwrap().into_iter().chain(draw::find("exam-cka")).chain(draw::find("night")) {
-        let text = ClassLesson::try_from(whole.text.to_string()).unwrap().handout(&Disclosed::default());
+    for whole in
+        catalog::all().unwrap().into_iter().chain(draw::find("exam-cka")).chain(draw::find("night"))
+    {
+        let text =
+            ClassLesson::try_from(whole.text.to_string()).unwrap().handout(&Disclosed::default());
         let (mut handout, whole) = (load("handout", &text).unwrap().spec().clone(), whole.spec());
         assert!(handout.solutions.is_empty() && !text.contains("```\\nkubectl -n"));
-        assert!(handout.steps.iter().map(|step| &step.goal).eq(whole.steps.iter().map(|step| &step.goal)));
+        assert!(
+            handout
+                .steps
+                .iter()
+                .map(|step| &step.goal)
+                .eq(whole.steps.iter().map(|step| &step.goal))
+        );
         (handout.steps, handout.debrief) = (whole.steps.clone(), whole.debrief.clone());
         (handout.solutions, handout.wrong) = (whole.solutions.clone(), whole.wrong.clone());
         assert!(handout == *whole, "{:?}", whole.title);
@@ -59,7 +76,9 @@ fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
 #[test]
 fn version_1_of_a_class_and_of_a_saved_seat_opens_and_a_seat_has_four_megabytes() {
     assert_eq!(SavedSeat::parse(include_str!("seat-version-1.json")).unwrap().secret.len(), 16);
-    let mut rows = include_str!("class-version-1.jsonl").lines().map(|row| serde_json::from_str::<Value>(row).unwrap());
+    let mut rows = include_str!("class-version-1.jsonl")
+        .lines()
+        .map(|row| serde_json::from_str::<Value>(row).unwrap());
     let mut class: Class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
     let at = class.settings.started_at;
     for event in rows.flat_map(|row| row["batch"]["events"].as_array().unwrap().clone()) {
@@ -72,6 +91,7 @@ fn version_1_of_a_class_and_of_a_saved_seat_opens_and_a_seat_has_four_megabytes(
     );
 
     let splice = json!({"base": 0, "keep": 1, "text": "x".repeat(4 << 20), "clock": ""});
-    let event = json!({"seat": [id.seat, 1, {"upload": {"number": 0, "splice": splice, "status": {}}}]});
+    let event =
+        json!({"seat": [id.seat, 1, {"upload": {"number": 0, "splice": splice, "status": {}}}]});
     assert_eq!(class.apply(at, serde_json::from_value(event).unwrap()).unwrap_err().status, 413);
 }

@@ -25,8 +25,12 @@ fn teacher_view(server: &Server, request: Value) -> Value {
 fn names(server: &Server) -> String {
     assert_eq!(server.request("readyz", "", Value::Null).0, 200);
     let list = teacher_view(server, action(Value::Null));
-    let names: Vec<&str> =
-        list["seats"].as_array().unwrap().iter().filter_map(|seat| seat[1]["name"].as_str()).collect();
+    let names: Vec<&str> = list["seats"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|seat| seat[1]["name"].as_str())
+        .collect();
     names.join(" ")
 }
 
@@ -35,7 +39,8 @@ fn latest_attempt(server: &Server, secret: &str) -> Value {
 }
 
 fn signal(server: &Server, name: &str) {
-    let sent = std::process::Command::new("kill").args([name, &server.child.id().to_string()]).status();
+    let sent =
+        std::process::Command::new("kill").args([name, &server.child.id().to_string()]).status();
     assert!(sent.unwrap().success());
 }
 
@@ -51,7 +56,8 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     let bobs_stamp = view(&first, "api/seat", &bob, action(Value::Null))["stamp"].take();
     let teachers_mark = teacher_view(&first, action(Value::Null))["stamp"]["mark"].take();
 
-    // A server that has never seen Bob gives his number away and writes more rows than were lost, before the first looks again.
+    // A server that has never seen Bob gives his number away and writes more rows than were lost,
+    // before the first looks again.
     signal(&first, "-STOP");
     postgres.sql(RESTORE);
     let second = start();
@@ -77,13 +83,17 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     assert_eq!(second.request("api/seat", &bob, forged).0, 401);
     assert_eq!(second.request("api/seat", "2222222222222222", comeback.clone()).0, 401);
     for server in [&second, &first] {
-        assert_eq!(view(server, "api/seat", &bob, comeback.clone())["attempt"]["id"], json!({"seat": 5, "number": 0}));
+        assert_eq!(
+            view(server, "api/seat", &bob, comeback.clone())["attempt"]["id"],
+            json!({"seat": 5, "number": 0})
+        );
     }
     teacher_view(&first, action(json!({"order": {"serial": 1, "seats": [5], "order": "remove"}})));
     assert_eq!(names(&second), "Ada Cy Di Ed");
     assert_eq!(second.request("api/seat", &bob, comeback).0, 401);
 
-    // The copy may be older than the class itself. Clients without marks take only higher versions and know seats by number.
+    // The copy may be older than the class itself. Clients without marks take only higher versions
+    // and know seats by number.
     let version = teacher_view(&second, action(Value::Null))["version"].as_u64();
     drop(second);
     postgres.sql("DELETE FROM podlab_classes");
@@ -131,9 +141,11 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     // The fault is not repeated, and the next one is not taken for done.
     room.does(TEACHER, "x down enter", "On its way");
     room.until(|apps| {
-        apps[ada].session().unwrap().cluster().is_on("node-1") && !apps.iter().any(|app| app.has_unsent_inputs())
+        apps[ada].session().unwrap().cluster().is_on("node-1")
+            && !apps.iter().any(|app| app.has_unsent_inputs())
     });
-    let inputs = |secret: &str| latest_attempt(&room.server, secret)["delta"]["rest"]["inputs"].to_string();
+    let inputs =
+        |secret: &str| latest_attempt(&room.server, secret)["delta"]["rest"]["inputs"].to_string();
     assert!(inputs(&ada_secret).contains("of-ada") && inputs(&bob_secret).contains("of-bob"));
     assert_eq!(inputs(&ada_secret).matches("NodeDown").count(), 1);
 }

@@ -1,4 +1,5 @@
-//! Many seats that type at once, while servers are killed. `docs/classroom.md` has the figures of the large runs.
+//! Many seats that type at once, while servers are killed. `docs/classroom.md` has the figures of
+//! the large runs.
 
 use std::io::Write;
 use std::sync::{Arc, Mutex};
@@ -39,11 +40,18 @@ impl Actor {
     async fn call(&self, path: &str, view: &Value, action: Value) -> Value {
         let (attempt, rest) = (&view["attempt"], &view["attempt"]["delta"]["rest"]);
         let position = json!({"generation": rest["generation"], "bytes": stored_bytes(view)});
-        let have = attempt.is_object().then(|| json!({"id": attempt["id"], "position": position, "disclosed": {}}));
+        let have = attempt
+            .is_object()
+            .then(|| json!({"id": attempt["id"], "position": position, "disclosed": {}}));
         for failures in 0.. {
             let since = view["version"].as_u64().filter(|_| failures == 0).unwrap_or(0);
-            let (body, start) = (json!({"client": 1, "since": since, "have": have, "action": action}), Instant::now());
-            if let Ok((200, answer)) = self.client.request(path, &self.secret, Some(body.to_string())).await {
+            let (body, start) = (
+                json!({"client": 1, "since": since, "have": have, "action": action}),
+                Instant::now(),
+            );
+            if let Ok((200, answer)) =
+                self.client.request(path, &self.secret, Some(body.to_string())).await
+            {
                 let mut seen = self.seen.lock().unwrap();
                 seen.failures_in_a_row_max = seen.failures_in_a_row_max.max(failures);
                 return serde_json::from_str(&answer).unwrap();
@@ -62,13 +70,26 @@ impl Actor {
     async fn play(self, index: usize, mut view: Value) {
         sleep(INPUT_INTERVAL * (index as u32 % 1_000) / 1_000).await;
         loop {
-            let (at, keep) = (self.seen.lock().unwrap().began.elapsed().as_micros(), stored_bytes(&view));
+            let (at, keep) =
+                (self.seen.lock().unwrap().began.elapsed().as_micros(), stored_bytes(&view));
             let input = json!({"atTerminal": {"invocation": keep, "line": "describe pod -l app=web", "files": {}}});
-            let (text, base) =
-                (format!("{}\n", json!({"at": at, "input": input})), &view["attempt"]["delta"]["rest"]["revision"]);
+            let (text, base) = (
+                format!("{}\n", json!({"at": at, "input": input})),
+                &view["attempt"]["delta"]["rest"]["revision"],
+            );
             let splice = json!({"base": base, "keep": keep, "text": text, "clock": format!("{{\"at\":{at}}}\n")});
-            view = self.call("api/seat", &view, json!({"upload": {"number": 0, "splice": splice, "status": {}}})).await;
-            assert_eq!(stored_bytes(&view), keep + text.len(), "an acknowledged input was lost, or stored twice");
+            view = self
+                .call(
+                    "api/seat",
+                    &view,
+                    json!({"upload": {"number": 0, "splice": splice, "status": {}}}),
+                )
+                .await;
+            assert_eq!(
+                stored_bytes(&view),
+                keep + text.len(),
+                "an acknowledged input was lost, or stored twice"
+            );
             self.seen.lock().unwrap().last_acknowledged[index] = Instant::now();
             sleep(if index == 0 { 2 * CALL_INTERVAL } else { INPUT_INTERVAL }).await;
         }
@@ -80,8 +101,10 @@ impl Actor {
             let start = Instant::now();
             view = self.call("api/teacher", &view, Value::Null).await;
             for line in view["attempt"]["delta"]["rest"]["inputs"].as_str().unwrap().lines() {
-                let (mut seen, line) = (self.seen.lock().unwrap(), serde_json::from_str::<Value>(line).unwrap());
-                let delay = seen.began.elapsed() - Duration::from_micros(line["at"].as_u64().unwrap());
+                let (mut seen, line) =
+                    (self.seen.lock().unwrap(), serde_json::from_str::<Value>(line).unwrap());
+                let delay =
+                    seen.began.elapsed() - Duration::from_micros(line["at"].as_u64().unwrap());
                 seen.delays.push(delay);
             }
             sleep_until(start + CALL_INTERVAL).await;
@@ -91,7 +114,8 @@ impl Actor {
 
 fn stored_bytes(view: &Value) -> usize {
     let delta = &view["attempt"]["delta"];
-    delta["keep"].as_u64().unwrap_or(0) as usize + delta["rest"]["inputs"].as_str().map_or(0, str::len)
+    delta["keep"].as_u64().unwrap_or(0) as usize
+        + delta["rest"]["inputs"].as_str().map_or(0, str::len)
 }
 
 struct Load {
@@ -103,8 +127,12 @@ impl Load {
     /// Seats join thirty at a time. Each has its own two TLS connections.
     async fn start(server: &Server, socket: &str, seats: usize) -> Self {
         let (began, mut tasks) = (Instant::now(), JoinSet::new());
-        let seen =
-            Observations { began, last_acknowledged: vec![began; seats], failures_in_a_row_max: 0, delays: Vec::new() };
+        let seen = Observations {
+            began,
+            last_acknowledged: vec![began; seats],
+            failures_in_a_row_max: 0,
+            delays: Vec::new(),
+        };
         let seen = Arc::new(Mutex::new(seen));
         let actor = |secret: &str| Actor {
             client: server.client_through(socket),
@@ -114,13 +142,27 @@ impl Load {
         for group in (0..seats).collect::<Vec<_>>().chunks(30) {
             let join = async |index: &usize| {
                 let mut seat = actor("");
-                seat.secret = seat.client.join(server.printed("Code"), &format!("Seat {index}")).await.unwrap();
+                seat.secret = seat
+                    .client
+                    .join(server.printed("Code"), &format!("Seat {index}"))
+                    .await
+                    .unwrap();
                 (*index, seat.call("api/seat", &Value::Null, json!("claim")).await, seat)
             };
-            for (index, view, seat) in futures_util::future::join_all(group.iter().map(join)).await {
+            for (index, view, seat) in futures_util::future::join_all(group.iter().map(join)).await
+            {
                 if index == 0 {
-                    report(&format!("{} seats have their lesson after {:?}", group.len(), began.elapsed()), seats);
-                    tasks.spawn(actor(server.teacher_secret()).teach(view["attempt"]["id"]["seat"].clone()));
+                    report(
+                        &format!(
+                            "{} seats have their lesson after {:?}",
+                            group.len(),
+                            began.elapsed()
+                        ),
+                        seats,
+                    );
+                    tasks.spawn(
+                        actor(server.teacher_secret()).teach(view["attempt"]["id"]["seat"].clone()),
+                    );
                 }
                 tasks.spawn(seat.clone().poll(view.clone()));
                 tasks.spawn(seat.play(index, view));
@@ -133,7 +175,9 @@ impl Load {
     async fn all_acknowledged(&mut self, since: Instant) -> Duration {
         let now = Instant::now();
         while self.seen.lock().unwrap().last_acknowledged.iter().any(|at| *at < now) {
-            assert!(self.tasks.try_join_next().is_none() && since.elapsed() < Duration::from_secs(90));
+            assert!(
+                self.tasks.try_join_next().is_none() && since.elapsed() < Duration::from_secs(90)
+            );
             sleep(CALL_INTERVAL).await;
         }
         since.elapsed()
@@ -145,8 +189,12 @@ impl Load {
         self.all_acknowledged(Instant::now()).await;
         let mut delays = self.seen.lock().unwrap().delays.clone();
         delays.sort();
-        let [median, high, most] = [50, 99, 100].map(|percent| delays[(delays.len() - 1) * percent / 100]);
-        format!("key to teacher: median {median:?}, 99 % {high:?}, longest {most:?} of {}", delays.len())
+        let [median, high, most] =
+            [50, 99, 100].map(|percent| delays[(delays.len() - 1) * percent / 100]);
+        format!(
+            "key to teacher: median {median:?}, 99 % {high:?}, longest {most:?} of {}",
+            delays.len()
+        )
     }
 }
 
@@ -158,7 +206,8 @@ fn report(line: &str, seats: usize) {
 }
 
 fn peak_memory(server: &Server) -> String {
-    let status = std::fs::read_to_string(format!("/proc/{}/status", server.child.id())).unwrap_or_default();
+    let status =
+        std::fs::read_to_string(format!("/proc/{}/status", server.child.id())).unwrap_or_default();
     status.lines().filter(|line| line.starts_with("VmHWM")).collect()
 }
 
@@ -170,7 +219,11 @@ async fn kill_the_server(seats: usize, time: Duration) {
     let killed = Instant::now();
     server.restart();
     report(
-        &format!("all are back {:?} after the kill; {}", load.all_acknowledged(killed).await, peak_memory(&server)),
+        &format!(
+            "all are back {:?} after the kill; {}",
+            load.all_acknowledged(killed).await,
+            peak_memory(&server)
+        ),
         seats,
     );
 }
@@ -195,10 +248,14 @@ fn balancer(sockets: [String; 3]) -> String {
 }
 
 async fn kill_a_replica(seats: usize, time: Duration) {
-    let (Some(postgres), folder) = (Postgres::start(), tempfile::tempdir().unwrap()) else { return };
-    let start = || Server::start(folder.path(), &["--seats", "3000", "--database", &postgres.url()]);
-    let mut servers =
-        std::thread::scope(|scope| [(); 3].map(|()| scope.spawn(start)).map(|thread| thread.join().unwrap()));
+    let (Some(postgres), folder) = (Postgres::start(), tempfile::tempdir().unwrap()) else {
+        return;
+    };
+    let start =
+        || Server::start(folder.path(), &["--seats", "3000", "--database", &postgres.url()]);
+    let mut servers = std::thread::scope(|scope| {
+        [(); 3].map(|()| scope.spawn(start)).map(|thread| thread.join().unwrap())
+    });
     let socket = balancer(servers.each_ref().map(|server| server.socket().to_owned()));
     let mut load = Load::start(&servers[0], &socket, seats).await;
     report(&load.measure(time).await, seats);
@@ -208,7 +265,10 @@ async fn kill_a_replica(seats: usize, time: Duration) {
     assert!(load.seen.lock().unwrap().failures_in_a_row_max <= 1);
 
     postgres.control("restart -m immediate");
-    report(&format!("all are back {:?} after PostgreSQL", load.all_acknowledged(Instant::now()).await), seats);
+    report(
+        &format!("all are back {:?} after PostgreSQL", load.all_acknowledged(Instant::now()).await),
+        seats,
+    );
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
 }
 

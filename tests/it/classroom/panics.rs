@@ -10,7 +10,10 @@ use crate::app::Terminal;
 use crate::app::podlab;
 
 fn typed(invocation: u64, line: &str) -> String {
-    format!("{}\n", json!({"at": 1, "input": {"atTerminal": {"invocation": invocation, "line": line, "files": {}}}}))
+    format!(
+        "{}\n",
+        json!({"at": 1, "input": {"atTerminal": {"invocation": invocation, "line": line, "files": {}}}})
+    )
 }
 
 fn teach(server: &Server) -> String {
@@ -29,12 +32,18 @@ fn the_server_and_a_grading_run_name_the_seat_and_grade_the_others() {
     for (name, line) in [("Eve", "get podlab-test-panic"), ("Ada", "get pods")] {
         let inputs = typed(1, line) + "{\"at\":1000000}\n";
         let claim = json!({"isFinished": true});
-        assert_eq!(server.request("api/seat", &seated(&server, name), upload(0, 0, &inputs, claim)).0, 200);
+        assert_eq!(
+            server.request("api/seat", &seated(&server, name), upload(0, 0, &inputs, claim)).0,
+            200
+        );
     }
 
     let csv = server.page("Results", "results.csv");
     let row = |name: &str| csv.lines().find(|row| row.contains(name)).unwrap();
-    assert!(row("Eve,flag").contains("met an error in podlab") && row("Ada,flag").contains("get pods"), "{csv}");
+    assert!(
+        row("Eve,flag").contains("met an error in podlab") && row("Ada,flag").contains("get pods"),
+        "{csv}"
+    );
     assert_eq!(podlab(folder.path(), &format!("{} --export handed-in", teach(&server))).0, 0);
     assert_eq!(podlab(folder.path(), "grade handed-in -o csv"), (1, csv));
 }
@@ -54,7 +63,8 @@ fn the_teacher_is_told_and_the_seat_goes_on_before_that_input() {
     server.request("api/seat", &eve, upload(1, harmless.len(), &fatal, json!({})));
     teacher.sees("Eve's inputs cannot be replayed");
 
-    let join = format!("join {} {eve} --fingerprint {}", server.socket(), server.printed("Certificate"));
+    let join =
+        format!("join {} {eve} --fingerprint {}", server.socket(), server.printed("Certificate"));
     let mut seat = Terminal::start(folder.path(), &join);
     seat.sees("was taken back").types(";get namespace kept\r").sees("Active");
     teacher.sees("Eve's cluster, live").sees("Active");

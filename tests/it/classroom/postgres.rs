@@ -12,9 +12,12 @@ use crate::shipped::program;
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
 fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
     let mut command = Command::new(program());
-    command.args(["classroom", "--listen=127.0.0.1:0", LESSON, "--database", address]).current_dir(&postgres.folder);
+    command
+        .args(["classroom", "--listen=127.0.0.1:0", LESSON, "--database", address])
+        .current_dir(&postgres.folder);
     command.env_clear().envs(variables.iter().copied());
-    let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut child =
+        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
 
     let mut lines = BufReader::new(child.stdout.as_mut().unwrap()).lines();
     let has_begun = lines.any(|line| line.unwrap().contains("are deleted in"));
@@ -28,7 +31,10 @@ fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> St
 fn assert_outcomes(postgres: &Postgres, cases: &[(String, &str)]) {
     for (address, expected) in cases {
         let outcome = outcome(postgres, address, &[]);
-        assert!(outcome == *expected || *expected != "ok" && outcome.contains(expected), "{address}\n{outcome}");
+        assert!(
+            outcome == *expected || *expected != "ok" && outcome.contains(expected),
+            "{address}\n{outcome}"
+        );
     }
 }
 
@@ -76,19 +82,34 @@ fn addresses_mean_what_they_mean_to_libpq() {
     write(&postgres, "client.key", key.serialize_pem());
 
     let port = serve(&postgres, signed("localhost"), &key);
-    let url = |host: &str, query: &str| format!("postgresql://app:hunter2%20%2F%40@{host}:{port}/postgres?{query}");
-    let pairs = format!("host=localhost port = {port} dbname=postgres sslmode=verify-full sslrootcert=ca.pem");
-    let extras =
-        "sslmode=require&channel_binding=require&gssencmode=disable&keepalives_count=3&target_session_attrs=primary";
+    let url = |host: &str, query: &str| {
+        format!("postgresql://app:hunter2%20%2F%40@{host}:{port}/postgres?{query}")
+    };
+    let pairs = format!(
+        "host=localhost port = {port} dbname=postgres sslmode=verify-full sslrootcert=ca.pem"
+    );
+    let extras = "sslmode=require&channel_binding=require&gssencmode=disable&keepalives_count=3&target_session_attrs=primary";
     assert_outcomes(
         &postgres,
         &[
             (url("localhost", extras), "ok"),
-            (url("localhost", "sslmode=require&sslrootcert=other.pem"), "no authority of other.pem"),
+            (
+                url("localhost", "sslmode=require&sslrootcert=other.pem"),
+                "no authority of other.pem",
+            ),
             (url("127.0.0.1", "sslmode=verify-ca&sslrootcert=ca.pem"), "ok"),
-            (url("127.0.0.1", "sslmode=verify-full&sslrootcert=ca.pem"), "not valid for name \"127.0.0.1\""),
-            (url("localhost", "sslmode=verify-full"), "signed by \"CN=Provider\", which is no authority of the system"),
-            (url("localhost", "sslmode=verify-full&sslrootcert=missing.pem"), "sslrootcert: missing.pem: No such file"),
+            (
+                url("127.0.0.1", "sslmode=verify-full&sslrootcert=ca.pem"),
+                "not valid for name \"127.0.0.1\"",
+            ),
+            (
+                url("localhost", "sslmode=verify-full"),
+                "signed by \"CN=Provider\", which is no authority of the system",
+            ),
+            (
+                url("localhost", "sslmode=verify-full&sslrootcert=missing.pem"),
+                "sslrootcert: missing.pem: No such file",
+            ),
             (url("localhost", "sslmode=require&sslrootcert=system"), "needs sslmode=verify-full"),
             (url("localhost", "sslmode=verify-ca"), "needs sslrootcert=FILE"),
             (url("localhost", "sslcrl=list.pem"), "cannot use the parameter sslcrl"),
@@ -99,20 +120,35 @@ fn addresses_mean_what_they_mean_to_libpq() {
             (format!("{pairs} user=podlab sslcert=client.pem sslkey=client.key"), "ok"),
         ],
     );
-    assert_eq!(outcome(&postgres, &url("localhost", "sslrootcert=system"), &[("SSL_CERT_FILE", "ca.pem")]), "ok");
-    assert_eq!(outcome(&postgres, &url("localhost", "sslmode=verify-full"), &[("PGSSLROOTCERT", "ca.pem")]), "ok");
+    assert_eq!(
+        outcome(&postgres, &url("localhost", "sslrootcert=system"), &[("SSL_CERT_FILE", "ca.pem")]),
+        "ok"
+    );
+    assert_eq!(
+        outcome(
+            &postgres,
+            &url("localhost", "sslmode=verify-full"),
+            &[("PGSSLROOTCERT", "ca.pem")]
+        ),
+        "ok"
+    );
 
     // As `openssl req -x509` makes it: its own authority, with only a common name.
     let own = authority("localhost");
     write(&postgres, "own.pem", own.pem());
     let port = serve(&postgres, own.pem(), own.key());
-    let url = |host: &str, query: &str| format!("postgres://app:hunter2%20%2F%40@{host}:{port}/postgres?{query}");
+    let url = |host: &str, query: &str| {
+        format!("postgres://app:hunter2%20%2F%40@{host}:{port}/postgres?{query}")
+    };
     assert_outcomes(
         &postgres,
         &[
             (url("localhost", "sslmode=require"), "ok"),
             (url("localhost", "sslmode=verify-full&sslrootcert=own.pem"), "ok"),
-            (url("127.0.0.1", "sslmode=verify-full&sslrootcert=own.pem"), "is for \"CN=localhost\", not for 127.0.0.1"),
+            (
+                url("127.0.0.1", "sslmode=verify-full&sslrootcert=own.pem"),
+                "is for \"CN=localhost\", not for 127.0.0.1",
+            ),
             (url("localhost", "sslmode=verify-full&sslrootcert=ca.pem"), "no authority of ca.pem"),
         ],
     );
@@ -125,6 +161,8 @@ fn a_role_that_may_not_create_tables_is_told_what_to_ask_for() {
     let url = postgres.url().replace("user=podlab", "user=app");
 
     let error = outcome(&postgres, &url, &[]);
-    postgres.sql(&error.split('`').nth(1).unwrap_or_else(|| panic!("{error}")).replace("TO ROLE", "TO app"));
+    postgres.sql(
+        &error.split('`').nth(1).unwrap_or_else(|| panic!("{error}")).replace("TO ROLE", "TO app"),
+    );
     assert_eq!(outcome(&postgres, &url, &[]), "ok");
 }

@@ -14,7 +14,8 @@ use podlab::class_server::tls::Trust;
 
 use crate::shipped::program;
 
-pub(super) const LESSON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
+pub(super) const LESSON: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
 pub(super) static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().unwrap());
 
 pub(crate) struct Server {
@@ -37,7 +38,8 @@ impl Server {
             .args(&arguments)
             .env("PODLAB_DATA", folder);
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
-        let (mut output, mut greeting) = (BufReader::new(child.stdout.take().unwrap()), String::new());
+        let (mut output, mut greeting) =
+            (BufReader::new(child.stdout.take().unwrap()), String::new());
         while !greeting.contains("are deleted in") {
             assert!(output.read_line(&mut greeting).unwrap() > 0, "{greeting}");
         }
@@ -55,7 +57,10 @@ impl Server {
     }
 
     pub(crate) fn printed(&self, label: &str) -> &str {
-        self.greeting.lines().find_map(|line| line.strip_prefix(label)?.split_whitespace().next()).unwrap()
+        self.greeting
+            .lines()
+            .find_map(|line| line.strip_prefix(label)?.split_whitespace().next())
+            .unwrap()
     }
 
     pub(super) fn socket(&self) -> &str {
@@ -71,8 +76,11 @@ impl Server {
     }
 
     pub(super) fn client_through(&self, socket: &str) -> Client {
-        Client::new(Address::parse(socket).unwrap(), Trust::Fingerprint(self.printed("Certificate").to_owned()))
-            .unwrap()
+        Client::new(
+            Address::parse(socket).unwrap(),
+            Trust::Fingerprint(self.printed("Certificate").to_owned()),
+        )
+        .unwrap()
     }
 
     pub(super) fn join(&self, name: &str) -> String {
@@ -82,7 +90,13 @@ impl Server {
     /// Null is a GET.
     pub(super) fn request(&self, path: &str, secret: &str, body: Value) -> (u16, String) {
         let path = path.trim_start_matches(self.printed("Address"));
-        RUNTIME.block_on(self.client().request(path, secret, (!body.is_null()).then(|| body.to_string()))).unwrap()
+        RUNTIME
+            .block_on(self.client().request(
+                path,
+                secret,
+                (!body.is_null()).then(|| body.to_string()),
+            ))
+            .unwrap()
     }
 
     pub(crate) fn page(&self, label: &str, file: &str) -> String {
@@ -107,7 +121,9 @@ impl Postgres {
     #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
     pub(super) fn start() -> Option<Self> {
         let Some(programs) = std::env::var_os("PODLAB_POSTGRES") else {
-            std::io::stderr().write_all(b"SKIPPED: set PODLAB_POSTGRES to the folder of pg_ctl\n").unwrap();
+            std::io::stderr()
+                .write_all(b"SKIPPED: set PODLAB_POSTGRES to the folder of pg_ctl\n")
+                .unwrap();
             return None;
         };
         let postgres = Self { programs: programs.into(), folder: tempfile::tempdir().unwrap() };
@@ -123,14 +139,22 @@ impl Postgres {
     /// Runs a command in the folder, as its owner; `$0` is the folder of the programs.
     pub(super) fn run(&self, command: &str) {
         // PostgreSQL refuses to run as root.
-        let script = format!("[ $(id -u) = 0 ] && as='runuser -u nobody --' && chown -fR nobody .; $as {command}");
-        let output =
-            Command::new("sh").args(["-c", &script]).arg(&self.programs).current_dir(&self.folder).output().unwrap();
+        let script = format!(
+            "[ $(id -u) = 0 ] && as='runuser -u nobody --' && chown -fR nobody .; $as {command}"
+        );
+        let output = Command::new("sh")
+            .args(["-c", &script])
+            .arg(&self.programs)
+            .current_dir(&self.folder)
+            .output()
+            .unwrap();
         assert!(output.status.success(), "{output:?}");
     }
 
     pub(super) fn sql(&self, statements: &str) {
-        self.run(&format!("\"$0\"/psql -h \"$PWD\" -U podlab -d postgres -v ON_ERROR_STOP=1 -c \"{statements}\""));
+        self.run(&format!(
+            "\"$0\"/psql -h \"$PWD\" -U podlab -d postgres -v ON_ERROR_STOP=1 -c \"{statements}\""
+        ));
     }
 
     pub(super) fn url(&self) -> String {

@@ -37,8 +37,11 @@ impl Room {
 
     pub(super) fn sit_down(&mut self, saved: SavedSeat) -> usize {
         let (mut app, device) = (at_home(), Rc::clone(&self.saved));
-        let client =
-            SeatClient::new(self.server.client().into_transport(RUNTIME.handle().clone()), random_number(), saved);
+        let client = SeatClient::new(
+            self.server.client().into_transport(RUNTIME.handle().clone()),
+            random_number(),
+            saved,
+        );
         app.join_class(client, Box::new(move |text| Ok(_ = device.replace(text.to_owned()))));
         self.apps.push(app);
         self.does(self.apps.len() - 1, "", "Step ");
@@ -64,7 +67,8 @@ impl Room {
     /// Presses keys, and lets time pass for everybody until the screen matches.
     #[track_caller]
     pub(super) fn does(&mut self, app: usize, keys: &str, pattern: &str) -> String {
-        let (mut screen, regex) = (press(&mut self.apps[app], keys), regex::Regex::new(pattern).unwrap());
+        let (mut screen, regex) =
+            (press(&mut self.apps[app], keys), regex::Regex::new(pattern).unwrap());
         for _ in 0..1_000 {
             if regex.is_match(&screen) {
                 return screen;
@@ -107,13 +111,16 @@ fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     room.does(ada, "'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
     assert!(!press(&mut room.apps[bob], "").contains("Teacher:"));
 
-    // The hints and the first answer count, although the rewind has removed the hints from the inputs.
+    // The hints and the first answer count, although the rewind has removed the hints from the
+    // inputs.
     room.does(TEACHER, "esc ctrl-o end enter enter", "The class has ended");
     let (server, csv) = (&room.server, room.server.page("Results", "results.csv"));
     assert!(
-        regex::Regex::new(r"Bob,flag,false,0,1.*\nAda,flag,true,1,1,2,The flag exists,reached,\d+,2,1,0,")
-            .unwrap()
-            .is_match(&csv),
+        regex::Regex::new(
+            r"Bob,flag,false,0,1.*\nAda,flag,true,1,1,2,The flag exists,reached,\d+,2,1,0,"
+        )
+        .unwrap()
+        .is_match(&csv),
         "{csv}"
     );
     let teach = format!(
@@ -157,7 +164,9 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     }
     let projector = room.server.page("Projector", "");
     assert!(
-        projector.contains("Hello, Pod") && projector.contains("<th>2</th>") && !projector.contains("Ada"),
+        projector.contains("Hello, Pod")
+            && projector.contains("<th>2</th>")
+            && !projector.contains("Ada"),
         "{projector}"
     );
 }
@@ -177,7 +186,8 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     room.does(laptop, "", "SECRET nudge");
 
     let typed = podlab::classroom::protocol::grouped(&secret).to_lowercase();
-    let phone = room.sit_down(SavedSeat::new(RUNTIME.block_on(room.server.client().join(&typed, "")).unwrap()));
+    let phone = room
+        .sit_down(SavedSeat::new(RUNTIME.block_on(room.server.client().join(&typed, "")).unwrap()));
     room.does(phone, "; 'label namespace offline from=phone' enter", "labeled");
     room.does(laptop, "", "(?s)labeled.*in use on another device");
     room.does(laptop, "ctrl-o enter", "Need help");
@@ -200,11 +210,16 @@ fn podlab_join_asks_for_certificate_and_name_once() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(folder.path(), &[]);
     let join = format!("join {} {}", server.socket(), server.printed("Code"));
-    let (code, text) = podlab(folder.path(), &format!("{join} --plain --name Ada --fingerprint 1234"));
+    let (code, text) =
+        podlab(folder.path(), &format!("{join} --plain --name Ada --fingerprint 1234"));
     assert!(code == 2 && text.contains("the server's fingerprint is"), "{text}");
     let mut terminal = Terminal::start(folder.path(), &join);
     terminal.sees("[y/N]").types("y\r").sees("first name").types("Zoë\r").sees("Welcome");
     terminal.types(";create namespace mine\r").sees("mine created");
     drop(terminal);
-    Terminal::start(folder.path(), &join).sees("Welcome").sees("Zoë.").types(";").sees("mine created");
+    Terminal::start(folder.path(), &join)
+        .sees("Welcome")
+        .sees("Zoë.")
+        .types(";")
+        .sees("mine created");
 }

@@ -19,7 +19,10 @@ fn a_secret_for_an_account_gets_its_token_and_goes_with_it() {
     harness.apply(secret("bot-token", "bot"));
     harness.apply(secret("lost-token", "lost"));
     harness.run(2);
-    assert!(harness.get(Kind::Secret, "default", "lost-token").is_null(), "nobody has an account of that name");
+    assert!(
+        harness.get(Kind::Secret, "default", "lost-token").is_null(),
+        "nobody has an account of that name"
+    );
     let filled = harness.get(Kind::Secret, "default", "bot-token");
     assert_eq!(filled["data"]["namespace"], "ZGVmYXVsdA==");
     assert!(filled["data"]["token"].as_str().is_some_and(|token| token.len() > 100));

@@ -1,12 +1,13 @@
-//! Test harness: a controller manager on a standalone API server, with a minimal fake scheduler and kubelets.
+//! Test harness: a controller manager on a standalone API server, with a minimal fake scheduler and
+//! kubelets.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab::apiserver::Standalone;
 use podlab::client::{
-    Body, CallId, Component, Ctx, DeleteOptions, Effect, EffectBuffer, Identity, Incoming, Outcome, PatchType, Payload,
-    Request, Subresource, User, Verb,
+    Body, CallId, Component, Ctx, DeleteOptions, Effect, EffectBuffer, Identity, Incoming, Outcome,
+    PatchType, Payload, Request, Subresource, User, Verb,
 };
 use podlab::controllers::{ControllerManager, Options};
 use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
@@ -47,7 +48,12 @@ impl Harness {
     pub(super) fn new(nodes: usize) -> Self {
         let user = User::new("system:kube-controller-manager", &[User::MASTERS]);
         let actor: Arc<str> = "kube-controller-manager".into();
-        let identity = Identity { actor: actor.clone(), user: Arc::new(user), agent: actor, host: "master-1".into() };
+        let identity = Identity {
+            actor: actor.clone(),
+            user: Arc::new(user),
+            agent: actor,
+            host: "master-1".into(),
+        };
         let mut harness = Self {
             server: Standalone::new(SimTime::ZERO),
             manager: ControllerManager::new(&Options::default()),
@@ -83,14 +89,16 @@ impl Harness {
     fn add_node(&mut self, name: &str) {
         let mut node = Node::default();
         node.metadata.name = Some(name.into());
-        let mut condition = NodeCondition { type_: "Ready".into(), status: "True".into(), ..NodeCondition::default() };
+        let mut condition = NodeCondition {
+            type_: "Ready".into(),
+            status: "True".into(),
+            ..NodeCondition::default()
+        };
         let now = time::time(SimTime::ZERO);
         condition.last_heartbeat_time = Some(now.clone());
         condition.last_transition_time = Some(now);
-        let conditions = ["MemoryPressure", "DiskPressure", "PIDPressure"].map(|kind| NodeCondition {
-            type_: kind.into(),
-            status: "False".into(),
-            ..condition.clone()
+        let conditions = ["MemoryPressure", "DiskPressure", "PIDPressure"].map(|kind| {
+            NodeCondition { type_: kind.into(), status: "False".into(), ..condition.clone() }
         });
         let conditions = conditions.into_iter().chain([condition]).collect();
         node.status = Some(NodeStatus { conditions: Some(conditions), ..NodeStatus::default() });
@@ -104,7 +112,8 @@ impl Harness {
     pub(super) fn run_for(&mut self, duration: SimDuration) {
         let end = self.server.now() + duration;
         self.deliver_watches();
-        while let Some((at, scheduled)) = self.agenda.next_at().filter(|at| *at <= end).and_then(|_| self.agenda.pop())
+        while let Some((at, scheduled)) =
+            self.agenda.next_at().filter(|at| *at <= end).and_then(|_| self.agenda.pop())
         {
             self.server.advance(at);
             self.dispatch(scheduled);
@@ -117,15 +126,21 @@ impl Harness {
     fn dispatch(&mut self, scheduled: Scheduled) {
         match scheduled {
             Scheduled::Request(incarnation, call_id, request) => {
-                let (server_call_id, outcome) = self.server.call_as("kube-controller-manager", *request);
+                let (server_call_id, outcome) =
+                    self.server.call_as("kube-controller-manager", *request);
                 if let Ok(response) = &outcome
                     && matches!(response.payload, Payload::Watching)
                 {
                     self.watches.insert(server_call_id, (incarnation, call_id));
                 }
                 let back = self.server.now() + LATENCY;
-                self.agenda
-                    .push(back, Scheduled::Incoming(incarnation, Incoming::Response { ticket: call_id, outcome }));
+                self.agenda.push(
+                    back,
+                    Scheduled::Incoming(
+                        incarnation,
+                        Incoming::Response { ticket: call_id, outcome },
+                    ),
+                );
             }
             Scheduled::Incoming(incarnation, incoming) if incarnation == self.incarnation => {
                 self.with_manager(|manager, ctx| manager.handle(incoming, ctx));
@@ -133,7 +148,8 @@ impl Harness {
             Scheduled::Incoming(..) => {}
             Scheduled::Kubelets => {
                 self.sync_kubelets();
-                self.agenda.push(self.server.now() + SimDuration::from_secs(1), Scheduled::Kubelets);
+                self.agenda
+                    .push(self.server.now() + SimDuration::from_secs(1), Scheduled::Kubelets);
             }
         }
     }
@@ -142,13 +158,21 @@ impl Harness {
         let at = self.server.now() + LATENCY;
         for (call_id, events) in self.server.take_watched() {
             if let Some((incarnation, call_id)) = self.watches.get(&call_id).copied() {
-                self.agenda.push(at, Scheduled::Incoming(incarnation, Incoming::Watch { ticket: call_id, events }));
+                self.agenda.push(
+                    at,
+                    Scheduled::Incoming(incarnation, Incoming::Watch { ticket: call_id, events }),
+                );
             }
         }
         for (call_id, status) in self.server.take_closed() {
             if let Some((incarnation, call_id)) = self.watches.remove(&call_id) {
-                self.agenda
-                    .push(at, Scheduled::Incoming(incarnation, Incoming::WatchClosed { ticket: call_id, status }));
+                self.agenda.push(
+                    at,
+                    Scheduled::Incoming(
+                        incarnation,
+                        Incoming::WatchClosed { ticket: call_id, status },
+                    ),
+                );
             }
         }
     }
@@ -157,18 +181,21 @@ impl Harness {
         let (now, incarnation) = (self.server.now(), self.incarnation);
         let (random, trace) = (&mut self.random, &mut self.trace);
         let (identity, effects) = (&self.identity, &mut self.effects);
-        call(&mut self.manager, &mut Ctx { now, cause: CauseId::NONE, random, trace, identity, desk: effects });
+        call(
+            &mut self.manager,
+            &mut Ctx { now, cause: CauseId::NONE, random, trace, identity, desk: effects },
+        );
         for (_, effect) in self.effects.take() {
             match effect {
-                Effect::Request(call_id, request) => {
-                    self.agenda.push(now + LATENCY, Scheduled::Request(incarnation, call_id, request))
-                }
-                Effect::Tell(request) => {
-                    self.agenda.push(now + LATENCY, Scheduled::Request(incarnation, CallId(0), request))
-                }
-                Effect::Timer(duration, timer) => {
-                    self.agenda.push(now + duration, Scheduled::Incoming(incarnation, Incoming::Timer(timer)))
-                }
+                Effect::Request(call_id, request) => self
+                    .agenda
+                    .push(now + LATENCY, Scheduled::Request(incarnation, call_id, request)),
+                Effect::Tell(request) => self
+                    .agenda
+                    .push(now + LATENCY, Scheduled::Request(incarnation, CallId(0), request)),
+                Effect::Timer(duration, timer) => self
+                    .agenda
+                    .push(now + duration, Scheduled::Incoming(incarnation, Incoming::Timer(timer))),
                 Effect::Cancel(_) => {}
                 Effect::Exit(message) => self.exited = Some(message),
             }
@@ -177,8 +204,13 @@ impl Harness {
 
     /// One round of all kubelets and of the scheduler.
     fn sync_kubelets(&mut self) {
-        let nodes: Vec<_> = self.list(Kind::Node, "").iter().map(|node| node.name().to_owned()).collect();
-        let alive: Vec<_> = nodes.iter().filter(|name| !self.dead_nodes.contains(&name.as_str())).cloned().collect();
+        let nodes: Vec<_> =
+            self.list(Kind::Node, "").iter().map(|node| node.name().to_owned()).collect();
+        let alive: Vec<_> = nodes
+            .iter()
+            .filter(|name| !self.dead_nodes.contains(&name.as_str()))
+            .cloned()
+            .collect();
         for name in &alive {
             self.renew_lease(name);
         }
@@ -186,12 +218,16 @@ impl Harness {
             let Some(pod) = object.get::<Pod>().cloned() else { continue };
             let node = pod.node_name().to_owned();
             if node.is_empty() && !pod.metadata.is_terminating() && !alive.is_empty() {
-                let request = Standalone::request(Verb::Create, Kind::Pod, object.namespace(), object.name());
+                let request =
+                    Standalone::request(Verb::Create, Kind::Pod, object.namespace(), object.name());
                 let node: Arc<str> = alive[index % alive.len()].as_str().into();
-                let _ = self.server.call(request.part(Subresource::Binding).body(Body::Binding(node)));
+                let _ =
+                    self.server.call(request.part(Subresource::Binding).body(Body::Binding(node)));
             } else if alive.contains(&node) && pod.metadata.is_terminating() {
-                let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
-                let request = Standalone::request(Verb::Delete, Kind::Pod, object.namespace(), object.name());
+                let options =
+                    DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
+                let request =
+                    Standalone::request(Verb::Delete, Kind::Pod, object.namespace(), object.name());
                 let _ = self.server.call(request.body(Body::Delete(options)));
             } else if alive.contains(&node) && pod.phase() == "Pending" {
                 self.start_pod(&pod);
@@ -201,7 +237,9 @@ impl Harness {
 
     fn renew_lease(&mut self, node: &str) {
         let now = self.server.now();
-        if !now.as_secs().is_multiple_of(10) && self.server.get(Kind::Lease, "kube-node-lease", node).is_some() {
+        if !now.as_secs().is_multiple_of(10)
+            && self.server.get(Kind::Lease, "kube-node-lease", node).is_some()
+        {
             return;
         }
         let spec = json!({"spec": {"renewTime": time::micro_time(now)}});
@@ -214,7 +252,11 @@ impl Harness {
 
     fn start_pod(&mut self, pod: &Arc<Pod>) {
         let mut pod = (**pod).clone();
-        let ready = pod.spec.containers.iter().all(|container| container.image.as_deref() != Some(self.broken_image));
+        let ready = pod
+            .spec
+            .containers
+            .iter()
+            .all(|container| container.image.as_deref() != Some(self.broken_image));
         self.next_ip += 1;
         let (now, ip) = (time::time(self.server.now()), format!("10.244.0.{}", self.next_ip));
         let status = pod.status_mut();
@@ -228,8 +270,15 @@ impl Harness {
         };
         status.conditions.get_or_insert_default().retain(|condition| condition.type_ != "Ready");
         status.conditions.get_or_insert_default().push(condition);
-        let request = Standalone::request(Verb::Patch, Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-        self.server.call(request.part(Subresource::Status).body(Body::StatusOf(pod.into()))).expect("status is taken");
+        let request = Standalone::request(
+            Verb::Patch,
+            Kind::Pod,
+            pod.metadata.namespace(),
+            pod.metadata.name(),
+        );
+        self.server
+            .call(request.part(Subresource::Status).body(Body::StatusOf(pod.into())))
+            .expect("status is taken");
     }
 
     /// Creates the object.
@@ -241,15 +290,29 @@ impl Harness {
     /// Sends a merge patch.
     pub(super) fn patch(&mut self, kind: Kind, namespace: &str, name: &str, patch: Value) {
         let request = Standalone::request(Verb::Patch, kind, namespace, name);
-        self.server.call(request.body(Body::Patch(PatchType::Merge, patch))).expect("a test patches what is there");
+        self.server
+            .call(request.body(Body::Patch(PatchType::Merge, patch)))
+            .expect("a test patches what is there");
     }
 
-    pub(super) fn delete(&mut self, kind: Kind, namespace: &str, name: &str, options: DeleteOptions) -> Outcome {
-        self.server.call(Standalone::request(Verb::Delete, kind, namespace, name).body(Body::Delete(options)))
+    pub(super) fn delete(
+        &mut self,
+        kind: Kind,
+        namespace: &str,
+        name: &str,
+        options: DeleteOptions,
+    ) -> Outcome {
+        self.server.call(
+            Standalone::request(Verb::Delete, kind, namespace, name).body(Body::Delete(options)),
+        )
     }
 
     pub(super) fn list(&mut self, kind: Kind, namespace: &str) -> Vec<Object> {
-        match self.server.call(Standalone::request(Verb::List, kind, namespace, "")).map(|response| response.payload) {
+        match self
+            .server
+            .call(Standalone::request(Verb::List, kind, namespace, ""))
+            .map(|response| response.payload)
+        {
             Ok(Payload::List(list)) => list.items,
             other => panic!("no list: {other:?}"),
         }

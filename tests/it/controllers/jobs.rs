@@ -24,6 +24,16 @@ fn a_job_with_its_own_selector_adopts_what_it_means_and_lets_go_what_it_does_not
     harness.patch(Kind::Pod, "default", "stray", json!({"metadata": {"labels": {"work": "rest"}}}));
     harness.run(5);
     let stray = harness.get(Kind::Pod, "default", "stray");
-    assert_eq!((&stray["metadata"]["ownerReferences"], &stray["metadata"]["finalizers"]), (&json!(null), &json!(null)));
-    assert_eq!(harness.list(Kind::Pod, "default").iter().filter(|pod| pod.meta().controller().is_some()).count(), 2);
+    assert_eq!(
+        (&stray["metadata"]["ownerReferences"], &stray["metadata"]["finalizers"]),
+        (&json!(null), &json!(null))
+    );
+    assert_eq!(
+        harness
+            .list(Kind::Pod, "default")
+            .iter()
+            .filter(|pod| pod.meta().controller().is_some())
+            .count(),
+        2
+    );
 }

@@ -1,4 +1,5 @@
-//! Tests of the controller manager against a standalone API server: the objects, statuses and events it produces.
+//! Tests of the controller manager against a standalone API server: the objects, statuses and
+//! events it produces.
 
 mod accounts;
 mod garbage_collector;

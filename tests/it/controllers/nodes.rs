@@ -46,15 +46,25 @@ fn a_silent_node_is_told_tainted_and_emptied() {
         .as_array()
         .unwrap()
         .iter()
-        .map(|taint| format!("{} {}", taint["key"].as_str().unwrap(), taint["effect"].as_str().unwrap()))
+        .map(|taint| {
+            format!("{} {}", taint["key"].as_str().unwrap(), taint["effect"].as_str().unwrap())
+        })
         .collect();
-    assert_eq!(taints, ["node.kubernetes.io/unreachable NoSchedule", "node.kubernetes.io/unreachable NoExecute"]);
+    assert_eq!(
+        taints,
+        ["node.kubernetes.io/unreachable NoSchedule", "node.kubernetes.io/unreachable NoExecute"]
+    );
     harness.run(8);
     let there = harness.get(Kind::Pod, "default", "there");
     assert!(there["metadata"]["deletionTimestamp"].is_string());
     let patient = harness.get(Kind::Pod, "default", "patient");
     assert!(patient["metadata"]["deletionTimestamp"].is_null());
-    let ready = patient["status"]["conditions"].as_array().unwrap().iter().find(|one| one["type"] == "Ready").unwrap();
+    let ready = patient["status"]["conditions"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|one| one["type"] == "Ready")
+        .unwrap();
     assert_eq!(ready["status"], "False");
     let mut events = harness.events(Kind::Pod);
     events.sort();
@@ -88,11 +98,9 @@ fn the_pods_of_a_node_that_was_removed_are_collected() {
     assert!(!harness.get(Kind::Pod, "default", "there").is_null());
     harness.run(40);
     assert!(harness.get(Kind::Pod, "default", "there").is_null());
-    assert!(
-        harness
-            .events(Kind::Node)
-            .contains(&"RemovingNode: Node node-2 event: Removing Node node-2 from Controller".to_owned())
-    );
+    assert!(harness.events(Kind::Node).contains(
+        &"RemovingNode: Node node-2 event: Removing Node node-2 from Controller".to_owned()
+    ));
 }
 
 #[test]

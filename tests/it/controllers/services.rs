@@ -28,12 +28,21 @@ fn slices_follow_the_pods_of_a_service() {
     assert_eq!(slice["ports"], json!([{"name": "", "port": 80, "protocol": "TCP"}]));
     let endpoints = slice["endpoints"].as_array().unwrap();
     assert_eq!(endpoints.len(), 2);
-    assert_eq!(endpoints[0]["conditions"], json!({"ready": true, "serving": true, "terminating": false}));
+    assert_eq!(
+        endpoints[0]["conditions"],
+        json!({"ready": true, "serving": true, "terminating": false})
+    );
     assert_eq!(endpoints[0]["nodeName"], "node-1");
     harness.patch(Kind::Deployment, "default", "web", json!({"spec": {"replicas": 0}}));
     harness.run(10);
     let slice = harness.get(Kind::EndpointSlice, "default", &key.name);
     assert!(slice["endpoints"].as_array().is_none_or(Vec::is_empty), "{slice}");
     let slices = harness.list(Kind::EndpointSlice, "default");
-    assert_eq!(slices.iter().filter(|one| one.meta().label("kubernetes.io/service-name") == Some("web")).count(), 1);
+    assert_eq!(
+        slices
+            .iter()
+            .filter(|one| one.meta().label("kubernetes.io/service-name") == Some("web"))
+            .count(),
+        1
+    );
 }

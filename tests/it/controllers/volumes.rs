@@ -38,7 +38,12 @@ fn a_claim_binds_the_smallest_volume_and_leaves_it_released() {
     harness.run(1);
     let data = harness.get(Kind::PersistentVolumeClaim, "default", "data");
     let b = harness.get(Kind::PersistentVolume, "", "b");
-    assert_eq!(data["spec"]["volumeName"], "b", "{data} {b} {:?}", harness.events(Kind::PersistentVolumeClaim));
+    assert_eq!(
+        data["spec"]["volumeName"],
+        "b",
+        "{data} {b} {:?}",
+        harness.events(Kind::PersistentVolumeClaim)
+    );
     assert_eq!(
         data["status"],
         json!({"accessModes": ["ReadWriteOnce"], "capacity": {"storage": "2Gi"}, "phase": "Bound"})
@@ -49,16 +54,24 @@ fn a_claim_binds_the_smallest_volume_and_leaves_it_released() {
     );
     let b = harness.get(Kind::PersistentVolume, "", "b");
     assert_eq!(b["spec"]["claimRef"]["name"], "data");
-    assert_eq!(b["metadata"]["annotations"], json!({"pv.kubernetes.io/bound-by-controller": "yes"}));
     assert_eq!(
-        (phase(&harness, Kind::PersistentVolume, "a"), phase(&harness, Kind::PersistentVolume, "b")),
+        b["metadata"]["annotations"],
+        json!({"pv.kubernetes.io/bound-by-controller": "yes"})
+    );
+    assert_eq!(
+        (
+            phase(&harness, Kind::PersistentVolume, "a"),
+            phase(&harness, Kind::PersistentVolume, "b")
+        ),
         ("Available".into(), "Bound".into())
     );
     harness.apply(json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "user", "namespace": "default"},
         "spec": {"volumes": [{"name": "d", "persistentVolumeClaim": {"claimName": "data"}}],
             "containers": [{"name": "a", "image": "nginx"}]}}));
     harness.run(3);
-    harness.delete(Kind::PersistentVolumeClaim, "default", "data", DeleteOptions::default()).unwrap();
+    harness
+        .delete(Kind::PersistentVolumeClaim, "default", "data", DeleteOptions::default())
+        .unwrap();
     harness.run(2);
     assert_eq!(phase(&harness, Kind::PersistentVolumeClaim, "data"), "Bound");
     harness.delete(Kind::Pod, "default", "user", DeleteOptions::default()).unwrap();
@@ -77,7 +90,9 @@ fn claims_say_what_they_wait_for() {
     harness.apply(class("late", "example.com/disk", "WaitForFirstConsumer"));
     harness.apply(class("now", "example.com/disk", "Immediate"));
     harness.apply(class("none", "kubernetes.io/no-provisioner", "Immediate"));
-    for (name, class) in [("plain", ""), ("late", "late"), ("now", "now"), ("none", "none"), ("lost", "missing")] {
+    for (name, class) in
+        [("plain", ""), ("late", "late"), ("now", "now"), ("none", "none"), ("lost", "missing")]
+    {
         harness.apply(claim(name, class));
     }
     harness.run(1);
@@ -99,7 +114,10 @@ fn claims_say_what_they_wait_for() {
             "containers": [{"name": "a", "image": "nginx"}]}}));
     harness.run(16);
     let events = harness.events(Kind::PersistentVolumeClaim);
-    assert!(events.contains(&"WaitForPodScheduled: waiting for pod user to be scheduled".to_owned()), "{events:?}");
+    assert!(
+        events.contains(&"WaitForPodScheduled: waiting for pod user to be scheduled".to_owned()),
+        "{events:?}"
+    );
 }
 
 #[test]
@@ -109,12 +127,16 @@ fn a_volume_that_cannot_be_deleted_says_why() {
     harness.run(1);
     harness.apply(claim("data", "manual"));
     harness.run(1);
-    harness.delete(Kind::PersistentVolumeClaim, "default", "data", DeleteOptions::default()).unwrap();
+    harness
+        .delete(Kind::PersistentVolumeClaim, "default", "data", DeleteOptions::default())
+        .unwrap();
     harness.run(2);
     assert_eq!(phase(&harness, Kind::PersistentVolume, "a"), "Failed");
     assert_eq!(
         harness.events(Kind::PersistentVolume),
-        ["VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /data/a"]
+        [
+            "VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /data/a"
+        ]
     );
 }
 

@@ -10,7 +10,8 @@ use super::harness::{Harness, deployment};
 /// Replaces generated name suffixes with `X`.
 fn mask_suffixes(texts: Vec<String>, name: &str) -> Vec<String> {
     let dashed = format!("{name}-");
-    let word = |word: &str| if word.starts_with(&dashed) { format!("{name}-X") } else { word.to_owned() };
+    let word =
+        |word: &str| if word.starts_with(&dashed) { format!("{name}-X") } else { word.to_owned() };
     texts.into_iter().map(|text| text.split(' ').map(word).collect::<Vec<_>>().join(" ")).collect()
 }
 
@@ -22,13 +23,18 @@ fn a_deployment_comes_up_and_says_so() {
     let web = harness.get(Kind::Deployment, "default", "web");
     let rs = harness.only_key(Kind::ReplicaSet, "default");
     let conditions = web["status"]["conditions"].as_array().unwrap().clone();
-    let summaries: Vec<_> =
-        conditions.iter().map(|one| format!("{} {} {}", one["type"], one["status"], one["message"])).collect();
+    let summaries: Vec<_> = conditions
+        .iter()
+        .map(|one| format!("{} {} {}", one["type"], one["status"], one["message"]))
+        .collect();
     assert_eq!(
         summaries,
         [
             "\"Available\" \"True\" \"Deployment has minimum availability.\"".to_owned(),
-            format!("\"Progressing\" \"True\" \"ReplicaSet \\\"{}\\\" has successfully progressed.\"", rs.name)
+            format!(
+                "\"Progressing\" \"True\" \"ReplicaSet \\\"{}\\\" has successfully progressed.\"",
+                rs.name
+            )
         ]
     );
     let mut status = web["status"].clone();
@@ -50,7 +56,10 @@ fn a_deployment_comes_up_and_says_so() {
         mask_suffixes(harness.events(Kind::Deployment), "web"),
         ["ScalingReplicaSet: Scaled up replica set web-X from 0 to 2"]
     );
-    assert_eq!(mask_suffixes(harness.events(Kind::ReplicaSet), "web"), ["SuccessfulCreate: Created pod: web-X"; 2]);
+    assert_eq!(
+        mask_suffixes(harness.events(Kind::ReplicaSet), "web"),
+        ["SuccessfulCreate: Created pod: web-X"; 2]
+    );
 }
 
 #[test]
@@ -78,7 +87,9 @@ fn a_rolling_update_leaves_the_events_of_the_real_one() {
             "ScalingReplicaSet: Scaled up replica set web-X from 0 to 1",
         ]
     );
-    assert!(events.contains(&"ScalingReplicaSet: Scaled down replica set web-X from 4 to 3".to_owned()));
+    assert!(
+        events.contains(&"ScalingReplicaSet: Scaled down replica set web-X from 4 to 3".to_owned())
+    );
     assert_eq!(harness.list(Kind::Pod, "default").len(), 4);
 }
 
@@ -87,13 +98,20 @@ fn a_rollout_that_gets_nowhere_says_so_at_its_deadline() {
     let mut harness = Harness::new(2);
     harness.apply(deployment("api", 4, "nginx:1.26"));
     harness.run(5);
-    harness.patch(Kind::Deployment, "default", "api", json!({"spec": {"progressDeadlineSeconds": 10}}));
+    harness.patch(
+        Kind::Deployment,
+        "default",
+        "api",
+        json!({"spec": {"progressDeadlineSeconds": 10}}),
+    );
     harness.patch(Kind::Deployment, "default", "api", deployment("api", 4, "broken"));
     harness.run(30);
     let api = harness.get(Kind::Deployment, "default", "api");
     let conditions = api["status"]["conditions"].as_array().unwrap();
-    let summaries: Vec<_> =
-        conditions.iter().map(|one| format!("{} {} {}", one["type"], one["status"], one["reason"])).collect();
+    let summaries: Vec<_> = conditions
+        .iter()
+        .map(|one| format!("{} {} {}", one["type"], one["status"], one["reason"]))
+        .collect();
     assert_eq!(
         summaries,
         [
@@ -147,7 +165,9 @@ fn a_namespace_gets_its_account_and_its_certificate_and_is_emptied_in_the_end() 
     let conditions = namespace["status"]["conditions"].as_array().unwrap();
     let summaries: Vec<_> = conditions
         .iter()
-        .map(|one| format!("{} {}", one["reason"].as_str().unwrap(), one["message"].as_str().unwrap()))
+        .map(|one| {
+            format!("{} {}", one["reason"].as_str().unwrap(), one["message"].as_str().unwrap())
+        })
         .collect();
     assert_eq!(
         summaries,
@@ -181,11 +201,16 @@ fn pods_refused_by_a_quota_are_told_of_in_three_places() {
         harness
             .events(Kind::ReplicaSet)
             .iter()
-            .any(|text| text.starts_with("FailedCreate: Error creating: pods") && text.ends_with(why))
+            .any(|text| text.starts_with("FailedCreate: Error creating: pods")
+                && text.ends_with(why))
     );
     let web = harness.get(Kind::Deployment, "default", "web");
-    let failed =
-        web["status"]["conditions"].as_array().unwrap().iter().find(|one| one["type"] == "ReplicaFailure").unwrap();
+    let failed = web["status"]["conditions"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|one| one["type"] == "ReplicaFailure")
+        .unwrap();
     assert_eq!(failed["reason"], "FailedCreate");
     assert!(failed["message"].as_str().unwrap().ends_with(why));
     assert!(!pods[0].meta().owners().is_empty());
@@ -207,7 +232,10 @@ fn a_new_leader_goes_on_where_the_old_one_stopped() {
     harness.run(40);
     assert!(harness.manager.leads());
     let web = harness.get(Kind::Deployment, "default", "web");
-    assert_eq!((&web["status"]["updatedReplicas"], &web["status"]["replicas"]), (&json!(10), &json!(10)));
+    assert_eq!(
+        (&web["status"]["updatedReplicas"], &web["status"]["replicas"]),
+        (&json!(10), &json!(10))
+    );
     assert_eq!(harness.list(Kind::Pod, "default").len(), 10);
     let lease = harness.get(Kind::Lease, "kube-system", "kube-controller-manager");
     assert_eq!(lease["spec"]["leaseTransitions"], 1);
@@ -218,10 +246,16 @@ fn the_counts_of_many_pods_are_those_of_a_full_count() {
     let mut harness = Harness::new(3);
     harness.apply(deployment("web", 120, "nginx:1.26"));
     harness.run(6);
-    let pods: Vec<_> = harness.list(Kind::Pod, "default").iter().map(|pod| pod.name().to_owned()).collect();
+    let pods: Vec<_> =
+        harness.list(Kind::Pod, "default").iter().map(|pod| pod.name().to_owned()).collect();
     assert_eq!(pods.len(), 120);
     // Release one Pod, delete another, then scale down.
-    harness.patch(Kind::Pod, "default", &pods[0], json!({"metadata": {"labels": {"app": "other"}}}));
+    harness.patch(
+        Kind::Pod,
+        "default",
+        &pods[0],
+        json!({"metadata": {"labels": {"app": "other"}}}),
+    );
     harness.delete(Kind::Pod, "default", &pods[1], DeleteOptions::default()).unwrap();
     harness.run(5);
     assert_eq!(harness.list(Kind::Pod, "default").len(), 121);

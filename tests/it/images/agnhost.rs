@@ -6,13 +6,15 @@ use super::{AGNHOST, Transcript};
 fn mounttest_reports_on_volumes() {
     let mut run = Transcript::new();
     let mount = "volumeMounts: [{name: v, mountPath: /v}]";
-    let flags = "--fs_type=/v, --new_file_0666=/v/f, --file_perm=/v/f, --file_mode=/v, --file_owner=/v/f";
+    let flags =
+        "--fs_type=/v, --new_file_0666=/v/f, --file_perm=/v/f, --file_mode=/v, --file_owner=/v/f";
     run.pod(
         "memory",
         &format!("{AGNHOST}, {mount}, args: [mounttest, {flags}]"),
         "volumes: [{name: v, emptyDir: {medium: Memory}}], securityContext: {runAsUser: 1001, fsGroup: 123}",
     );
-    let flags = "--file_content_in_loop=/v/key, --break_on_expected_content=false, --retry_time=120";
+    let flags =
+        "--file_content_in_loop=/v/key, --break_on_expected_content=false, --retry_time=120";
     run.pod(
         "late",
         &format!("{AGNHOST}, {mount}, args: [mounttest, {flags}]"),
@@ -39,12 +41,14 @@ fn mounttest_reports_on_volumes() {
 #[test]
 fn servers_are_reached_by_tcp_udp_and_host_port() {
     let mut run = Transcript::new();
-    let ports =
-        "ports: [{containerPort: 8080, hostPort: 54323}, {containerPort: 8081, hostPort: 54323, protocol: UDP}]";
+    let ports = "ports: [{containerPort: 8080, hostPort: 54323}, {containerPort: 8081, hostPort: 54323, protocol: UDP}]";
     run.pod("web", &format!("{AGNHOST}, args: [netexec], {ports}"), "nodeName: node-1");
-    let env =
-        "env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}, {name: SERVE_PORT_81, value: foo}]";
-    run.pod("client", &format!("{AGNHOST}, args: [porter, --json-response], {env}"), "nodeName: node-1");
+    let env = "env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}, {name: SERVE_PORT_81, value: foo}]";
+    run.pod(
+        "client",
+        &format!("{AGNHOST}, args: [porter, --json-response], {env}"),
+        "nodeName: node-1",
+    );
     run.pod("relay", "image: alpine/socat, args: ['TCP-LISTEN:80,fork', 'TCP:web:80']", "");
     run.kubectl("expose pod web --port=80 --target-port=8080 --protocol=TCP");
     run.kubectl("expose pod web --name=udp --port=90 --target-port=8081 --protocol=UDP");

@@ -18,7 +18,11 @@ fn tags_exist_by_rule_and_typos_do_not() {
         "shop/orders:1.0",
     ];
     for image in images {
-        run.pod(&image.rsplit('/').next().unwrap().replace([':', '.'], "-"), &format!("image: '{image}'"), "");
+        run.pod(
+            &image.rsplit('/').next().unwrap().replace([':', '.'], "-"),
+            &format!("image: '{image}'"),
+            "",
+        );
     }
     run.pod("digest", &format!("image: 'registry.k8s.io/redis@sha256:{}'", "ab".repeat(32)), "");
     run.pod("mongo", "image: mongo, args: [--bind_ip, 0.0.0.0]", "");
@@ -48,7 +52,9 @@ fn unknown_images_run_as_stand_ins() {
     run.wait(40);
     run.states();
     run.shell("orders -c app", "curl -s localhost:3000");
-    run.kubectl("get events --field-selector reason=NotModelled -o custom-columns=MESSAGE:.message");
+    run.kubectl(
+        "get events --field-selector reason=NotModelled -o custom-columns=MESSAGE:.message",
+    );
     let before = run.cluster.now();
     run.kubectl("delete pod orders");
     assert!(run.cluster.now().since(before).as_secs() < 5);
@@ -58,7 +64,11 @@ fn unknown_images_run_as_stand_ins() {
 #[test]
 fn users_and_volumes_are_those_of_the_dockerfile() {
     let mut run = Transcript::new();
-    run.pod("redis", "image: redis, securityContext: {readOnlyRootFilesystem: true, runAsUser: 999}", "");
+    run.pod(
+        "redis",
+        "image: redis, securityContext: {readOnlyRootFilesystem: true, runAsUser: 999}",
+        "",
+    );
     run.pod("named", "image: memcached, securityContext: {runAsNonRoot: true}", "");
     run.wait(8);
     run.shell("redis", "whoami; redis-cli save; ls $PWD/*; touch /tmp/x");
@@ -89,9 +99,17 @@ fn charts_find_their_versions_and_secrets() {
 fn the_images_of_the_kubernetes_tests_exist() {
     use podlab::machine::image::{Catalogue, Reference};
     let catalogue = Catalogue::built_in().unwrap();
-    for name in ["agnhost:2.55", "agnhost:2.63.0", "busybox:1.37.0-1", "glibc-dns-testing:2.0.0", "kitten:1.7"] {
+    for name in [
+        "agnhost:2.55",
+        "agnhost:2.63.0",
+        "busybox:1.37.0-1",
+        "glibc-dns-testing:2.0.0",
+        "kitten:1.7",
+    ] {
         assert!(
-            catalogue.get(&Reference::parse(&format!("registry.k8s.io/e2e-test-images/{name}")).unwrap()).is_some(),
+            catalogue
+                .get(&Reference::parse(&format!("registry.k8s.io/e2e-test-images/{name}")).unwrap())
+                .is_some(),
             "{name}"
         );
     }
@@ -108,8 +126,16 @@ fn arguments_replace_the_cmd_of_system_and_test_images() {
     ] {
         run.pod(name, &format!("image: 'registry.k8s.io/{image}', {rest}"), "");
     }
-    run.pod("hello", "image: 'gcr.io/google-samples/hello-app:1.0', securityContext: {runAsNonRoot: true}", "");
-    run.pod("mysql", "image: 'mysql:8.4', args: [--port=3307], env: [{name: MYSQL_ROOT_PASSWORD, value: a}]", "");
+    run.pod(
+        "hello",
+        "image: 'gcr.io/google-samples/hello-app:1.0', securityContext: {runAsNonRoot: true}",
+        "",
+    );
+    run.pod(
+        "mysql",
+        "image: 'mysql:8.4', args: [--port=3307], env: [{name: MYSQL_ROOT_PASSWORD, value: a}]",
+        "",
+    );
     run.wait(20);
     run.states();
     run.kubectl("get pod hello -o jsonpath={..waiting.message}");
@@ -122,6 +148,10 @@ fn debian_variants_exist_by_rule() {
     use podlab::machine::image::{Catalogue, Reference};
     let catalogue = Catalogue::built_in().unwrap();
     let exists = |name| catalogue.get(&Reference::parse(name).unwrap()).is_some();
-    assert!(["python:3.12.4-slim", "python:3.12.4-slim-bookworm", "redis:7.2.5-bookworm"].into_iter().all(exists));
+    assert!(
+        ["python:3.12.4-slim", "python:3.12.4-slim-bookworm", "redis:7.2.5-bookworm"]
+            .into_iter()
+            .all(exists)
+    );
     assert!(!exists("redis:7.2.5-bookwork"));
 }

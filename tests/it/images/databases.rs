@@ -35,15 +35,19 @@ fn mysql_keeps_tables_and_accounts() {
 #[test]
 fn a_mysql_replica_begins_with_a_backup_and_follows_its_source() {
     let mut run = Transcript::new();
-    let (tools, data) =
-        ("image: 'gcr.io/google-samples/xtrabackup:1.0'", "volumeMounts: [{name: v, mountPath: /var/lib/mysql}]");
+    let (tools, data) = (
+        "image: 'gcr.io/google-samples/xtrabackup:1.0'",
+        "volumeMounts: [{name: v, mountPath: /var/lib/mysql}]",
+    );
     let server = |options| {
         format!(
             "image: 'mysql:5.7', args: [{options}], env: [{{name: MYSQL_ALLOW_EMPTY_PASSWORD, value: '1'}}], {data}"
         )
     };
     let with_tools = |fields| {
-        format!("initContainers: [{{name: tools, {tools}, {data}, {fields}}}], volumes: [{{name: v, emptyDir: {{}}}}]")
+        format!(
+            "initContainers: [{{name: tools, {tools}, {data}, {fields}}}], volumes: [{{name: v, emptyDir: {{}}}}]"
+        )
     };
     run.pod(
         "source",
@@ -52,11 +56,16 @@ fn a_mysql_replica_begins_with_a_backup_and_follows_its_source() {
     );
     run.kubectl("expose pod source --cluster-ip=None");
     run.wait(25);
-    run.shell("source -c app", "mysql -e 'create database d; create table d.t (n int); insert into d.t values (1)'");
+    run.shell(
+        "source -c app",
+        "mysql -e 'create database d; create table d.t (n int); insert into d.t values (1)'",
+    );
     run.pod(
         "copy",
         &server("--super-read-only"),
-        &with_tools("args: [sh, -c, 'ncat --recv-only source 9000 | xbstream -x -C /var/lib/mysql']"),
+        &with_tools(
+            "args: [sh, -c, 'ncat --recv-only source 9000 | xbstream -x -C /var/lib/mysql']",
+        ),
     );
     run.wait(20);
     run.shell("copy -c app", r#"mysql -h source -e 'insert into d.t values (2)'; mysql -Ne 'select * from d.t; delete from d.t'
@@ -116,7 +125,10 @@ fn zookeeper_needs_a_majority() {
          template: {metadata: {labels: {app: zk}}, spec: {securityContext: {runAsUser: 1000}, containers: \
          [{name: zk, image: 'registry.k8s.io/kubernetes-zookeeper:1.0-3.4.10', args: [start-zookeeper, --servers=3]}]}}}");
     run.wait(25);
-    run.shell("zk-0", "tail -3 /opt/zookeeper/conf/zoo.cfg; ps -elf | head -2; zkCli.sh create /a one");
+    run.shell(
+        "zk-0",
+        "tail -3 /opt/zookeeper/conf/zoo.cfg; ps -elf | head -2; zkCli.sh create /a one",
+    );
     run.shell("zk-1", "zkServer.sh status; zkCli.sh get /a | grep -v time");
     run.kubectl("delete pod zk-1");
     run.wait(8);
@@ -139,6 +151,9 @@ fn nothing_is_lost_by_a_rename_or_a_shutdown() {
     run.wait(15);
     run.shell("pg", "psql -U postgres -qtAc 'create table a (id serial); insert into a values (default); alter table a rename to b; \
          create table a (id serial); drop table a; insert into b values (default) returning id'");
-    run.shell("redis", r"printf 'set k kept\r\nshutdown\r\n' | nc localhost 6379; sleep 1; redis-cli get k");
+    run.shell(
+        "redis",
+        r"printf 'set k kept\r\nshutdown\r\n' | nc localhost 6379; sleep 1; redis-cli get k",
+    );
     insta::assert_snapshot!(run.text);
 }

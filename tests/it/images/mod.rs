@@ -1,4 +1,5 @@
-//! Images, and the programs and files in containers, as transcripts of kubectl against a small cluster.
+//! Images, and the programs and files in containers, as transcripts of kubectl against a small
+//! cluster.
 
 mod agnhost;
 mod catalogue;
@@ -71,8 +72,10 @@ impl Transcript {
     /// Runs each line of `script` in a shell of its own.
     fn shell(&mut self, pod: &str, script: &str) {
         for line in script.lines().map(str::trim) {
-            let output =
-                kubectl(&mut self.cluster, &format!("exec {pod} -- sh -c '{}'", line.replace('\'', r#"'"'"'"#)));
+            let output = kubectl(
+                &mut self.cluster,
+                &format!("exec {pod} -- sh -c '{}'", line.replace('\'', r#"'"'"'"#)),
+            );
             self.text += &format!("{pod}$ {line}\n{}\n", output.replace('\r', "").trim_end());
         }
     }

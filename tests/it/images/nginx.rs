@@ -9,7 +9,11 @@ fn it_needs_its_folders() {
     run.pod("read-only", read_only, "");
     run.pod("user", "image: nginx", "securityContext: {runAsUser: 1000}");
     let mounts = "{name: v, mountPath: /var/cache/nginx}, {name: v, mountPath: /var/run}, {name: v, mountPath: /usr/share/nginx/html}";
-    run.pod("mounted", &format!("{read_only}, volumeMounts: [{mounts}]"), "volumes: [{name: v, emptyDir: {}}]");
+    run.pod(
+        "mounted",
+        &format!("{read_only}, volumeMounts: [{mounts}]"),
+        "volumes: [{name: v, emptyDir: {}}]",
+    );
     run.pod("unprivileged", "image: nginxinc/nginx-unprivileged", "");
     run.pod("daemon", "image: nginx, command: [nginx]", "");
     run.pod("no-backend", "image: 'gcr.io/google-samples/hello-frontend:1.0'", "");
@@ -67,7 +71,10 @@ fn it_serves_tls_with_the_certificate_of_a_secret() {
     }
     run.kubectl("expose pod web --port=443");
     run.wait(15);
-    run.shell("client", "curl https://web 2>&1 | head -1\ncurl https://web --cacert /etc/nginx/ssl/nginx.crt");
+    run.shell(
+        "client",
+        "curl https://web 2>&1 | head -1\ncurl https://web --cacert /etc/nginx/ssl/nginx.crt",
+    );
     insta::assert_snapshot!(run.text);
 }
 

@@ -111,7 +111,9 @@ fn short_scripts_run_and_others_say_so() {
 
 #[test]
 fn a_long_row_of_minus_signs_is_refused_by_promql() {
-    let error = podlab::machine::program::prometheus::parse::parse(&format!("{}1", "-".repeat(50_000))).unwrap_err();
+    let error =
+        podlab::machine::program::prometheus::parse::parse(&format!("{}1", "-".repeat(50_000)))
+            .unwrap_err();
     assert!(error.contains("nested too deeply"), "{error}");
 }
 
@@ -121,7 +123,11 @@ fn mv_names_what_it_moved() {
     transcript.pod("box", super::AGNHOST, "");
     transcript.wait(10);
     transcript.shell("box", "mv -v /localhost.crt /tmp/");
-    assert!(transcript.text.ends_with("'/localhost.crt' -> '/tmp/localhost.crt'\n"), "{}", transcript.text);
+    assert!(
+        transcript.text.ends_with("'/localhost.crt' -> '/tmp/localhost.crt'\n"),
+        "{}",
+        transcript.text
+    );
 }
 
 #[test]
@@ -148,14 +154,19 @@ fn containers_have_the_clock_of_the_api() {
     let script = "touch f; for at in `date +%s` `stat -c %Y f` $EPOCHSECONDS `awk \"BEGIN {print systime()}\"`; do date -d @$at +%FT%TZ; done";
     run.pod("box", &format!("image: bash, args: [bash, -c, '{script}']"), "");
     run.wait(8);
-    let started = super::kubectl(&mut run.cluster, "get pod box -o jsonpath={..terminated.startedAt}");
+    let started =
+        super::kubectl(&mut run.cluster, "get pod box -o jsonpath={..terminated.startedAt}");
     assert_eq!(super::kubectl(&mut run.cluster, "logs box"), format!("{started}\n").repeat(4));
 }
 
 #[test]
 fn ls_shows_the_time_of_date() {
     let mut run = Transcript::new();
-    run.pod("box", r#"image: busybox, args: [sh, -c, 'touch f; ls -l f | grep -c "$(date "+%b %e %H:%M")"']"#, "");
+    run.pod(
+        "box",
+        r#"image: busybox, args: [sh, -c, 'touch f; ls -l f | grep -c "$(date "+%b %e %H:%M")"']"#,
+        "",
+    );
     run.wait(8);
     assert_eq!(super::kubectl(&mut run.cluster, "logs box"), "1\n");
 }

@@ -33,7 +33,8 @@ fn one_node() -> Cluster {
 /// With a Pod `box` that runs `script`.
 fn running(script: &str) -> Cluster {
     let mut cluster = one_node();
-    let created = kubectl(&mut cluster, &format!("run box --image=busybox:1.36 -- sh -c '{script}'"));
+    let created =
+        kubectl(&mut cluster, &format!("run box --image=busybox:1.36 -- sh -c '{script}'"));
     assert_eq!(created, "pod/box created\n");
     kubectl(&mut cluster, "wait --for=condition=Ready pod/box");
     cluster
@@ -50,10 +51,15 @@ fn a_million_replicas_stop_at_the_limit_and_can_be_scaled_down() {
     let manifest = "---\n{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 1000000,
         selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
         spec: {schedulerName: none, containers: [{name: web, image: nginx}]}}}}";
-    assert_eq!(kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest)), "replicaset.apps/web created\n");
+    assert_eq!(
+        kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest)),
+        "replicaset.apps/web created\n"
+    );
 
     let max = Limit::Pods.for_nodes(1) as usize;
-    wait_until(&mut cluster, |cluster| exceeded(cluster).is_some() || cluster.count_of(Kind::Pod) > max + 500);
+    wait_until(&mut cluster, |cluster| {
+        exceeded(cluster).is_some() || cluster.count_of(Kind::Pod) > max + 500
+    });
     assert_eq!(exceeded(&cluster), Some(Limit::Pods));
 
     let refusal = kubectl(&mut cluster, "run one-more --image=nginx");
@@ -82,7 +88,10 @@ fn no_step_of_a_controller_grows_with_a_number_in_the_spec() {
         "---\n{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, spec: {{replicas: 2000000000,
           podManagementPolicy: Parallel, selector: {{matchLabels: {{app: a}}}}, template: {{{template}}}}}}}}}"
     );
-    assert_eq!(kubectl_with_stdin(&mut cluster, "apply -f -", Some(&set)), "statefulset.apps/a created\n");
+    assert_eq!(
+        kubectl_with_stdin(&mut cluster, "apply -f -", Some(&set)),
+        "statefulset.apps/a created\n"
+    );
     wait_until(&mut cluster, |cluster| cluster.count_of(Kind::Pod) > 600);
 }
 
@@ -95,7 +104,8 @@ fn large_objects_are_refused_until_etcd_has_forgotten_the_deleted_ones() {
             "metadata": {"name": name, "namespace": "default"}, "data": {"a": data}});
         let body = Body::Object(Object::ConfigMap(serde_json::from_value(object).unwrap()));
         let user = Arc::new(User::new("admin", &["system:masters"]));
-        let request = Request::new(&user, &"test".into(), Verb::Create, Kind::ConfigMap, "default").body(body);
+        let request = Request::new(&user, &"test".into(), Verb::Create, Kind::ConfigMap, "default")
+            .body(body);
         cluster.submit(Input::Api { call: cluster.steps(), request: Box::new(request) });
         cluster.run_until(cluster.now() + SimDuration::from_millis(100));
         cluster.take_external_messages();
@@ -132,7 +142,10 @@ fn files_can_be_written_again_once_the_others_are_deleted() {
 fn fork_bombs_in_many_pods_stop_at_the_limit() {
     let mut cluster = one_node();
     let script = "i=0; while [ $i -lt 120 ]; do sleep 1d & i=$((i+1)); done; wait";
-    kubectl(&mut cluster, &format!("create deployment forks --image=busybox:1.36 --replicas=100 -- sh -c '{script}'"));
+    kubectl(
+        &mut cluster,
+        &format!("create deployment forks --image=busybox:1.36 --replicas=100 -- sh -c '{script}'"),
+    );
     wait_until(&mut cluster, |cluster| exceeded(cluster).is_some());
     assert_eq!(exceeded(&cluster), Some(Limit::Processes));
 }
@@ -142,7 +155,11 @@ fn endless_output_of_a_command_ends_with_a_message() {
     let mut cluster = running("sleep 1d");
     let output = kubectl(&mut cluster, "exec box -- cat /dev/zero");
     assert!(output.len() < 17 << 20);
-    assert!(output.trim_start_matches('\0').contains("after 16 MiB"), "{}", output.trim_matches('\0'));
+    assert!(
+        output.trim_start_matches('\0').contains("after 16 MiB"),
+        "{}",
+        output.trim_matches('\0')
+    );
 }
 
 #[test]
@@ -155,7 +172,8 @@ fn a_log_of_100000_lines_keeps_them_all() {
 
 #[test]
 fn after_a_rotation_logs_shows_the_new_file_and_a_follower_reads_on() {
-    let mut cluster = running("sleep 5; yes $(printf %010000d 0) | head -n 1100; sleep 60; echo after; sleep 1d");
+    let mut cluster =
+        running("sleep 5; yes $(printf %010000d 0) | head -n 1100; sleep 60; echo after; sleep 1d");
     let (invocation, line) = (1, "logs -f box".to_owned());
     cluster.submit(Input::Kubectl { invocation, line, files: Arc::default(), stdin: None });
 

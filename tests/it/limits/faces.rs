@@ -20,7 +20,10 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
 
     let mut app = started();
     let screen = press(&mut app, &format!("enter wait:1s ; '{}' enter wait:15s", run_filler()));
-    assert!(screen.contains("podlab's own limit is reached: 256 MiB of files and logs"), "{screen}");
+    assert!(
+        screen.contains("podlab's own limit is reached: 256 MiB of files and logs"),
+        "{screen}"
+    );
     assert!(screen.contains("r rewinds there"), "{screen}");
     assert!(app.session().unwrap().pace().is_paused());
     let exceeded = app.session().unwrap().exceeded_limit();
@@ -48,10 +51,14 @@ mod capped {
     use super::*;
     use crate::shipped::program;
 
-    /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of processor time.
+    /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of
+    /// processor time.
     fn podlab(folder: &Path, arguments: &[&str]) -> Command {
         let mut command = Command::new("sh");
-        command.args(["-c", "ulimit -v 2097152 && ulimit -t 300 && exec \"$@\"", "sh"]).arg(program()).args(arguments);
+        command
+            .args(["-c", "ulimit -v 2097152 && ulimit -t 300 && exec \"$@\"", "sh"])
+            .arg(program())
+            .args(arguments);
         command.current_dir(folder).env("PODLAB_DATA", folder).env("LANG", "C.UTF-8");
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
@@ -73,11 +80,18 @@ mod capped {
     #[test]
     fn run_and_sh_print_the_limit_and_go_on() {
         let folder = tempfile::tempdir().unwrap();
-        let script = format!("kubectl {}\nwait 15s\nkubectl delete pod filler --now\n", run_filler());
+        let script =
+            format!("kubectl {}\nwait 15s\nkubectl delete pod filler --now\n", run_filler());
         std::fs::write(folder.path().join("script"), script).unwrap();
 
-        let printed = output(podlab(folder.path(), &["run", "hello-pod", "--do", "script", "--until", "1s"]), "");
-        assert!(printed.contains(MESSAGE) && printed.contains("pod \"filler\" deleted"), "{printed}");
+        let printed = output(
+            podlab(folder.path(), &["run", "hello-pod", "--do", "script", "--until", "1s"]),
+            "",
+        );
+        assert!(
+            printed.contains(MESSAGE) && printed.contains("pod \"filler\" deleted"),
+            "{printed}"
+        );
 
         let printed = output(podlab(folder.path(), &["sh", "-c", FILL_FILES]), "");
         assert!(printed.contains(MESSAGE), "{printed}");
@@ -108,7 +122,10 @@ mod capped {
         let folder = tempfile::tempdir().unwrap();
         let lines = format!("wait 5s\n{}\nwait 15s\nrewind 16s\nget pod filler\n", run_filler());
         let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), &lines);
-        assert!(printed.contains("Type `rewind 16s` to go back to before your last action"), "{printed}");
+        assert!(
+            printed.contains("Type `rewind 16s` to go back to before your last action"),
+            "{printed}"
+        );
         assert!(printed.contains("NotFound"), "{printed}");
     }
 
@@ -116,7 +133,17 @@ mod capped {
     fn serve_warns_and_keeps_answering() {
         let Some(kubectl) = crate::wire::kubectl() else { return };
         let folder = tempfile::tempdir().unwrap();
-        let arguments = ["serve", "--nodes", "1", "--like", "kubeadm", "--speed", "20", "--kubeconfig", "config"];
+        let arguments = [
+            "serve",
+            "--nodes",
+            "1",
+            "--like",
+            "kubeadm",
+            "--speed",
+            "20",
+            "--kubeconfig",
+            "config",
+        ];
         let mut command = podlab(folder.path(), &arguments);
         // glibc reserves address space for each thread otherwise.
         let mut server = command.env("MALLOC_ARENA_MAX", "1").spawn().unwrap();
@@ -128,7 +155,8 @@ mod capped {
             command.args(["--kubeconfig", "config"]).args(arguments).current_dir(folder.path());
             command.env("HOME", folder.path()).output().unwrap().status.success()
         };
-        let is_created = run(&["run", "filler", "--image=busybox:1.36", "--", "sh", "-c", FILL_FILES]);
+        let is_created =
+            run(&["run", "filler", "--image=busybox:1.36", "--", "sh", "-c", FILL_FILES]);
         let mut warning = String::new();
         if is_created {
             BufReader::new(server.stderr.take().unwrap()).read_line(&mut warning).unwrap();

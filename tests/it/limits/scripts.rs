@@ -39,7 +39,8 @@ fn a_large_range_is_whole_and_a_huge_one_is_refused() {
     assert_prints("set -- {1..30000}; echo $# ${30000}", "30000 30000\n");
     assert_prints(&format!("set -- {}; echo $#", "{a,b}".repeat(14)), "16384\n");
 
-    let refusal = format!("a brace expansion of more than {} words", podlab::model::limits::SHELL_WORDS);
+    let refusal =
+        format!("a brace expansion of more than {} words", podlab::model::limits::SHELL_WORDS);
     assert_prints("echo {1..100000000}", &refusal);
     assert_prints("echo {1..2000}{1..2000}", &refusal);
     assert_prints("echo {1..1000} {1..999999}", &refusal);
@@ -57,8 +58,14 @@ fn tools_do_not_cut_their_work_short() {
 #[test]
 fn where_podlab_stops_it_says_so() {
     assert_prints("printf '%100000s' x", "podlab does not model a width or precision above");
-    assert_prints("awk 'BEGIN { printf \"%100000s\", 1 }'", "podlab does not model a width or precision above");
-    assert_prints("truncate -s 16M /f; echo more >> /f", "podlab: only the first 16 MiB of /f are stored");
+    assert_prints(
+        "awk 'BEGIN { printf \"%100000s\", 1 }'",
+        "podlab does not model a width or precision above",
+    );
+    assert_prints(
+        "truncate -s 16M /f; echo more >> /f",
+        "podlab: only the first 16 MiB of /f are stored",
+    );
     assert_prints("x=a; while :; do x=$x$x; done", "podlab's limits: 8 MiB in a string");
     assert_prints("echo a > /f; sed -i ':a;ba' /f; cat /f", "/f is unchanged\na\n");
 }
@@ -87,7 +94,10 @@ fn the_usual_ways_to_burn_a_processor_run_for_hours_until_they_are_killed() {
 #[test]
 fn devices_give_as_much_as_is_asked_for() {
     assert_prints("dd if=/dev/zero bs=1k count=3 | wc -c", "3+0 records out\n3072\n");
-    assert_prints("dd if=/dev/zero of=/dev/null bs=1M count=20000; echo $SECONDS", "20000+0 records out\n2\n");
+    assert_prints(
+        "dd if=/dev/zero of=/dev/null bs=1M count=20000; echo $SECONDS",
+        "20000+0 records out\n2\n",
+    );
     assert_prints("cat /dev/zero | head -c 5 | wc -c", "5\n");
     assert_prints("tr '\\0' x < /dev/zero | head -c 3", "xxx\n");
     assert_prints("tail /dev/zero", "exit 137 OOMKilled");
@@ -99,7 +109,8 @@ fn files_stop_growing_at_the_limit() {
     assert!(printed.contains("note: podlab holds at most 256 MiB of files and logs"), "{printed}");
     assert!(printed.contains("No space left on device"), "{printed}");
 
-    let files: u32 = printed.lines().find_map(|line| line.strip_suffix(" files")?.parse().ok()).unwrap();
+    let files: u32 =
+        printed.lines().find_map(|line| line.strip_suffix(" files")?.parse().ok()).unwrap();
     assert!((17..30).contains(&files), "{files}");
 }
 

@@ -44,7 +44,10 @@ fn dns_cluster(addons: &[Addon], domain: &str) -> Cluster {
         spec.addons = addons.to_vec();
         spec.dns = DnsSpec { domain: domain.into(), ..DnsSpec::default() };
         spec.dns.names.insert("pay.bank.example".into(), [203, 0, 113, 80].into());
-        spec.dns.servers.insert([10, 150, 0, 1].into(), [("ldap.corp.example".into(), [10, 150, 0, 9].into())].into());
+        spec.dns.servers.insert(
+            [10, 150, 0, 1].into(),
+            [("ldap.corp.example".into(), [10, 150, 0, 9].into())].into(),
+        );
     });
     wait(&mut cluster, 60);
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
@@ -57,7 +60,12 @@ fn exec(cluster: &mut Cluster, command: &str) -> (String, u64) {
     let number = cluster.steps() + 1;
     let line = format!("exec tools -- {command}");
     let started = cluster.now();
-    cluster.submit(Input::Kubectl { invocation: number, line, files: std::sync::Arc::default(), stdin: None });
+    cluster.submit(Input::Kubectl {
+        invocation: number,
+        line,
+        files: std::sync::Arc::default(),
+        stdin: None,
+    });
     while cluster.outcome_of(number).is_none() {
         assert!(cluster.step());
     }
@@ -108,7 +116,10 @@ fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
     let (output, secs) = exec(&mut cluster, "curl -sS http://web");
     assert_eq!((output.lines().next(), secs), (Some("curl: (6) Could not resolve host: web"), 0));
     let (output, _) = exec(&mut cluster, "dig web.default.svc.cluster.local");
-    assert!(output.contains(";; communications error to 10.96.0.10#53: connection refused"), "{output}");
+    assert!(
+        output.contains(";; communications error to 10.96.0.10#53: connection refused"),
+        "{output}"
+    );
     // Addresses go on working.
     let ip = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
     assert!(trace(&cluster, &ip).hops[0].what.contains("Service default/web"));
@@ -125,7 +136,10 @@ fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
     assert_eq!(output.lines().next(), Some("curl: (6) Could not resolve host: web"));
     assert!((5..=20).contains(&secs), "{secs}");
     let (output, secs) = exec(&mut cluster, "nslookup web.default.svc.cluster.local");
-    assert!(output.contains(";; communications error to 10.96.0.10#53: timed out") && secs == 15, "{output}{secs}");
+    assert!(
+        output.contains(";; communications error to 10.96.0.10#53: timed out") && secs == 15,
+        "{output}{secs}"
+    );
 }
 
 #[test]
@@ -133,7 +147,10 @@ fn the_corefile_is_read_again_and_a_wrong_one_is_not_used() {
     let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     assert_eq!(exec(&mut cluster, "dig +short ldap.corp.example").0, "");
     edit_corefile(&mut cluster, |map| {
-        map.replace("    .:53 {", "    corp.example:53 {\n        forward . 10.150.0.1\n    }\n    .:53 {\n        log")
+        map.replace(
+            "    .:53 {",
+            "    corp.example:53 {\n        forward . 10.150.0.1\n    }\n    .:53 {\n        log",
+        )
     });
     wait(&mut cluster, 150);
     assert_eq!(exec(&mut cluster, "dig +short ldap.corp.example").0, "10.150.0.9\n");
@@ -189,7 +206,8 @@ fn an_address_leads_back_to_its_name() {
     let service = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
     let pod = kubectl(&mut cluster, "get pod db-1 -o jsonpath={.status.podIP}");
     let lonely = kubectl(&mut cluster, "get pod tools -o jsonpath={.status.podIP}");
-    let reverse_lookup = |cluster: &mut Cluster, ip: &str| exec(cluster, &format!("dig +short -x {ip}")).0;
+    let reverse_lookup =
+        |cluster: &mut Cluster, ip: &str| exec(cluster, &format!("dig +short -x {ip}")).0;
     assert_eq!(reverse_lookup(&mut cluster, &service), "web.default.svc.cluster.local.\n");
     assert_eq!(reverse_lookup(&mut cluster, &pod), "db-1.db.default.svc.cluster.local.\n");
     assert_eq!(reverse_lookup(&mut cluster, &lonely), "", "no Service has this Pod");
@@ -205,7 +223,11 @@ fn a_name_that_is_rewritten_is_found_only_where_the_answer_speaks_of_it() {
     wait(&mut cluster, 150);
     let ip = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
     for name in ["shop.corp", "web.lost", "web.found"] {
-        assert_eq!(exec(&mut cluster, &format!("dig +short {name}")).0, format!("{ip}\n"), "{name}");
+        assert_eq!(
+            exec(&mut cluster, &format!("dig +short {name}")).0,
+            format!("{ip}\n"),
+            "{name}"
+        );
     }
     // dig prints any answer; a resolver accepts only records for the name that it queried.
     let mut curl = |name: &str| exec(&mut cluster, &format!("curl -sS -m 3 http://{name}")).0;
@@ -216,13 +238,19 @@ fn a_name_that_is_rewritten_is_found_only_where_the_answer_speaks_of_it() {
 #[test]
 fn with_autopath_the_first_question_is_enough() {
     let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
-    let total_queries = |cluster: &Cluster| cluster.name_servers().iter().map(|one| one.effort.questions).sum::<u64>();
+    let total_queries = |cluster: &Cluster| {
+        cluster.name_servers().iter().map(|one| one.effort.questions).sum::<u64>()
+    };
     let count_queries = |cluster: &mut Cluster| {
         let before = total_queries(cluster);
         exec(cluster, "curl -sS -m 3 http://pay.bank.example");
         total_queries(cluster) - before
     };
-    assert_eq!(count_queries(&mut cluster), 4, "three entries of the search list, then the name itself");
+    assert_eq!(
+        count_queries(&mut cluster),
+        4,
+        "three entries of the search list, then the name itself"
+    );
     edit_corefile(&mut cluster, |map| {
         map.replace("pods insecure", "pods verified")
             .replace("        ready", "        ready\n        autopath @kubernetes")
@@ -243,12 +271,19 @@ fn the_cache_of_a_node_keeps_questions_out_of_the_table_where_they_race() {
         kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
         wait(&mut cluster, 40);
         let node = kubectl(&mut cluster, "get pod tools -o jsonpath={.spec.nodeName}");
-        let slow = (0..8).filter(|_| exec(&mut cluster, "dig +short web.default.svc.cluster.local").1 >= 5).count();
-        let look = format!("debug node/{node} -i --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S");
+        let slow = (0..8)
+            .filter(|_| exec(&mut cluster, "dig +short web.default.svc.cluster.local").1 >= 5)
+            .count();
+        let look = format!(
+            "debug node/{node} -i --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- conntrack -S"
+        );
         (slow, kubectl(&mut cluster, &look))
     };
     let (lost, table) = slow(&[Addon::CoreDns]);
-    assert!(lost > 0 && !table.contains(" insert_failed=0 ") && table.contains(" insert_failed="), "{lost} {table}");
+    assert!(
+        lost > 0 && !table.contains(" insert_failed=0 ") && table.contains(" insert_failed="),
+        "{lost} {table}"
+    );
     let (lost, table) = slow(&[Addon::CoreDns, Addon::NodeLocalDns]);
     assert!(lost == 0 && table.contains(" insert_failed=0 "), "{lost} {table}");
 }
@@ -262,15 +297,25 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
     // Only the server that answered has received a query.
     let busy = cluster.name_servers().into_iter().find(|one| one.effort.questions > 0).unwrap().pod;
     let proxy = |is_up: bool| {
-        let (node, component) = (Some(node.as_str().into()), podlab::cluster::ComponentName::KubeProxy);
-        if is_up { Fault::StartComponent { node, component } } else { Fault::StopComponent { node, component } }
+        let (node, component) =
+            (Some(node.as_str().into()), podlab::cluster::ComponentName::KubeProxy);
+        if is_up {
+            Fault::StartComponent { node, component }
+        } else {
+            Fault::StopComponent { node, component }
+        }
     };
     cluster.submit(Input::Fault(proxy(false)));
     kubectl(&mut cluster, &format!("delete pod -n kube-system {} --now", busy.name));
     wait(&mut cluster, 20);
-    let count_answered =
-        |cluster: &mut Cluster, command: &str| (0..4).filter(|_| exec(cluster, command).0.starts_with("10.")).count();
-    assert_eq!(count_answered(&mut cluster, fixed_port_query), 0, "this socket has its place in the table");
+    let count_answered = |cluster: &mut Cluster, command: &str| {
+        (0..4).filter(|_| exec(cluster, command).0.starts_with("10.")).count()
+    };
+    assert_eq!(
+        count_answered(&mut cluster, fixed_port_query),
+        0,
+        "this socket has its place in the table"
+    );
     assert!(
         count_answered(&mut cluster, "dig +short web.default.svc.cluster.local") > 0,
         "others find the one that is left, now and then"
@@ -283,14 +328,17 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
 #[test]
 fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
     let mut cluster = dns_cluster(&[Addon::SkyDns], "cluster.local");
-    let dig =
-        |cluster: &mut Cluster, name: &str| exec(cluster, &format!("dig +short {name}.default.svc.cluster.local")).0;
+    let dig = |cluster: &mut Cluster, name: &str| {
+        exec(cluster, &format!("dig +short {name}.default.svc.cluster.local")).0
+    };
     assert!(dig(&mut cluster, "web").starts_with("10."));
     let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns");
     assert!(pods.contains("kube-dns-v9-") && pods.contains("3/3"), "{pods}");
     // kube2sky, the writer, goes into crash-loop back-off; the DNS server keeps running.
-    let pod =
-        kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns -o jsonpath={.items[0].metadata.name}");
+    let pod = kubectl(
+        &mut cluster,
+        "get pods -n kube-system -l k8s-app=kube-dns -o jsonpath={.items[0].metadata.name}",
+    );
     for _ in 0..3 {
         cluster.submit(Input::Fault(Fault::KillContainer {
             namespace: "kube-system".into(),
@@ -303,7 +351,10 @@ fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
     wait(&mut cluster, 2);
     // The Pod is not ready, so it is reachable by its IP but not through the Service.
     assert!(dig(&mut cluster, "web").starts_with(";; communications error"));
-    let ip = kubectl(&mut cluster, &format!("get pod -n kube-system {pod} -o jsonpath={{.status.podIP}}"));
+    let ip = kubectl(
+        &mut cluster,
+        &format!("get pod -n kube-system {pod} -o jsonpath={{.status.podIP}}"),
+    );
     let direct_query = |name: &str| format!("dig +short @{ip} {name}.default.svc.cluster.local");
     assert!(exec(&mut cluster, &direct_query("web")).0.starts_with("10."), "what is written stays");
     assert_eq!(exec(&mut cluster, &direct_query("late")).0, "", "nobody has written this one down");

@@ -39,13 +39,20 @@ fn fault(cluster: &mut Cluster, fault: Fault) {
 fn curl(cluster: &mut Cluster, options: &str) -> String {
     kubectl(
         cluster,
-        &format!("exec far -- curl -s -m 30 -o /dev/null -w '%{{http_code}}_%{{time_total}}' {options} http://web/"),
+        &format!(
+            "exec far -- curl -s -m 30 -o /dev/null -w '%{{http_code}}_%{{time_total}}' {options} http://web/"
+        ),
     )
 }
 
 fn links(cluster: &Cluster) -> Vec<String> {
     let trace = trace_from(cluster, "far", "web", 80);
-    trace.hops.into_iter().filter(|hop| hop.hop == "link" || hop.hop == "mtu").map(|hop| hop.what).collect()
+    trace
+        .hops
+        .into_iter()
+        .filter(|hop| hop.hop == "link" || hop.hop == "mtu")
+        .map(|hop| hop.what)
+        .collect()
 }
 
 #[test]
@@ -68,8 +75,12 @@ fn policies_hold_only_where_the_plugin_holds_them() {
         kubectl_with_stdin(&mut cluster, "apply -f -", Some(DENY));
         wait(&mut cluster, 2);
         let trace = trace_from(&cluster, "far", "web", 80);
-        let hops: Vec<String> =
-            trace.hops.iter().filter(|hop| hop.hop == "policy").map(|hop| hop.what.clone()).collect();
+        let hops: Vec<String> = trace
+            .hops
+            .iter()
+            .filter(|hop| hop.hop == "policy")
+            .map(|hop| hop.what.clone())
+            .collect();
         ends.push_str(&format!("{plugin:?}: {}\n  {}\n", trace.end, hops.join("; ")));
         let answered = curl(&mut cluster, "-m 2").starts_with("200");
         assert_eq!(answered, plugin == Plugin::Flannel, "{plugin:?}");
@@ -111,13 +122,18 @@ fn what_a_policy_drops_is_counted_as_its_own_cause() {
 fn without_a_plugin_nodes_are_not_ready_until_one_is_installed() {
     let mut cluster = cluster_with(1, 2, 1, |spec| spec.network = Some(NetworkSpec::default()));
     wait(&mut cluster, 40);
-    let condition = "get node node-1 -o jsonpath='{.status.conditions[?(@.type==\"Ready\")].message}'";
+    let condition =
+        "get node node-1 -o jsonpath='{.status.conditions[?(@.type==\"Ready\")].message}'";
     assert_eq!(
         kubectl(&mut cluster, condition),
         "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: \
          cni plugin not initialized"
     );
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/flannel.yaml")));
+    kubectl_with_stdin(
+        &mut cluster,
+        "apply -f -",
+        Some(include_str!("../../../assets/addons/flannel.yaml")),
+    );
     wait(&mut cluster, 40);
     let nodes = kubectl(&mut cluster, "get nodes");
     assert_eq!(nodes.matches(" Ready ").count(), 2, "{nodes}");
@@ -159,7 +175,9 @@ fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
         };
         kubectl(
             &mut cluster,
-            &format!("delete pods -n {namespace} -l {label} --field-selector spec.nodeName=node-3 --now"),
+            &format!(
+                "delete pods -n {namespace} -l {label} --field-selector spec.nodeName=node-3 --now"
+            ),
         );
         wait(&mut cluster, 60);
         let late = kubectl(&mut cluster, "get pod late");
@@ -183,8 +201,11 @@ fn a_plugin_that_is_gone_takes_the_node_with_it_and_leaves_its_pods() {
 #[test]
 fn routes_alone_need_one_segment_and_tunnels_do_not() {
     let apart = |spec: &mut podlab::cluster::ClusterSpec| {
-        let pool =
-            |name: &str, segment: &str| NodePool { name: name.into(), segment: segment.into(), ..NodePool::default() };
+        let pool = |name: &str, segment: &str| NodePool {
+            name: name.into(),
+            segment: segment.into(),
+            ..NodePool::default()
+        };
         spec.nodes = vec![pool("node-1", "a"), pool("node-2", "b")];
     };
     let routed = cluster_with_plugin(Plugin::FlannelHostGw, apart, TWO_PODS);
@@ -218,7 +239,9 @@ fn large_packets_die_where_small_ones_pass() {
 #[test]
 fn slow_and_lossy_wires_are_felt() {
     let mut cluster = cluster_with_plugin(Plugin::Flannel, |_| (), TWO_PODS);
-    let seconds = |cluster: &mut Cluster| -> f64 { curl(cluster, "").split_once('_').unwrap().1.parse().unwrap() };
+    let seconds = |cluster: &mut Cluster| -> f64 {
+        curl(cluster, "").split_once('_').unwrap().1.parse().unwrap()
+    };
     let quick = seconds(&mut cluster);
     fault(&mut cluster, Fault::SlowNetwork { nodes: vec!["node-2".into()], millis: 150 });
     let slow = seconds(&mut cluster);
@@ -240,9 +263,15 @@ fn a_range_of_addresses_runs_out() {
         spec.nodes[0].allocatable.insert("memory".into(), "256Gi".into());
         spec.nodes[0].name = "node-1".into();
     };
-    let mut cluster =
-        cluster_with_plugin(Plugin::Calico, large, "apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n");
-    kubectl(&mut cluster, "create deployment many -n many --image=registry.k8s.io/pause:3.10 --replicas=256");
+    let mut cluster = cluster_with_plugin(
+        Plugin::Calico,
+        large,
+        "apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n",
+    );
+    kubectl(
+        &mut cluster,
+        "create deployment many -n many --image=registry.k8s.io/pause:3.10 --replicas=256",
+    );
     wait(&mut cluster, 120);
     let events = kubectl(
         &mut cluster,
@@ -261,13 +290,21 @@ fn api_servers_are_reached_from_pods_though_masters_are_no_nodes() {
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(TWO_PODS));
     wait(&mut cluster, 20);
     let trace = trace_from(&cluster, "far", "kubernetes", 443);
-    assert!(trace.arrives && trace.end.starts_with("arrives at kube-apiserver on master-"), "{}", trace.end);
+    assert!(
+        trace.arrives && trace.end.starts_with("arrives at kube-apiserver on master-"),
+        "{}",
+        trace.end
+    );
     let output = kubectl(&mut cluster, "exec far -- curl -s -m 3 http://kubernetes:443/");
     assert_eq!(output, "Client sent an HTTP request to an HTTPS server.\n");
     for control_plane_node in ["master-1", "master-2", "master-3"] {
         fault(&mut cluster, Fault::Partition { nodes: vec![control_plane_node.into()] });
         let ip = cluster
-            .trace_request(&Source::Node("node-1".into()), &format!("10.0.0.1{}", &control_plane_node[7..]), 6443)
+            .trace_request(
+                &Source::Node("node-1".into()),
+                &format!("10.0.0.1{}", &control_plane_node[7..]),
+                6443,
+            )
             .unwrap();
         assert!(ip.end.contains("is cut"), "{}", ip.end);
         fault(&mut cluster, Fault::Heal);

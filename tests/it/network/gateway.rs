@@ -50,13 +50,19 @@ fn proxy_ip(cluster: &mut Cluster) -> String {
 
 fn status_code(cluster: &mut Cluster, path: &str) -> String {
     let ip = proxy_ip(cluster);
-    curl(cluster, &format!("-o /dev/null -w '%{{http_code}}' -H 'Host: shop.example' http://{ip}{path}"))
+    curl(
+        cluster,
+        &format!("-o /dev/null -w '%{{http_code}}' -H 'Host: shop.example' http://{ip}{path}"),
+    )
 }
 
 /// The type, status, reason and message of each condition under a JSONPath.
 fn conditions(cluster: &mut Cluster, object: &str, path: &str) -> String {
     let each = "{.type}={.status} {.reason} {.message}{\"\\n\"}";
-    kubectl(cluster, &format!("get {object} -o jsonpath='{{range {path}.conditions[*]}}{each}{{end}}'"))
+    kubectl(
+        cluster,
+        &format!("get {object} -o jsonpath='{{range {path}.conditions[*]}}{each}{{end}}'"),
+    )
 }
 
 #[test]
@@ -64,13 +70,20 @@ fn a_gateway_waits_for_somebody_who_follows_its_class() {
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi], SHOP);
     apply(&mut cluster, GATEWAY);
     let got = kubectl(&mut cluster, "get gateway door");
-    assert!(got.starts_with("NAME   CLASS     ADDRESS   PROGRAMMED   AGE") && got.contains("Unknown"), "{got}");
+    assert!(
+        got.starts_with("NAME   CLASS     ADDRESS   PROGRAMMED   AGE") && got.contains("Unknown"),
+        "{got}"
+    );
     assert!(
         conditions(&mut cluster, "gatewayclass traefik", ".status")
             .contains("Accepted=Unknown Pending Waiting for controller")
     );
 
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/traefik.yaml")));
+    kubectl_with_stdin(
+        &mut cluster,
+        "apply -f -",
+        Some(include_str!("../../../assets/addons/traefik.yaml")),
+    );
     wait(&mut cluster, 40);
     let got = kubectl(&mut cluster, "get gateway door");
     assert!(got.contains("192.168.10.240") && got.contains("True"), "{got}");
@@ -83,7 +96,8 @@ fn a_gateway_waits_for_somebody_who_follows_its_class() {
 
 #[test]
 fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
-    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    let mut cluster =
+        cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
     apply(&mut cluster, GATEWAY);
     let codes = ["/", "/old/x", "/nobody", "/missing"].map(|path| status_code(&mut cluster, path));
     assert_eq!(codes, ["200", "200", "503", "500"]);
@@ -101,7 +115,11 @@ fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
 
     let target = Target::parse("http://192.168.10.240/old").unwrap();
     let lost = cluster.trace_url(&Source::Outside, &target).unwrap();
-    assert!(lost.end.contains("lost at gateway on pod/traefik-") && lost.end.ends_with("(HTTP 404)"), "{}", lost.end);
+    assert!(
+        lost.end.contains("lost at gateway on pod/traefik-") && lost.end.ends_with("(HTTP 404)"),
+        "{}",
+        lost.end
+    );
     kubectl(&mut cluster, "patch httproute shop --type=merge -p '{\"spec\":{\"hostnames\":null}}'");
     wait(&mut cluster, 5);
     let found = cluster.trace_url(&Source::Outside, &target).unwrap();
@@ -117,7 +135,8 @@ fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
 
 #[test]
 fn a_route_joins_only_where_it_is_let_in_and_shares_by_weight() {
-    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    let mut cluster =
+        cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
     apply(&mut cluster, GATEWAY);
     kubectl(&mut cluster, "create namespace team");
     let foreign = "apiVersion: gateway.networking.k8s.io/v1
@@ -142,7 +161,10 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: tea
     kubectl(&mut cluster, open);
     wait(&mut cluster, 5);
     let output = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
-    assert!(output.contains("Accepted=True Accepted") && output.contains("ResolvedRefs=True"), "{output}");
+    assert!(
+        output.contains("Accepted=True Accepted") && output.contains("ResolvedRefs=True"),
+        "{output}"
+    );
 
     let shares = "[{\"op\":\"replace\",\"path\":\"/spec/rules/0/backendRefs\",\"value\":[{\"name\":\"web\",\"port\":80,\"weight\":3},{\"name\":\"missing\",\"port\":80,\"weight\":1}]}]";
     kubectl(&mut cluster, &format!("patch httproute shop --type=json -p '{shares}'"));
@@ -153,7 +175,8 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: tea
 
 #[test]
 fn a_listener_with_tls_says_what_its_certificate_lacks() {
-    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    let mut cluster =
+        cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
     let secure = GATEWAY.replace(
         "  - {name: web, port: 80, protocol: HTTP}",
         "  - {name: web, port: 80, protocol: HTTP}\n  - {name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: shop}]}}",
@@ -167,7 +190,11 @@ fn a_listener_with_tls_says_what_its_certificate_lacks() {
     };
     assert!(request(&mut cluster, "-k").contains("404 page not found"));
     apply(&mut cluster, &tls_secret("shop", &["shop.example"]));
-    assert!(request(&mut cluster, "-k").contains("hello from web"), "{}", request(&mut cluster, "-k"));
+    assert!(
+        request(&mut cluster, "-k").contains("hello from web"),
+        "{}",
+        request(&mut cluster, "-k")
+    );
     assert!(request(&mut cluster, "").contains("self-signed certificate"));
     let output = conditions(&mut cluster, "gateway door", ".status");
     assert!(output.contains("Accepted=True Accepted Gateway successfully scheduled"), "{output}");

@@ -1,4 +1,5 @@
-//! Tests of external traffic: LoadBalancer Services with and without a controller, external IPs, and Ingresses.
+//! Tests of external traffic: LoadBalancer Services with and without a controller, external IPs,
+//! and Ingresses.
 
 use podlab::cluster::trace::Source;
 use podlab::cluster::{Addon, Cluster, Fault, Input};
@@ -66,8 +67,14 @@ pub(super) fn cluster_with_addons(addons: &[Addon], manifests: &str) -> Cluster 
 }
 
 fn status_code(cluster: &mut Cluster, host: &str, path: &str) -> String {
-    let ip = kubectl(cluster, "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}");
-    curl(cluster, &format!("-m 200 -o /dev/null -w '%{{http_code}}' -H 'Host: {host}' http://{ip}{path}"))
+    let ip = kubectl(
+        cluster,
+        "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}",
+    );
+    curl(
+        cluster,
+        &format!("-m 200 -o /dev/null -w '%{{http_code}}' -H 'Host: {host}' http://{ip}{path}"),
+    )
 }
 
 /// Runs `curl` in the Pod `visitor`.
@@ -95,10 +102,15 @@ fn a_load_balancer_is_pending_until_a_controller_comes_and_has_a_pool() {
         "No resources found in default namespace.\n"
     );
 
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/metallb.yaml")));
+    kubectl_with_stdin(
+        &mut cluster,
+        "apply -f -",
+        Some(include_str!("../../../assets/addons/metallb.yaml")),
+    );
     wait(&mut cluster, 40);
     let events = "get events --field-selector involvedObject.name=door -o jsonpath='{range .items[*]}{.type} {.reason} {.message}{\"\\n\"}{end}'";
-    let refused = "Warning AllocationFailed Failed to allocate IP for \"default/door\": no available IPs";
+    let refused =
+        "Warning AllocationFailed Failed to allocate IP for \"default/door\": no available IPs";
     assert!(!kubectl(&mut cluster, "get service door").contains("192.168.10."));
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(POOL));
     wait(&mut cluster, 10);
@@ -119,7 +131,10 @@ fn a_load_balancer_is_pending_until_a_controller_comes_and_has_a_pool() {
     assert_eq!(output.trim(), refused.replace("door", "third"));
     kubectl(&mut cluster, "delete service second");
     wait(&mut cluster, 5);
-    assert!(kubectl(&mut cluster, "get service third").contains("192.168.10.241"), "what is given back is given again");
+    assert!(
+        kubectl(&mut cluster, "get service third").contains("192.168.10.241"),
+        "what is given back is given again"
+    );
     kubectl(&mut cluster, "patch service third -p '{\"spec\":{\"type\":\"ClusterIP\"}}'");
     wait(&mut cluster, 5);
     assert!(kubectl(&mut cluster, "get service third").contains("<none>"));
@@ -133,7 +148,9 @@ fn external_addresses_work_and_are_told_to_be_on_their_way_out() {
     assert!(output.contains("Warning: spec.externalIPs is deprecated"), "{output}");
     wait(&mut cluster, 3);
     assert!(kubectl(&mut cluster, "get service given").contains("198.51.100.9"));
-    let trace = cluster.trace_request(&Source::Pod("default".into(), "visitor".into()), "198.51.100.9", 80).unwrap();
+    let trace = cluster
+        .trace_request(&Source::Pod("default".into(), "visitor".into()), "198.51.100.9", 80)
+        .unwrap();
     assert!(trace.arrives, "{}", trace.end);
     let external = cluster.trace_request(&Source::Outside, "198.51.100.9", 80).unwrap();
     assert_eq!(
@@ -173,7 +190,9 @@ fn each_status_of_an_ingress_names_a_cause() {
     let described = kubectl(&mut cluster, "describe ingress shop");
     let events = described.split("Events:").nth(1).unwrap_or_default();
     assert!(
-        events.contains("Sync") && events.contains("nginx-ingress-controller") && events.contains("Scheduled for sync"),
+        events.contains("Sync")
+            && events.contains("nginx-ingress-controller")
+            && events.contains("Scheduled for sync"),
         "{described}"
     );
     let log = kubectl(&mut cluster, "logs -n ingress-nginx deployment/ingress-nginx-controller");
@@ -185,7 +204,10 @@ fn an_ingress_without_a_class_is_nobodys_and_one_with_a_certificate_redirects() 
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::IngressNginx], SHOP);
     wait(&mut cluster, 20);
     kubectl(&mut cluster, "create ingress nobodys --rule=nobodys.example/*=web:80");
-    kubectl(&mut cluster, "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=missing'");
+    kubectl(
+        &mut cluster,
+        "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=missing'",
+    );
     wait(&mut cluster, 5);
     assert_eq!(status_code(&mut cluster, "nobodys.example", "/"), "404");
     assert_eq!(status_code(&mut cluster, "safe.example", "/"), "308");
@@ -211,16 +233,28 @@ pub(super) fn tls_secret(name: &str, hosts: &[&str]) -> String {
 #[test]
 fn a_client_sees_which_certificate_an_ingress_shows() {
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::IngressNginx], SHOP);
-    kubectl(&mut cluster, "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=safe'");
+    kubectl(
+        &mut cluster,
+        "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=safe'",
+    );
     wait(&mut cluster, 5);
-    let ip =
-        kubectl(&mut cluster, "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}");
+    let ip = kubectl(
+        &mut cluster,
+        "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}",
+    );
     let request = |cluster: &mut Cluster, more: &str| {
         curl(cluster, &format!("--resolve safe.example:443:{ip} {more} https://safe.example/"))
     };
     // Without the Secret the controller serves its own default certificate.
-    assert!(request(&mut cluster, "").starts_with("curl: (60) SSL certificate problem: self-signed certificate\n"));
-    assert!(request(&mut cluster, "-k").contains("hello from web"), "{}", request(&mut cluster, "-k"));
+    assert!(
+        request(&mut cluster, "")
+            .starts_with("curl: (60) SSL certificate problem: self-signed certificate\n")
+    );
+    assert!(
+        request(&mut cluster, "-k").contains("hello from web"),
+        "{}",
+        request(&mut cluster, "-k")
+    );
 
     // A certificate for another host is not used.
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(&tls_secret("safe", &["other.example"])));
@@ -234,15 +268,19 @@ fn a_client_sees_which_certificate_an_ingress_shows() {
     let trust = "apiVersion: v1\nkind: Pod\nmetadata: {name: trusting}\nspec: {containers: [{name: shell, image: 'nginx:1.27', volumeMounts: [{name: ca, mountPath: /ca}]}], volumes: [{name: ca, secret: {secretName: safe}}]}\n";
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(trust));
     wait(&mut cluster, 20);
-    let line =
-        format!("exec trusting -- curl -sS --cacert /ca/tls.crt --resolve safe.example:443:{ip} https://safe.example/");
+    let line = format!(
+        "exec trusting -- curl -sS --cacert /ca/tls.crt --resolve safe.example:443:{ip} https://safe.example/"
+    );
     let output = kubectl(&mut cluster, &line);
     assert!(output.contains("hello from web"), "{output}");
     let output = kubectl(&mut cluster, &line.replace("safe.example", "wrong.example"));
     assert!(output.contains("self-signed certificate"), "{output}");
     // The API server speaks TLS.
     assert_eq!(curl(&mut cluster, "-k https://kubernetes/healthz"), "ok");
-    assert!(curl(&mut cluster, "-k https://kubernetes/").contains("User \\\"system:anonymous\\\" cannot get path"));
+    assert!(
+        curl(&mut cluster, "-k https://kubernetes/")
+            .contains("User \\\"system:anonymous\\\" cannot get path")
+    );
     // The handshake with a plain HTTP server fails.
     let pod = kubectl(&mut cluster, "get pod web -o jsonpath={.status.podIP}");
     let output = curl(&mut cluster, &format!("-k https://{pod}:8080/"));
@@ -285,7 +323,9 @@ fn annotations_of_an_ingress_do_what_people_want_and_what_they_fear() {
     assert!(log.contains("\"GET /\" 200") && log.contains("\"GET /hostname\" 200"), "{log}");
     let log = kubectl(&mut cluster, "logs -n ingress-nginx deployment/ingress-nginx-controller");
     assert!(
-        log.contains("annotation \"limit-rps\" of Ingress default/limited is read and has no effect here"),
+        log.contains(
+            "annotation \"limit-rps\" of Ingress default/limited is read and has no effect here"
+        ),
         "{log}"
     );
 }
@@ -316,8 +356,10 @@ spec:
 ";
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(canary));
     wait(&mut cluster, 15);
-    let ip =
-        kubectl(&mut cluster, "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}");
+    let ip = kubectl(
+        &mut cluster,
+        "get service -n ingress-nginx ingress-nginx-controller -o jsonpath={.spec.clusterIP}",
+    );
     let mut next = |header: &str| {
         let line = format!("-H 'Host: shop.example' {header} http://{ip}/");
         (0..20).filter(|_| curl(&mut cluster, &line).contains("next")).count()
@@ -337,7 +379,10 @@ fn haproxy_goes_straight_to_the_endpoints_whatever_the_nodes_have_programmed() {
         "get service -n haproxy-controller haproxy-kubernetes-ingress -o jsonpath={.spec.clusterIP}",
     );
     let status_code = |cluster: &mut Cluster, path: &str| {
-        curl(cluster, &format!("-o /dev/null -w '%{{http_code}}' -H 'Host: shop.example' http://{ip}{path}"))
+        curl(
+            cluster,
+            &format!("-o /dev/null -w '%{{http_code}}' -H 'Host: shop.example' http://{ip}{path}"),
+        )
     };
     let codes = ["/", "/wrong", "/nobody"].map(|path| status_code(&mut cluster, path));
     assert_eq!(codes, ["200", "503", "503"], "where nginx says 502, HAProxy has found nobody");

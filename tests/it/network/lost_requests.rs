@@ -1,5 +1,5 @@
-//! A rolling update loses as many requests as the propagation delays predict, and none with a preStop hook and a long enough
-//! grace period.
+//! A rolling update loses as many requests as the propagation delays predict, and none with a
+//! preStop hook and a long enough grace period.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -16,7 +16,8 @@ const LATENCY: SimDuration = SimDuration::from_secs(4);
 /// Requests per second.
 const RATE: u32 = 100;
 
-/// A server that takes no new requests after SIGTERM and answers those under way, if it is given the time.
+/// A server that takes no new requests after SIGTERM and answers those under way, if it is given
+/// the time.
 fn shop(pre_stop: &str, grace: u32) -> String {
     format!(
         "apiVersion: apps/v1
@@ -65,7 +66,9 @@ impl Observer {
         let now = cluster.now();
         let mut present = BTreeMap::new();
         for node in cluster.nodes() {
-            for sandbox in node.machine.sandboxes().filter(|one| one.config.name.starts_with("web-")) {
+            for sandbox in
+                node.machine.sandboxes().filter(|one| one.config.name.starts_with("web-"))
+            {
                 let Some(ip) = sandbox.config.ip else { continue };
                 let listens = node.machine.listening_ports(sandbox.id).contains(&8080);
                 present.insert(ip, (listens, !sandbox.processes.is_empty()));
@@ -79,7 +82,8 @@ impl Observer {
             shutdown.closed_at = shutdown.closed_at.or((!listens).then_some(now));
             shutdown.exited_at = shutdown.exited_at.or((!is_alive).then_some(now));
         }
-        let rules = cluster.network().programmed(&("default".into(), "web".into()), "node-1", now).unwrap();
+        let rules =
+            cluster.network().programmed(&("default".into(), "web".into()), "node-1", now).unwrap();
         let ready = rules.endpoints.iter().filter(|one| one.is_ready).map(|one| one.ip).collect();
         self.endpoints_over_time.push((now, ready));
     }
@@ -124,7 +128,9 @@ fn run_rolling_update(pre_stop: &str, grace: u32) -> ((u64, u64), (f64, f64)) {
         observer.sample(&cluster);
     }
     wait(&mut cluster, 10);
-    assert!(kubectl(&mut cluster, "rollout status deployment web").contains("successfully rolled out"));
+    assert!(
+        kubectl(&mut cluster, "rollout status deployment web").contains("successfully rolled out")
+    );
     let stats = cluster.loads()[load].total();
     assert!(stats.total() > 1_500, "{stats:?}");
     let cut = stats.of(Outcome::Reset);
@@ -146,7 +152,10 @@ fn a_rolling_update_loses_what_the_delays_predict_and_nothing_when_it_is_done_ri
         report.push_str(&format!("{title}: {refused} refused, {cut} cut off\n"));
         for (happened, expected) in [(refused, should_refuse), (cut, should_cut)] {
             // Allow one request of error at each boundary of the three Pod shutdowns.
-            assert!((happened as f64 - expected).abs() <= 6.0, "{title}: {happened} where {expected:.1} had to be");
+            assert!(
+                (happened as f64 - expected).abs() <= 6.0,
+                "{title}: {happened} where {expected:.1} had to be"
+            );
         }
         assert_eq!(refused + cut == 0, title.starts_with("waits and"), "{report}");
     }

@@ -23,7 +23,11 @@ use podlab::network::Plugin;
 use crate::ha::{cluster_with, kubectl_with_stdin};
 
 /// Three worker nodes with `plugin` installed and `manifests` applied.
-fn cluster_with_plugin(plugin: Plugin, set_up: impl FnOnce(&mut ClusterSpec), manifests: &str) -> Cluster {
+fn cluster_with_plugin(
+    plugin: Plugin,
+    set_up: impl FnOnce(&mut ClusterSpec),
+    manifests: &str,
+) -> Cluster {
     let mut cluster = cluster_with(1, 3, 1, |spec| {
         spec.control_plane_nodes = true;
         spec.network = Some(NetworkSpec { plugin: Some(plugin), mtu: None });

@@ -7,7 +7,10 @@ use super::wait;
 use crate::ha::{kubectl, kubectl_with_stdin};
 
 fn labels(labels: Labels) -> String {
-    labels.map_or_else(|| "{}".to_owned(), |(key, value)| format!("{{matchLabels: {{{key}: {value}}}}}"))
+    labels.map_or_else(
+        || "{}".to_owned(),
+        |(key, value)| format!("{{matchLabels: {{{key}: {value}}}}}"),
+    )
 }
 
 fn rules(title: &str, peers_field: &str, rules: Option<&Vec<Rule>>) -> String {
@@ -20,7 +23,9 @@ fn rules(title: &str, peers_field: &str, rules: Option<&Vec<Rule>>) -> String {
                 format!("{{namespaceSelector: {}, podSelector: {}}}", labels(*one), labels(*other))
             }
             Peer::Block(block, except) => {
-                let except = except.as_ref().map_or_else(String::new, |except| format!(", except: [{except}]"));
+                let except = except
+                    .as_ref()
+                    .map_or_else(String::new, |except| format!(", except: [{except}]"));
                 format!("{{ipBlock: {{cidr: {block}{except}}}}}")
             }
         });
@@ -30,8 +35,10 @@ fn rules(title: &str, peers_field: &str, rules: Option<&Vec<Rule>>) -> String {
             PolicyPort::Name(name) => format!("{{port: {name}}}"),
             PolicyPort::Udp(number) => format!("{{port: {number}, protocol: UDP}}"),
         });
-        let (peers, ports) = (peers.collect::<Vec<_>>().join(", "), ports.collect::<Vec<_>>().join(", "));
-        let peers = if peers.is_empty() { String::new() } else { format!("{peers_field}: [{peers}]") };
+        let (peers, ports) =
+            (peers.collect::<Vec<_>>().join(", "), ports.collect::<Vec<_>>().join(", "));
+        let peers =
+            if peers.is_empty() { String::new() } else { format!("{peers_field}: [{peers}]") };
         let ports = if ports.is_empty() { String::new() } else { format!("ports: [{ports}]") };
         let comma = if peers.is_empty() || ports.is_empty() { "" } else { ", " };
         format!("{{{peers}{comma}{ports}}}")
@@ -41,7 +48,8 @@ fn rules(title: &str, peers_field: &str, rules: Option<&Vec<Rule>>) -> String {
 
 fn policy_yaml(policy: &Policy, index: usize) -> String {
     let types = policy.types.map_or_else(String::new, |(ingress, egress)| {
-        let types = [(ingress, "Ingress"), (egress, "Egress")].into_iter().filter(|(is_in, _)| *is_in);
+        let types =
+            [(ingress, "Ingress"), (egress, "Egress")].into_iter().filter(|(is_in, _)| *is_in);
         format!(", policyTypes: [{}]", types.map(|(_, name)| name).collect::<Vec<_>>().join(", "))
     });
     format!(
@@ -59,7 +67,8 @@ pub(super) fn apply_policies(cluster: &mut Cluster, policies: &[Policy]) {
         kubectl(cluster, &format!("delete networkpolicy --all -n {namespace}"));
     }
     if !policies.is_empty() {
-        let text: String = policies.iter().enumerate().map(|(index, policy)| policy_yaml(policy, index)).collect();
+        let text: String =
+            policies.iter().enumerate().map(|(index, policy)| policy_yaml(policy, index)).collect();
         let output = kubectl_with_stdin(cluster, "apply -f -", Some(&text));
         assert_eq!(output.matches(" created").count(), policies.len(), "{output}\n{text}");
     }

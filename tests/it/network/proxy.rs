@@ -71,7 +71,11 @@ fn endpoints_take_turns_with_ipvs_and_are_drawn_by_lot_without() {
     let mut round_robin = cluster_in_mode(Mode::Ipvs);
     let backends = responders(&mut round_robin, "web", 6);
     assert!(backends[0].starts_with("web-"), "{backends:?}");
-    assert_eq!((distinct(&backends[..3]), &backends[..3]), (3, &backends[3..]), "one after another");
+    assert_eq!(
+        (distinct(&backends[..3]), &backends[..3]),
+        (3, &backends[3..]),
+        "one after another"
+    );
     for mode in [Mode::Iptables, Mode::Nftables] {
         let mut random = cluster_in_mode(mode);
         let backends = responders(&mut random, "web", 24);
@@ -90,7 +94,12 @@ fn a_client_keeps_its_endpoint_for_as_long_as_the_service_says() {
     wait(&mut cluster, 15);
     assert_eq!(responders(&mut cluster, "sticky", 4), first[..4]);
     let traced = trace_from(&cluster, "visitor", "sticky", 80);
-    assert!(traced.hops.iter().any(|hop| hop.what.ends_with("the same as before (sessionAffinity: ClientIP)")));
+    assert!(
+        traced
+            .hops
+            .iter()
+            .any(|hop| hop.what.ends_with("the same as before (sessionAffinity: ClientIP)"))
+    );
     // When its endpoint is removed, the client sticks to a new one.
     kubectl(&mut cluster, &format!("delete pod {} --now", first[0]));
     wait(&mut cluster, 5);
@@ -110,10 +119,12 @@ fn each_mode_names_its_rules_and_treats_a_port_that_is_none_in_its_own_way() {
     for mode in Mode::ALL {
         let mut cluster = cluster_in_mode(mode);
         let ip = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
-        let node = kubectl(&mut cluster, "get node node-2 -o jsonpath={.status.addresses[0].address}");
+        let node =
+            kubectl(&mut cluster, "get node node-2 -o jsonpath={.status.addresses[0].address}");
         for (host, port) in [(&*ip, 80), (&*node, 30080), (&*ip, 81), ("10.96.200.200", 80)] {
             let trace = trace_from(&cluster, "visitor", host, port);
-            let rule = trace.hops.iter().find(|hop| hop.hop == "rule").map_or(&trace.end, |hop| &hop.what);
+            let rule =
+                trace.hops.iter().find(|hop| hop.hop == "rule").map_or(&trace.end, |hop| &hop.what);
             transcript.push_str(&format!("{} {port}: {rule}\n", mode.as_str()));
         }
     }
@@ -124,10 +135,15 @@ fn each_mode_names_its_rules_and_treats_a_port_that_is_none_in_its_own_way() {
 #[test]
 fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
     let mut cluster = shop_cluster(|_| ());
-    let stop = Fault::StopComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
+    let stop =
+        Fault::StopComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
     cluster.submit(Input::Fault(stop));
     wait(&mut cluster, 1);
-    assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200", "old rules go on leading");
+    assert_eq!(
+        curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"),
+        "200",
+        "old rules go on leading"
+    );
     kubectl(&mut cluster, "delete pod -l app=web --now");
     kubectl(&mut cluster, "create service clusterip late --tcp=80:8080");
     kubectl(&mut cluster, "set selector service late app=web");
@@ -139,8 +155,16 @@ fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
         kubectl(cluster, &format!("get service {name} -o jsonpath={{.spec.clusterIP}}"))
     };
     let (web, late) = (ip(&mut cluster, "web"), ip(&mut cluster, "late"));
-    assert!(end(&cluster, "node-1", &web).starts_with("arrives at pod/web-"), "{}", end(&cluster, "node-1", &web));
-    assert!(end(&cluster, "node-3", &web).contains("belongs to no Pod any more"), "{}", end(&cluster, "node-3", &web));
+    assert!(
+        end(&cluster, "node-1", &web).starts_with("arrives at pod/web-"),
+        "{}",
+        end(&cluster, "node-1", &web)
+    );
+    assert!(
+        end(&cluster, "node-3", &web).contains("belongs to no Pod any more"),
+        "{}",
+        end(&cluster, "node-3", &web)
+    );
     assert_eq!(
         end(&cluster, "node-3", &late),
         format!(
@@ -148,8 +172,14 @@ fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
         )
     );
     let traced = trace_from(&cluster, "visitor", "web", 80);
-    assert!(traced.hops.iter().any(|hop| hop.what.contains("rules of a kube-proxy that does not run any more")));
-    let start = Fault::StartComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
+    assert!(
+        traced
+            .hops
+            .iter()
+            .any(|hop| hop.what.contains("rules of a kube-proxy that does not run any more"))
+    );
+    let start =
+        Fault::StartComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
     cluster.submit(Input::Fault(start));
     wait(&mut cluster, 2);
     assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
@@ -165,7 +195,11 @@ fn a_full_connection_table_drops_new_connections_until_old_ones_are_forgotten() 
     }
     assert!(codes[0].ends_with("200") && !codes[49].contains("200"), "{codes:?}");
     let traced = trace_from(&cluster, "visitor", "web", 80);
-    assert!(traced.end.contains("nf_conntrack: table full (40 of 40), dropping packet (timeout)"), "{}", traced.end);
+    assert!(
+        traced.end.contains("nf_conntrack: table full (40 of 40), dropping packet (timeout)"),
+        "{}",
+        traced.end
+    );
     assert!(cluster.network().conntrack.dropped("node-3") > 0);
     wait(&mut cluster, 125);
     let look = "debug node/node-3 -i --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- dmesg";
@@ -185,8 +219,10 @@ fn questions_that_race_cost_five_seconds_unless_they_go_one_by_one() {
         (0..10)
             .map(|_| {
                 let started = cluster.now();
-                let output =
-                    kubectl(&mut cluster, &format!("exec {pod} -- curl -s -o /dev/null -w %{{http_code}} http://web/"));
+                let output = kubectl(
+                    &mut cluster,
+                    &format!("exec {pod} -- curl -s -o /dev/null -w %{{http_code}} http://web/"),
+                );
                 assert!(output == "200" || output.contains("exit code 6"), "{output}");
                 cluster.now().since(started).as_secs()
             })
@@ -251,13 +287,20 @@ fn a_server_sees_the_client_only_where_no_node_stands_in_between() {
     let node = kubectl(&mut cluster, "get node node-2 -o jsonpath={.status.addresses[0].address}");
     assert_eq!(from(&mut cluster, "web"), own);
     let seen = from(&mut cluster, &format!("{node}:30080"));
-    assert!(seen == node || seen == "10.244.1.1", "the node that was asked puts its own address in: {seen}");
+    assert!(
+        seen == node || seen == "10.244.1.1",
+        "the node that was asked puts its own address in: {seen}"
+    );
 }
 
 #[test]
 fn iptables_grow_with_the_cluster_and_the_others_with_the_change() {
     let (mut out, mut err) = (Vec::new(), Vec::new());
-    let code = podlab::cli::main(["podlab", "proxies"].into_iter().map(std::ffi::OsString::from), &mut out, &mut err);
+    let code = podlab::cli::main(
+        ["podlab", "proxies"].into_iter().map(std::ffi::OsString::from),
+        &mut out,
+        &mut err,
+    );
     assert_eq!(code, 0, "{}", String::from_utf8_lossy(&err));
     insta::assert_snapshot!(String::from_utf8_lossy(&out));
 }

@@ -8,7 +8,9 @@ use crate::ha::{cluster_with, kubectl};
 fn restart_in_mode(cluster: &mut Cluster, mode: &str) {
     kubectl(
         cluster,
-        &format!(r#"-n kube-system patch cm kube-proxy -p '{{"data":{{"config.conf":"mode: {mode}"}}}}'"#),
+        &format!(
+            r#"-n kube-system patch cm kube-proxy -p '{{"data":{{"config.conf":"mode: {mode}"}}}}'"#
+        ),
     );
     kubectl(cluster, "-n kube-system rollout restart daemonset kube-proxy");
     cluster.run_until(cluster.now() + SimDuration::from_secs(20));

@@ -1,4 +1,5 @@
-//! Compares reachability with the reference model, for every client, Service type and kind of network policy.
+//! Compares reachability with the reference model, for every client, Service type and kind of
+//! network policy.
 
 use std::fmt::Write;
 use std::net::Ipv4Addr;
@@ -32,9 +33,11 @@ fn manifests() -> String {
         .unwrap();
     }
     for node in 1..=3 {
-        for (namespace, name, extra) in
-            [("default", "front", ""), ("other", "guest", ""), ("default", "host", "hostNetwork: true, ")]
-        {
+        for (namespace, name, extra) in [
+            ("default", "front", ""),
+            ("other", "guest", ""),
+            ("default", "host", "hostNetwork: true, "),
+        ] {
             let shell = if name == "host" {
                 SHELL.replace("'nginx:1.27'", "'busybox:1.36', command: [sleep, infinity]")
             } else {
@@ -80,26 +83,46 @@ fn manifests() -> String {
 }
 
 fn set_up(mode: Mode) -> (Cluster, Vec<ModelPod>, Vec<Ipv4Addr>) {
-    let mut cluster = cluster_with_plugin(Plugin::Calico, |spec| spec.kube_proxy.mode = mode, &manifests());
+    let mut cluster =
+        cluster_with_plugin(Plugin::Calico, |spec| spec.kube_proxy.mode = mode, &manifests());
     for (name, ip) in [("lb", BALANCER.to_owned()), ("lb-local", "192.168.10.241".to_owned())] {
-        let patch = format!("{{\"status\":{{\"loadBalancer\":{{\"ingress\":[{{\"ip\":\"{ip}\"}}]}}}}}}");
-        kubectl(&mut cluster, &format!("patch service {name} --subresource=status --type=merge -p '{patch}'"));
+        let patch =
+            format!("{{\"status\":{{\"loadBalancer\":{{\"ingress\":[{{\"ip\":\"{ip}\"}}]}}}}}}");
+        kubectl(
+            &mut cluster,
+            &format!("patch service {name} --subresource=status --type=merge -p '{patch}'"),
+        );
     }
     wait(&mut cluster, 5);
     let mut ip_of = |line: String| -> Ipv4Addr { kubectl(&mut cluster, &line).parse().unwrap() };
     let mut pods = Vec::new();
     for node in 0..3 {
-        for (namespace, name) in [("default", "web"), ("default", "front"), ("other", "guest"), ("default", "host")] {
+        for (namespace, name) in
+            [("default", "web"), ("default", "front"), ("other", "guest"), ("default", "host")]
+        {
             if name == "web" && node == 2 {
                 continue;
             }
             let full = format!("{name}-{}", node + 1);
             let ip = ip_of(format!("get pod -n {namespace} {full} -o jsonpath={{.status.podIP}}"));
-            let labels = if name == "web" { vec![("app", "web"), ("tier", "back")] } else { vec![("role", name)] };
-            pods.push(ModelPod { namespace, name: full, labels, node, host_network: name == "host", ip });
+            let labels = if name == "web" {
+                vec![("app", "web"), ("tier", "back")]
+            } else {
+                vec![("role", name)]
+            };
+            pods.push(ModelPod {
+                namespace,
+                name: full,
+                labels,
+                node,
+                host_network: name == "host",
+                ip,
+            });
         }
     }
-    let nodes = (1..=3).map(|node| ip_of(format!("get node node-{node} -o jsonpath={{.status.addresses[0].address}}")));
+    let nodes = (1..=3).map(|node| {
+        ip_of(format!("get node node-{node} -o jsonpath={{.status.addresses[0].address}}"))
+    });
     let nodes = nodes.collect();
     (cluster, pods, nodes)
 }
@@ -110,12 +133,22 @@ fn entry_points(
     nodes: &[Ipv4Addr],
     web: Ipv4Addr,
 ) -> Vec<(String, String, u16, EntryPoint, ModelService)> {
-    let service_with =
-        |internal_local, external_local| ModelService { internal_local, external_local, has_endpoints: true };
+    let service_with = |internal_local, external_local| ModelService {
+        internal_local,
+        external_local,
+        has_endpoints: true,
+    };
     let mut entry_points = Vec::new();
-    for (name, local) in [("plain", false), ("near", true), ("sticky", false), ("lb-local", false)] {
+    for (name, local) in [("plain", false), ("near", true), ("sticky", false), ("lb-local", false)]
+    {
         let ip = kubectl(cluster, &format!("get service {name} -o jsonpath={{.spec.clusterIP}}"));
-        entry_points.push((name.to_owned(), ip, 80, EntryPoint::ClusterIp, service_with(local, name == "lb-local")));
+        entry_points.push((
+            name.to_owned(),
+            ip,
+            80,
+            EntryPoint::ClusterIp,
+            service_with(local, name == "lb-local"),
+        ));
         entry_points.push((
             format!("{name} by name"),
             name.to_owned(),
@@ -125,7 +158,13 @@ fn entry_points(
         ));
     }
     let nobody = ModelService { has_endpoints: false, ..service_with(false, false) };
-    entry_points.push(("nobody".to_owned(), "nobody".to_owned(), 80, EntryPoint::ClusterIp, nobody));
+    entry_points.push((
+        "nobody".to_owned(),
+        "nobody".to_owned(),
+        80,
+        EntryPoint::ClusterIp,
+        nobody,
+    ));
     entry_points.push((
         "bare by name".to_owned(),
         "bare".to_owned(),
@@ -133,7 +172,13 @@ fn entry_points(
         EntryPoint::Direct,
         service_with(false, false),
     ));
-    entry_points.push(("lb".to_owned(), BALANCER.to_owned(), 80, EntryPoint::Balancer, service_with(false, false)));
+    entry_points.push((
+        "lb".to_owned(),
+        BALANCER.to_owned(),
+        80,
+        EntryPoint::Balancer,
+        service_with(false, false),
+    ));
     entry_points.push((
         "lb-local".to_owned(),
         "192.168.10.241".to_owned(),
@@ -141,8 +186,20 @@ fn entry_points(
         EntryPoint::Balancer,
         service_with(false, true),
     ));
-    entry_points.push(("given".to_owned(), EXTERNAL.to_owned(), 80, EntryPoint::External, service_with(false, false)));
-    entry_points.push(("first Pod".to_owned(), web.to_string(), PORT, EntryPoint::Direct, service_with(false, false)));
+    entry_points.push((
+        "given".to_owned(),
+        EXTERNAL.to_owned(),
+        80,
+        EntryPoint::External,
+        service_with(false, false),
+    ));
+    entry_points.push((
+        "first Pod".to_owned(),
+        web.to_string(),
+        PORT,
+        EntryPoint::Direct,
+        service_with(false, false),
+    ));
     for (index, ip) in nodes.iter().enumerate() {
         entry_points.push((
             format!("open at {index}"),
@@ -165,7 +222,9 @@ fn entry_points(
 fn sources(pods: &[ModelPod]) -> Vec<(Source, Client)> {
     let mut sources: Vec<(Source, Client)> = pods
         .iter()
-        .map(|pod| (Source::Pod(pod.namespace.into(), pod.name.as_str().into()), Client::Pod(pod.clone())))
+        .map(|pod| {
+            (Source::Pod(pod.namespace.into(), pod.name.as_str().into()), Client::Pod(pod.clone()))
+        })
         .collect();
     for node in 0..3 {
         sources.push((Source::Node(format!("node-{}", node + 1).into()), Client::Node(node)));
@@ -185,7 +244,9 @@ fn compare(cluster: &mut Cluster, model: &Model, differences: &mut String, title
                 pods: model
                     .pods
                     .iter()
-                    .filter(|one| !only_first || !one.labels.contains(&("app", "web")) || one.ip == web)
+                    .filter(|one| {
+                        !only_first || !one.labels.contains(&("app", "web")) || one.ip == web
+                    })
                     .cloned()
                     .collect(),
                 nodes: model.nodes.clone(),
@@ -194,7 +255,8 @@ fn compare(cluster: &mut Cluster, model: &Model, differences: &mut String, title
             };
             let mut expected = narrowed.outcomes(&client, entry_point, &service);
             if is_name {
-                // Short names resolve only in the default namespace, and only for Pods without `hostNetwork`.
+                // Short names resolve only in the default namespace, and only for Pods without
+                // `hostNetwork`.
                 let short = matches!(&client, Client::Pod(pod) if pod.namespace == "default" && !pod.host_network);
                 if !short || !narrowed.may_resolve(&client) {
                     expected = vec![false];
@@ -202,7 +264,12 @@ fn compare(cluster: &mut Cluster, model: &Model, differences: &mut String, title
             }
             let traced = cluster.trace_request(&source, &host, port).unwrap();
             if !expected.contains(&traced.arrives) {
-                writeln!(differences, "{title}: {client:?} to {name}: expected {expected:?}, {}", traced.end).unwrap();
+                writeln!(
+                    differences,
+                    "{title}: {client:?} to {name}: expected {expected:?}, {}",
+                    traced.end
+                )
+                .unwrap();
             }
             // Also send a real request from Pods that have curl.
             let Client::Pod(pod) = &client else { continue };
@@ -215,15 +282,24 @@ fn compare(cluster: &mut Cluster, model: &Model, differences: &mut String, title
             );
             let happened = kubectl(cluster, &line).starts_with("200");
             if !expected.contains(&happened) {
-                writeln!(differences, "{title}: {client:?} really to {name}: expected {expected:?}").unwrap();
+                writeln!(
+                    differences,
+                    "{title}: {client:?} really to {name}: expected {expected:?}"
+                )
+                .unwrap();
             }
         }
     }
 }
 
 const WEB: Labels = Some(("app", "web"));
-const DENY: Policy =
-    Policy { namespace: "default", pod_selector: None, types: Some((true, false)), ingress: None, egress: None };
+const DENY: Policy = Policy {
+    namespace: "default",
+    pod_selector: None,
+    types: Some((true, false)),
+    ingress: None,
+    egress: None,
+};
 
 fn allow_ingress(peers: Vec<Peer>, ports: Vec<PolicyPort>) -> Policy {
     let ingress = Some(vec![Rule { peers, ports }]);
@@ -236,7 +312,8 @@ fn every_door_from_everywhere_under_every_kind_of_policy() {
     let front = Peer::Pods(Some(("role", "front")));
     let other = Peer::Namespaces(Some(("kubernetes.io/metadata.name", "other")));
     let both = Peer::Both(Some(("kubernetes.io/metadata.name", "other")), Some(("role", "front")));
-    let block = |cidr: &str, except: Option<&str>| Peer::Block(cidr.to_owned(), except.map(str::to_owned));
+    let block =
+        |cidr: &str, except: Option<&str>| Peer::Block(cidr.to_owned(), except.map(str::to_owned));
     let allow_egress = |peers, ports| Policy {
         types: None,
         egress: Some(vec![Rule { peers, ports }]),
@@ -247,19 +324,40 @@ fn every_door_from_everywhere_under_every_kind_of_policy() {
         ("none", vec![]),
         ("default deny", vec![DENY]),
         ("deny, let front in", vec![DENY, allow_ingress(vec![front.clone()], vec![])]),
-        ("let another namespace in", vec![allow_ingress(vec![other.clone()], vec![PolicyPort::Name("http")])]),
+        (
+            "let another namespace in",
+            vec![allow_ingress(vec![other.clone()], vec![PolicyPort::Name("http")])],
+        ),
         ("and, not or", vec![allow_ingress(vec![both], vec![])]),
-        ("or, not and", vec![allow_ingress(vec![other, front], vec![PolicyPort::Range(8000, 8090)])]),
-        ("by address", vec![allow_ingress(vec![block("10.0.0.0/8", Some("10.244.0.0/16"))], vec![])]),
-        ("outside only", vec![allow_ingress(vec![block("203.0.113.0/24", None)], vec![PolicyPort::Number(PORT)])]),
+        (
+            "or, not and",
+            vec![allow_ingress(vec![other, front], vec![PolicyPort::Range(8000, 8090)])],
+        ),
+        (
+            "by address",
+            vec![allow_ingress(vec![block("10.0.0.0/8", Some("10.244.0.0/16"))], vec![])],
+        ),
+        (
+            "outside only",
+            vec![allow_ingress(
+                vec![block("203.0.113.0/24", None)],
+                vec![PolicyPort::Number(PORT)],
+            )],
+        ),
         ("the wrong port", vec![allow_ingress(vec![], vec![PolicyPort::Number(80)])]),
         ("nobody leaves", vec![Policy { types: Some((false, true)), ..DENY }]),
         ("only to web, without DNS", vec![allow_egress(vec![Peer::Pods(WEB)], vec![])]),
         (
             "only to web and DNS",
-            vec![allow_egress(vec![Peer::Pods(WEB)], vec![]), allow_egress(vec![], vec![PolicyPort::Udp(53)])],
+            vec![
+                allow_egress(vec![Peer::Pods(WEB)], vec![]),
+                allow_egress(vec![], vec![PolicyPort::Udp(53)]),
+            ],
         ),
-        ("both ends of another namespace", vec![Policy { namespace: "other", types: Some((true, true)), ..DENY }]),
+        (
+            "both ends of another namespace",
+            vec![Policy { namespace: "other", types: Some((true, true)), ..DENY }],
+        ),
     ];
     let mut differences = String::new();
     for (title, policies) in cases {
@@ -286,18 +384,26 @@ struct Rng(u64);
 
 impl Rng {
     fn below(&mut self, sides: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        self.0 =
+            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) as usize % sides
     }
 
     fn pod_labels(&mut self) -> Labels {
-        [None, WEB, Some(("role", "front")), Some(("role", "guest")), Some(("tier", "back")), Some(("role", "nobody"))]
-            [self.below(6)]
+        [
+            None,
+            WEB,
+            Some(("role", "front")),
+            Some(("role", "guest")),
+            Some(("tier", "back")),
+            Some(("role", "nobody")),
+        ][self.below(6)]
     }
 
     fn namespace_labels(&mut self) -> Labels {
         let name = "kubernetes.io/metadata.name";
-        [None, Some((name, "default")), Some((name, "other")), Some((name, "kube-system"))][self.below(4)]
+        [None, Some((name, "default")), Some((name, "other")), Some((name, "kube-system"))]
+            [self.below(4)]
     }
 
     fn peer(&mut self, model: &Model) -> Peer {
@@ -310,7 +416,8 @@ impl Rng {
                 let pod = &model.pods[self.below(model.pods.len())];
                 let block = blocks[self.below(blocks.len())];
                 // An exception lies within its block.
-                let except = (self.below(2) == 0 && block == "0.0.0.0/0").then(|| format!("{}/32", pod.ip));
+                let except =
+                    (self.below(2) == 0 && block == "0.0.0.0/0").then(|| format!("{}/32", pod.ip));
                 Peer::Block(block.to_owned(), except)
             }
         }
@@ -342,7 +449,8 @@ impl Rng {
         Policy {
             namespace: ["default", "other"][self.below(2)],
             pod_selector: self.pod_labels(),
-            types: [None, Some((true, false)), Some((false, true)), Some((true, true))][self.below(4)],
+            types: [None, Some((true, false)), Some((false, true)), Some((true, true))]
+                [self.below(4)],
             ingress: self.rules(model),
             egress: self.rules(model),
         }
@@ -358,7 +466,12 @@ fn policies_thrown_by_dice() {
         let mut rng = Rng(seed);
         model.policies = (0..1 + rng.below(4)).map(|_| rng.policy(&model)).collect();
         apply_policies(&mut cluster, &model.policies);
-        compare(&mut cluster, &model, &mut differences, &format!("seed {seed}: {:?}", model.policies));
+        compare(
+            &mut cluster,
+            &model,
+            &mut differences,
+            &format!("seed {seed}: {:?}", model.policies),
+        );
     }
     assert_eq!(differences, "");
 }

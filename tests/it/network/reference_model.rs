@@ -1,5 +1,5 @@
-//! A small, slow reference model of reachability that shares no code with the simulated network. It scans all Pods, Services
-//! and policies for every query.
+//! A small, slow reference model of reachability that shares no code with the simulated network. It
+//! scans all Pods, Services and policies for every query.
 
 use std::net::Ipv4Addr;
 
@@ -101,13 +101,19 @@ fn matches_namespace(namespace: &'static str, wanted: Labels) -> bool {
 fn cidr_contains(block: &str, ip: Ipv4Addr) -> bool {
     let (base, bits) = block.split_once('/').unwrap();
     let bits: usize = bits.parse().unwrap();
-    let digits = |ip: Ipv4Addr| ip.octets().iter().map(|octet| format!("{octet:08b}")).collect::<String>();
+    let digits =
+        |ip: Ipv4Addr| ip.octets().iter().map(|octet| format!("{octet:08b}")).collect::<String>();
     digits(base.parse().unwrap())[..bits] == digits(ip)[..bits]
 }
 
 impl Model {
     /// Whether the connection succeeds, for every possible choice of endpoint.
-    pub(super) fn outcomes(&self, client: &Client, entry_point: EntryPoint, service: &ModelService) -> Vec<bool> {
+    pub(super) fn outcomes(
+        &self,
+        client: &Client,
+        entry_point: EntryPoint,
+        service: &ModelService,
+    ) -> Vec<bool> {
         let here = match client {
             Client::Pod(model_pod) => Some(model_pod.node),
             Client::Node(node) => Some(*node),
@@ -116,20 +122,27 @@ impl Model {
         let web = self.pods.iter().filter(|model_pod| model_pod.labels.contains(&("app", "web")));
         let web: Vec<&ModelPod> = web.filter(|_| service.has_endpoints).collect();
         let (proxy_node, only_local, masqueraded) = match (entry_point, here) {
-            (EntryPoint::Direct, Some(_)) => return web.iter().map(|one| self.allows(client, one, None)).collect(),
+            (EntryPoint::Direct, Some(_)) => {
+                return web.iter().map(|one| self.allows(client, one, None)).collect();
+            }
             // An external client can reach only node ports and load balancers.
-            (EntryPoint::Direct | EntryPoint::ClusterIp, None) | (EntryPoint::External, None) => return vec![false],
+            (EntryPoint::Direct | EntryPoint::ClusterIp, None) | (EntryPoint::External, None) => {
+                return vec![false];
+            }
             (EntryPoint::ClusterIp, Some(node)) => (node, service.internal_local, false),
             (EntryPoint::NodePort(node), Some(own)) if own == node => {
                 (node, self.is_ipvs && service.external_local, !service.external_local)
             }
-            (EntryPoint::NodePort(node), _) => (node, service.external_local, !service.external_local),
+            (EntryPoint::NodePort(node), _) => {
+                (node, service.external_local, !service.external_local)
+            }
             (EntryPoint::Balancer | EntryPoint::External, Some(node)) => {
                 (node, self.is_ipvs && service.external_local, !service.external_local)
             }
             (EntryPoint::Balancer, None) => {
-                let first = (0..self.nodes.len())
-                    .find(|node| !service.external_local || web.iter().any(|one| one.node == *node));
+                let first = (0..self.nodes.len()).find(|node| {
+                    !service.external_local || web.iter().any(|one| one.node == *node)
+                });
                 let Some(node) = first else { return vec![false] };
                 (node, service.external_local, !service.external_local)
             }
@@ -153,12 +166,15 @@ impl Model {
             host_network: false,
             ip: Ipv4Addr::new(10, 96, 0, 10),
         };
-        model_pod.host_network || self.policies_allow(model_pod, false, Some(&dns), dns.ip, 53, true)
+        model_pod.host_network
+            || self.policies_allow(model_pod, false, Some(&dns), dns.ip, 53, true)
     }
 
     fn allows(&self, client: &Client, to: &ModelPod, masqueraded_by: Option<usize>) -> bool {
         let (ip, pod, host) = match client {
-            Client::Pod(model_pod) if !model_pod.host_network => (model_pod.ip, Some(model_pod), None),
+            Client::Pod(model_pod) if !model_pod.host_network => {
+                (model_pod.ip, Some(model_pod), None)
+            }
             Client::Pod(model_pod) => (self.nodes[model_pod.node], None, Some(model_pod.node)),
             Client::Node(node) => (self.nodes[*node], None, Some(*node)),
             Client::Outside => (EXTERNAL_IP, None, None),
@@ -193,13 +209,12 @@ impl Model {
         udp: bool,
     ) -> bool {
         let mut isolated = false;
-        for policy in self
-            .policies
-            .iter()
-            .filter(|policy| policy.namespace == own.namespace && matches_labels(&own.labels, policy.pod_selector))
-        {
-            let (ingress, egress) =
-                policy.types.unwrap_or((true, policy.egress.as_ref().is_some_and(|rules| !rules.is_empty())));
+        for policy in self.policies.iter().filter(|policy| {
+            policy.namespace == own.namespace && matches_labels(&own.labels, policy.pod_selector)
+        }) {
+            let (ingress, egress) = policy
+                .types
+                .unwrap_or((true, policy.egress.as_ref().is_some_and(|rules| !rules.is_empty())));
             if !(if is_ingress { ingress } else { egress }) {
                 continue;
             }
@@ -216,15 +231,20 @@ impl Model {
                 let peer = rule.peers.is_empty()
                     || rule.peers.iter().any(|peer| match (peer, other) {
                         (Peer::Block(block, except), _) => {
-                            cidr_contains(block, ip) && !except.as_ref().is_some_and(|except| cidr_contains(except, ip))
+                            cidr_contains(block, ip)
+                                && !except.as_ref().is_some_and(|except| cidr_contains(except, ip))
                         }
                         (_, None) => false,
                         (Peer::Pods(labels), Some(other)) => {
-                            other.namespace == own.namespace && matches_labels(&other.labels, *labels)
+                            other.namespace == own.namespace
+                                && matches_labels(&other.labels, *labels)
                         }
-                        (Peer::Namespaces(labels), Some(other)) => matches_namespace(other.namespace, *labels),
+                        (Peer::Namespaces(labels), Some(other)) => {
+                            matches_namespace(other.namespace, *labels)
+                        }
                         (Peer::Both(namespaces, pods), Some(other)) => {
-                            matches_namespace(other.namespace, *namespaces) && matches_labels(&other.labels, *pods)
+                            matches_namespace(other.namespace, *namespaces)
+                                && matches_labels(&other.labels, *pods)
                         }
                     });
                 if rule_port && peer {

@@ -48,7 +48,11 @@ fn what_a_service_may_not_say() {
         "trafficDistribution: Near, PORT",
         "ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv4, IPv6], selector: {a: b}, PORT",
     ] {
-        let output = kubectl_with_stdin(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
+        let output = kubectl_with_stdin(
+            &mut cluster,
+            "create -f -",
+            Some(&service("x", &spec.replace("PORT", PORT))),
+        );
         transcript.push_str(&format!("{spec}\n{output}\n"));
     }
     insta::assert_snapshot!(transcript);
@@ -58,7 +62,11 @@ fn what_a_service_may_not_say() {
 fn what_a_service_is_given() {
     let mut cluster = booted_cluster();
     let mut created_field = |spec: &str, path: &str| {
-        kubectl_with_stdin(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
+        kubectl_with_stdin(
+            &mut cluster,
+            "create -f -",
+            Some(&service("x", &spec.replace("PORT", PORT))),
+        );
         let got = kubectl(&mut cluster, &format!("get service x -o jsonpath={path}"));
         kubectl(&mut cluster, "delete service x");
         got
@@ -70,16 +78,24 @@ fn what_a_service_is_given() {
         r#"PreferDualStack["IPv4"]"#
     );
     assert_eq!(created_field("clusterIP: None", families), r#"RequireDualStack["IPv4","IPv6"]"#);
-    let check = created_field("type: LoadBalancer, externalTrafficPolicy: Local, PORT", "{.spec.healthCheckNodePort}");
+    let check = created_field(
+        "type: LoadBalancer, externalTrafficPolicy: Local, PORT",
+        "{.spec.healthCheckNodePort}",
+    );
     assert!((30_086..=32_767).contains(&check.parse::<u32>().unwrap()), "{check}");
     assert_eq!(created_field("type: LoadBalancer, PORT", "{.spec.healthCheckNodePort}"), "");
-    let node_port =
-        created_field("type: LoadBalancer, allocateLoadBalancerNodePorts: false, PORT", "{.spec.ports[0].nodePort}");
+    let node_port = created_field(
+        "type: LoadBalancer, allocateLoadBalancerNodePorts: false, PORT",
+        "{.spec.ports[0].nodePort}",
+    );
     assert_eq!(node_port, "");
     // A deleted Service's node port can be reused.
     let fixed = "type: NodePort, ports: [{port: 80, nodePort: 30080}]";
     assert_eq!(
-        (created_field(fixed, "{.spec.ports[0].nodePort}"), created_field(fixed, "{.spec.ports[0].nodePort}")),
+        (
+            created_field(fixed, "{.spec.ports[0].nodePort}"),
+            created_field(fixed, "{.spec.ports[0].nodePort}")
+        ),
         ("30080".into(), "30080".into())
     );
 }
@@ -124,14 +140,19 @@ spec:
 ";
 
 #[test]
-fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_long_as_nobody_else_is_there() {
+fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_long_as_nobody_else_is_there()
+ {
     let mut cluster = booted_cluster();
-    let services = service("strict", "selector: {app: never}, ports: [{port: 80, targetPort: 8080}]")
-        + &service(
-            "lax",
-            "selector: {app: never}, publishNotReadyAddresses: true, ports: [{port: 80, targetPort: 8080}]",
-        )
-        + &service("last", "selector: {app: leaver}, ports: [{name: http, port: 80, targetPort: front}]");
+    let services = service(
+        "strict",
+        "selector: {app: never}, ports: [{port: 80, targetPort: 8080}]",
+    ) + &service(
+        "lax",
+        "selector: {app: never}, publishNotReadyAddresses: true, ports: [{port: 80, targetPort: 8080}]",
+    ) + &service(
+        "last",
+        "selector: {app: leaver}, ports: [{name: http, port: 80, targetPort: front}]",
+    );
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(&(PODS.to_owned() + &services)));
     wait(&mut cluster, 20);
     let end = |cluster: &Cluster, host: &str| trace_from(cluster, "visitor", host, 80).end;
@@ -145,7 +166,10 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
     kubectl(&mut cluster, "delete pod leaver --wait=false");
     wait(&mut cluster, 5);
     let slice = "get endpointslices -l kubernetes.io/service-name=last -o jsonpath={.items[0].endpoints[0].conditions}";
-    assert_eq!(kubectl(&mut cluster, slice), r#"{"ready":false,"serving":true,"terminating":true}"#);
+    assert_eq!(
+        kubectl(&mut cluster, slice),
+        r#"{"ready":false,"serving":true,"terminating":true}"#
+    );
     assert_eq!(end(&cluster, "last"), "arrives at pod/leaver, port 8080", "nobody else is left");
     kubectl(&mut cluster, "run leaver-2 --image=podlab/web:1 --labels=app=leaver --port=8080");
     wait(&mut cluster, 10);
@@ -156,7 +180,8 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
 #[test]
 fn a_pod_that_is_made_again_has_another_address_and_a_node_has_so_many_to_give() {
     let mut cluster = cluster_with(1, 1, 1, |spec| {
-        let roomy = [("cpu", "64"), ("memory", "256Gi"), ("pods", "400"), ("ephemeral-storage", "500Gi")];
+        let roomy =
+            [("cpu", "64"), ("memory", "256Gi"), ("pods", "400"), ("ephemeral-storage", "500Gi")];
         let allocatable = roomy.map(|(name, amount)| (name.to_owned(), amount.to_owned())).into();
         spec.nodes = vec![NodePool { allocatable, ..NodePool::default() }];
     });
@@ -170,10 +195,20 @@ fn a_pod_that_is_made_again_has_another_address_and_a_node_has_so_many_to_give()
     };
     let (first, second) = (ip(&mut cluster), ip(&mut cluster));
     assert!(first.starts_with("10.244.0.") && first != second, "{first} and {second}");
-    kubectl(&mut cluster, "create deployment crowd --image=registry.k8s.io/pause:3.10 --replicas=256");
+    kubectl(
+        &mut cluster,
+        "create deployment crowd --image=registry.k8s.io/pause:3.10 --replicas=256",
+    );
     wait(&mut cluster, 60);
-    let running = kubectl(&mut cluster, "get pods -l app=crowd --field-selector=status.phase=Running -o name");
-    assert_eq!(running.lines().count(), 253, "a /24 without its own address, the bridge and the broadcast");
+    let running = kubectl(
+        &mut cluster,
+        "get pods -l app=crowd --field-selector=status.phase=Running -o name",
+    );
+    assert_eq!(
+        running.lines().count(),
+        253,
+        "a /24 without its own address, the bridge and the broadcast"
+    );
     let events = kubectl(&mut cluster, "get events --field-selector=reason=FailedCreatePodSandBox");
     assert!(
         events.contains(

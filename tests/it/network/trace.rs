@@ -82,8 +82,8 @@ fn should_reach(from: &str, target: &str) -> bool {
     match target {
         "web:80" | "bare:8080" | "first:30080" | "second:30080" | "first:30081" => true,
         "near:80" => is_beside,
-        // This node has no endpoint, so only its own Pods get through: kube-proxy does not treat their traffic as external
-        // (`pkg/proxy/iptables/proxier.go`, the chain `KUBE-EXT-…`).
+        // This node has no endpoint, so only its own Pods get through: kube-proxy does not treat
+        // their traffic as external (`pkg/proxy/iptables/proxier.go`, the chain `KUBE-EXT-…`).
         "second:30081" => !is_beside,
         "wrong:80" | "nobody:80" | "web:81" | "bare:80" | "nosuch:80" => false,
         other => panic!("no promise about {other}"),
@@ -93,7 +93,8 @@ fn should_reach(from: &str, target: &str) -> bool {
 #[test]
 fn what_is_traced_is_what_is_promised_and_what_happens() {
     let mut cluster = cluster_with_services();
-    let nodes = [("first", node_ip(&mut cluster, "node-1")), ("second", node_ip(&mut cluster, "node-2"))];
+    let nodes =
+        [("first", node_ip(&mut cluster, "node-1")), ("second", node_ip(&mut cluster, "node-2"))];
     let targets = [
         "web:80",
         "near:80",
@@ -112,9 +113,15 @@ fn what_is_traced_is_what_is_promised_and_what_happens() {
     for from in ["beside", "far"] {
         for target in targets {
             let (name, port) = target.split_once(':').unwrap();
-            let host = nodes.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, ip)| ip).to_owned();
+            let host = nodes
+                .iter()
+                .find(|(alias, _)| *alias == name)
+                .map_or(name, |(_, ip)| ip)
+                .to_owned();
             let traced = trace(&cluster, from, &host, port.parse().unwrap());
-            let line = format!("exec {from} -- curl -s -m 3 -o /dev/null -w %{{http_code}} http://{host}:{port}/");
+            let line = format!(
+                "exec {from} -- curl -s -m 3 -o /dev/null -w %{{http_code}} http://{host}:{port}/"
+            );
             let answered = kubectl(&mut cluster, &line);
             let happened = answered.starts_with("200");
             if traced.arrives != should_reach(from, target) || traced.arrives != happened {
@@ -131,7 +138,10 @@ fn a_trace_says_at_which_hop_a_request_dies_and_why() {
     let end = |cluster: &Cluster, host: &str, port| trace(cluster, "far", host, port).end;
     assert_eq!(end(&cluster, "web", 80), "arrives at pod/web, port 8080");
     let wrong = end(&cluster, "wrong", 80);
-    assert_eq!(wrong, "lost at socket on pod/web: nobody listens on 9999; only 8080 is open (Connection refused)");
+    assert_eq!(
+        wrong,
+        "lost at socket on pod/web: nobody listens on 9999; only 8080 is open (Connection refused)"
+    );
     let nobody = end(&cluster, "nobody", 80);
     assert!(
         nobody.starts_with("lost at proxy on node-2: ")
@@ -145,9 +155,16 @@ fn a_trace_says_at_which_hop_a_request_dies_and_why() {
     assert_eq!(unknown.hops[0].what, "nosuch.default.svc.cluster.local -> NXDOMAIN");
     assert!(unknown.end.starts_with("lost at resolver on pod/far: "), "{}", unknown.end);
     let from_node = cluster.trace_request(&Source::Node("node-1".into()), "web", 80).unwrap();
-    assert!(from_node.end.contains("this resolver does not ask the cluster's DNS"), "{}", from_node.end);
+    assert!(
+        from_node.end.contains("this resolver does not ask the cluster's DNS"),
+        "{}",
+        from_node.end
+    );
     kubectl(&mut cluster, "delete pod far --now");
     cluster.run_until(cluster.now() + SimDuration::from_secs(5));
     let gone = cluster.trace_request(&Source::Pod("default".into(), "far".into()), "web", 80);
-    assert_eq!(gone.unwrap_err(), "no running Pod \"far\" in namespace \"default\"; `kubectl get pods -A` lists them");
+    assert_eq!(
+        gone.unwrap_err(),
+        "no running Pod \"far\" in namespace \"default\"; `kubectl get pods -A` lists them"
+    );
 }

@@ -39,7 +39,8 @@ fn shop_cluster(replicas: u32, env: &str) -> Cluster {
 
 fn start_load(cluster: &mut Cluster, spec: LoadSpec) -> usize {
     let stand = LoadSource::Node("node-1".into());
-    let load = cluster.add_load(LoadSpec { name: "customers".into(), host: "web".into(), stand, ..spec });
+    let load =
+        cluster.add_load(LoadSpec { name: "customers".into(), host: "web".into(), stand, ..spec });
     cluster.submit(Input::StartLoad { load });
     load
 }
@@ -47,64 +48,85 @@ fn start_load(cluster: &mut Cluster, spec: LoadSpec) -> usize {
 /// How many requests each Pod has answered, by its log.
 fn requests_per_pod(cluster: &mut Cluster) -> BTreeMap<String, usize> {
     let names = kubectl(cluster, "get pods -l app=web -o name");
-    let count = |name: &str| (name.to_owned(), kubectl(cluster, &format!("logs {name}")).matches("GET /").count());
+    let count = |name: &str| {
+        (name.to_owned(), kubectl(cluster, &format!("logs {name}")).matches("GET /").count())
+    };
     names.lines().map(count).collect()
 }
 
 #[test]
 fn connections_that_are_kept_never_find_new_pods() {
     let mut cluster = shop_cluster(1, "");
-    let load = start_load(&mut cluster, LoadSpec { rate: 20, connections: 4, ..LoadSpec::default() });
+    let load =
+        start_load(&mut cluster, LoadSpec { rate: 20, connections: 4, ..LoadSpec::default() });
     wait(&mut cluster, 5);
     kubectl(&mut cluster, "scale deployment web --replicas=4");
     wait(&mut cluster, 30);
     let idle = requests_per_pod(&mut cluster).values().filter(|count| **count == 0).count();
     assert_eq!(idle, 3, "the first Pod does all the work");
     // Its connections end with it, and the next ones are spread.
-    let busy = requests_per_pod(&mut cluster).into_iter().max_by_key(|(_, count)| *count).unwrap().0;
+    let busy =
+        requests_per_pod(&mut cluster).into_iter().max_by_key(|(_, count)| *count).unwrap().0;
     kubectl(&mut cluster, &format!("delete {busy} --wait=false"));
     wait(&mut cluster, 20);
     let shared = requests_per_pod(&mut cluster).values().filter(|count| **count > 0).count();
     assert!(shared > 1, "{:?}", requests_per_pod(&mut cluster));
     let stats = cluster.loads()[load].total();
-    assert!(stats.lost() <= 4, "at most what a connection met that was opened too early: {stats:?}");
+    assert!(
+        stats.lost() <= 4,
+        "at most what a connection met that was opened too early: {stats:?}"
+    );
 }
 
 #[test]
 fn who_tries_again_loses_less_and_waits_longer() {
     let mut cluster = shop_cluster(3, "");
     let hasty = start_load(&mut cluster, LoadSpec { rate: 50, ..LoadSpec::default() });
-    let patient = start_load(&mut cluster, LoadSpec { rate: 50, retries: 5, ..LoadSpec::default() });
+    let patient =
+        start_load(&mut cluster, LoadSpec { rate: 50, retries: 5, ..LoadSpec::default() });
     wait(&mut cluster, 5);
     kubectl(&mut cluster, "rollout restart deployment web");
     wait(&mut cluster, 40);
     let [hasty, patient] = [hasty, patient].map(|load| &cluster.loads()[load]);
     assert!(hasty.total().lost() > 0, "{:?}", hasty.total());
-    assert!(patient.total().lost() == 0 && patient.retried() > 0, "{:?}, {}", patient.total(), patient.retried());
+    assert!(
+        patient.total().lost() == 0 && patient.retried() > 0,
+        "{:?}, {}",
+        patient.total(),
+        patient.retried()
+    );
 }
 
 #[test]
 fn a_server_that_takes_a_few_at_a_time_makes_the_others_wait_and_turns_the_rest_away() {
     // Two at a time, 100 ms each: twenty a second.
-    let env = "{name: LATENCY, value: 100ms}, {name: CAPACITY, value: '2'}, {name: QUEUE, value: '10'}";
+    let env =
+        "{name: LATENCY, value: 100ms}, {name: CAPACITY, value: '2'}, {name: QUEUE, value: '10'}";
     let mut cluster = shop_cluster(1, env);
     let easy = start_load(&mut cluster, LoadSpec { rate: 15, ..LoadSpec::default() });
     wait(&mut cluster, 20);
     let p99 = cluster.loads()[easy].percentile(99).unwrap();
-    assert!(cluster.loads()[easy].total().lost() == 0 && p99 < SimDuration::from_millis(130), "{p99}");
+    assert!(
+        cluster.loads()[easy].total().lost() == 0 && p99 < SimDuration::from_millis(130),
+        "{p99}"
+    );
     let rush = start_load(&mut cluster, LoadSpec { rate: 25, ..LoadSpec::default() });
     wait(&mut cluster, 60);
     let stats = cluster.loads()[rush].total();
     let share = stats.of(Outcome::Ok) * 100 / stats.total();
     assert!((40..=60).contains(&share), "40 come where 20 can be served: {stats:?}");
     let p99 = cluster.loads()[rush].percentile(99).unwrap();
-    assert!((SimDuration::from_millis(550)..SimDuration::from_millis(750)).contains(&p99), "ten wait before it: {p99}");
+    assert!(
+        (SimDuration::from_millis(550)..SimDuration::from_millis(750)).contains(&p99),
+        "ten wait before it: {p99}"
+    );
 }
 
 #[test]
 fn a_client_that_waits_for_its_answers_sends_no_more_than_it_gets() {
     let mut cluster = shop_cluster(1, "{name: LATENCY, value: 500ms}");
-    let load = start_load(&mut cluster, LoadSpec { rate: 50, concurrency: 5, ..LoadSpec::default() });
+    let load =
+        start_load(&mut cluster, LoadSpec { rate: 50, concurrency: 5, ..LoadSpec::default() });
     wait(&mut cluster, 30);
     let load = &cluster.loads()[load];
     let each_second = load.total().total() / 30;
@@ -124,7 +146,10 @@ fn an_address_that_is_remembered_outlives_its_service() {
     wait(&mut cluster, 60);
     let [uncached, cached] = [uncached, cached].map(|load| cluster.loads()[load].total());
     assert!(uncached.lost() < 20, "{uncached:?}");
-    assert!((150..400).contains(&cached.of(Outcome::TimedOut)), "until half a minute is over: {cached:?}");
+    assert!(
+        (150..400).contains(&cached.of(Outcome::TimedOut)),
+        "until half a minute is over: {cached:?}"
+    );
     assert!(cached.of(Outcome::Ok) > 250, "{cached:?}");
 }
 
@@ -134,7 +159,8 @@ fn a_crowd_fares_the_same_whether_it_is_sent_one_by_one_or_in_bundles() {
     let measure = |one_by_one: u32| {
         let env = "{name: LATENCY, value: 50ms}, {name: CAPACITY, value: '10'}, {name: QUEUE, value: '50'}";
         let mut cluster = shop_cluster(3, env);
-        let load = start_load(&mut cluster, LoadSpec { rate: 450, one_by_one, ..LoadSpec::default() });
+        let load =
+            start_load(&mut cluster, LoadSpec { rate: 450, one_by_one, ..LoadSpec::default() });
         wait(&mut cluster, 20);
         let calm = cluster.loads()[load].total();
         kubectl(&mut cluster, "scale deployment web --replicas=1");

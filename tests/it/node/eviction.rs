@@ -55,7 +55,10 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     world.run_for(1);
     let status = &world.pod("late").status;
     assert_eq!(status.reason.as_deref(), Some("Evicted"));
-    assert_eq!(status.message.as_deref(), Some("Pod was rejected: The node had condition: [DiskPressure]. "));
+    assert_eq!(
+        status.message.as_deref(),
+        Some("Pod was rejected: The node had condition: [DiskPressure]. ")
+    );
 }
 
 #[test]
@@ -137,7 +140,11 @@ fn a_registry_that_wants_a_login_lets_in_whoever_has_one() {
     world.machine.pull_image(now, "nginx:1.27", Vec::new(), cause).unwrap();
     let events = world.machine.advance(now + SimDuration::from_secs(60));
     assert!(format!("{events:?}").contains("pull access denied"), "{events:?}");
-    let login = Credentials { registry: "docker.io".into(), username: "ann".into(), password: "secret".into() };
+    let login = Credentials {
+        registry: "docker.io".into(),
+        username: "ann".into(),
+        password: "secret".into(),
+    };
     let now = now + SimDuration::from_secs(60);
     world.machine.pull_image(now, "nginx:1.27", vec![login], cause).unwrap();
     let events = world.machine.advance(now + SimDuration::from_secs(60));
@@ -151,6 +158,9 @@ fn memory_that_runs_short_costs_the_pod_that_is_furthest_above_its_request() {
     world.apply(Kind::Pod, memory_hog("greedy", "2000Mi", "100Mi"));
     world.run_for(25);
     let status = &world.pod("greedy").status;
-    assert_eq!((status.reason.as_deref(), world.pod("modest").phase()), (Some("Evicted"), "Running"));
+    assert_eq!(
+        (status.reason.as_deref(), world.pod("modest").phase()),
+        (Some("Evicted"), "Running")
+    );
     insta::assert_snapshot!(status.message.as_deref().unwrap(), @"The node was low on resource: memory. Threshold quantity: 1Gi, available: 896Mi. Container app was using 2000Mi, request is 100Mi, has larger consumption of memory.");
 }

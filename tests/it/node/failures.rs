@@ -89,7 +89,8 @@ fn an_image_that_may_not_be_pulled_and_one_that_is_no_name() {
     "#);
     assert_eq!(
         world.logs("never", false),
-        Err("container \"never\" in pod \"never\" is waiting to start: ErrImageNeverPull".to_owned())
+        Err("container \"never\" in pod \"never\" is waiting to start: ErrImageNeverPull"
+            .to_owned())
     );
 }
 

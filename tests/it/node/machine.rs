@@ -1,4 +1,5 @@
-//! Tests of host access as with `kubectl debug node/…`: files under `/host`, tools after `chroot /host`.
+//! Tests of host access as with `kubectl debug node/…`: files under `/host`, tools after
+//! `chroot /host`.
 
 use podlab::model::Kind;
 use serde_json::json;

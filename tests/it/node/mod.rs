@@ -1,4 +1,5 @@
-//! Tests of a kubelet on a simulated machine: what it writes, and when. The expected texts were recorded on a real node.
+//! Tests of a kubelet on a simulated machine: what it writes, and when. The expected texts were
+//! recorded on a real node.
 
 mod eviction;
 mod failures;

@@ -114,15 +114,20 @@ fn a_grpc_probe_asks_the_health_service() {
     assert!(!world.pod("early").is_ready() && !world.pod("closed").is_ready());
     let timeline = world.take_timeline();
     assert!(
-        timeline.contains("Readiness probe failed: service unhealthy (responded with \"NOT_SERVING\")"),
+        timeline
+            .contains("Readiness probe failed: service unhealthy (responded with \"NOT_SERVING\")"),
         "{timeline}"
     );
-    assert!(timeline.contains("Readiness probe failed: timeout: failed to connect service \"10.244."), "{timeline}");
+    assert!(
+        timeline.contains("Readiness probe failed: timeout: failed to connect service \"10.244."),
+        "{timeline}"
+    );
     assert!(timeline.contains(":9999\" within 1s: context deadline exceeded"), "{timeline}");
 }
 
-/// The page "Run a Replicated Stateful Application" expects otherwise. containerd reports a missing executable as an error and
-/// not as an exit code, and `doProbe` in `pkg/kubelet/prober/worker.go` discards errors.
+/// The page "Run a Replicated Stateful Application" expects otherwise. containerd reports a missing
+/// executable as an error and not as an exit code, and `doProbe` in `pkg/kubelet/prober/worker.go`
+/// discards errors.
 #[test]
 fn a_probe_that_cannot_run_changes_nothing() {
     let mut world = World::new();

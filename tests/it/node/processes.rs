@@ -20,7 +20,10 @@ fn orphans_become_zombies_where_pid_1_collects_nobody() {
     // The inner shell exits before its child, which is reparented to PID 1.
     let script = "sh -c 'sleep 3 & exit 0'; exec tail -f /dev/null";
     world.apply(Kind::Pod, pod("deaf", script, json!({})));
-    world.apply(Kind::Pod, pod("shell", "sh -c 'sleep 3 & exit 0'; while :; do sleep 1; done", json!({})));
+    world.apply(
+        Kind::Pod,
+        pod("shell", "sh -c 'sleep 3 & exit 0'; while :; do sleep 1; done", json!({})),
+    );
     world.apply(Kind::Pod, pod("shared", script, json!({"shareProcessNamespace": true})));
     world.run_for(10);
     insta::assert_snapshot!(world.transcript("deaf", &["ps -o pid,ppid,stat,args"]), @"
@@ -88,7 +91,11 @@ fn a_pod_in_the_namespace_of_its_machine_sees_all_pods() {
     admin
     ");
     world.run_for(3);
-    assert_eq!(world.pod("victim").phase(), "Running", "a first process without a handler does not feel TERM");
+    assert_eq!(
+        world.pod("victim").phase(),
+        "Running",
+        "a first process without a handler does not feel TERM"
+    );
     world.transcript("admin", &["pkill -KILL -f 1234"]);
     world.run_for(3);
     assert_eq!(world.pod("victim").phase(), "Failed");
@@ -121,7 +128,11 @@ fn a_pod_has_no_more_processes_than_the_kubelet_allows() {
     let mut world = World::with_config("podPidsLimit: 5");
     world.apply(
         Kind::Pod,
-        pod("many", "for i in 1 2 3 4 5 6; do sleep 600 & done; wait", json!({"restartPolicy": "Never"})),
+        pod(
+            "many",
+            "for i in 1 2 3 4 5 6; do sleep 600 & done; wait",
+            json!({"restartPolicy": "Never"}),
+        ),
     );
     world.run_for(5);
     assert_eq!(world.logs_of("many", "app"), "sh: can't fork: Resource temporarily unavailable\n");
@@ -142,7 +153,9 @@ fn a_tenth_of_a_processor_is_ten_times_as_slow() {
     while done.len() < 2 && world.now.as_secs() < start + 60 {
         world.run_for(1);
         for name in ["fast", "slow"] {
-            if !done.iter().any(|(known, _)| *known == name) && world.logs_of(name, "app") == "done\n" {
+            if !done.iter().any(|(known, _)| *known == name)
+                && world.logs_of(name, "app") == "done\n"
+            {
                 done.push((name, world.now.as_secs() - start));
             }
         }

@@ -88,8 +88,17 @@ fn the_end_of_one_container_restarts_all_when_its_rule_says_so() {
         .iter()
         .map(|status| {
             let last = status.last_state.clone().unwrap_or_default().terminated.unwrap();
-            format!("{} {} {} {}", status.name, status.restart_count, last.reason.unwrap(), last.exit_code)
+            format!(
+                "{} {} {} {}",
+                status.name,
+                status.restart_count,
+                last.reason.unwrap(),
+                last.exit_code
+            )
         })
         .collect();
-    assert_eq!(ends, ["leader 1 RestartingAllContainers 137", "worker 1 RestartingAllContainers 137"]);
+    assert_eq!(
+        ends,
+        ["leader 1 RestartingAllContainers 137", "worker 1 RestartingAllContainers 137"]
+    );
 }

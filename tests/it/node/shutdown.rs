@@ -12,7 +12,8 @@ fn pod(name: &str, priority: i32, script: &str) -> Value {
 
 #[test]
 fn ordinary_pods_end_first_and_critical_ones_get_what_is_kept_for_them() {
-    let mut world = World::with_config("shutdownGracePeriod: 15s\nshutdownGracePeriodCriticalPods: 5s\n");
+    let mut world =
+        World::with_config("shutdownGracePeriod: 15s\nshutdownGracePeriodCriticalPods: 5s\n");
     let polite = "trap 'echo bye; exit 0' TERM; while :; do sleep 1; done";
     world.apply(Kind::Pod, pod("polite", 0, polite));
     world.apply(Kind::Pod, pod("deaf", 0, "sleep 3600; true"));
@@ -39,8 +40,12 @@ fn ordinary_pods_end_first_and_critical_ones_get_what_is_kept_for_them() {
     22.925 status Failed app-Completed(0)#0
     ");
     assert!(world.kubelet.take_shutdown_done(), "nobody is left to wait for");
-    let ready = world.node().status.as_ref().unwrap().conditions.as_ref().unwrap().last().unwrap().clone();
-    assert_eq!((ready.status.as_str(), ready.message.as_deref()), ("False", Some("node is shutting down")));
+    let ready =
+        world.node().status.as_ref().unwrap().conditions.as_ref().unwrap().last().unwrap().clone();
+    assert_eq!(
+        (ready.status.as_str(), ready.message.as_deref()),
+        ("False", Some("node is shutting down"))
+    );
     let late = &world.pod("late").status;
     assert_eq!(late.reason.as_deref(), Some("NodeShutdown"));
 }

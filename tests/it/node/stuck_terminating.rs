@@ -19,7 +19,11 @@ fn a_pod_stays_until_its_network_can_be_taken_away() {
     world.apply(Kind::Pod, pod);
     world.run_for(5);
     let broken = "plugin type=\"calico\" failed (add): stat /var/lib/calico/nodename: no such file or directory";
-    world.set_network(NodeNetwork { plugin: "calico", error: Some(broken.into()), ..NodeNetwork::default() });
+    world.set_network(NodeNetwork {
+        plugin: "calico",
+        error: Some(broken.into()),
+        ..NodeNetwork::default()
+    });
     world.take_timeline();
     world.delete("web", None);
     world.run_for(40);

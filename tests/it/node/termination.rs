@@ -53,7 +53,10 @@ fn a_pod_that_is_deleted_before_it_began_takes_two_looks_at_the_runtime() {
 fn a_pod_that_is_deleted_while_its_image_is_pulled_is_gone_two_looks_later() {
     let mut world = World::new();
     let container = json!({"name": "app", "image": "nginx"});
-    world.apply(Kind::Pod, json!({"metadata": {"name": "web"}, "spec": {"containers": [container]}}));
+    world.apply(
+        Kind::Pod,
+        json!({"metadata": {"name": "web"}, "spec": {"containers": [container]}}),
+    );
     world.run_for(1);
     world.timeline.clear();
     world.delete("web", None);
@@ -80,9 +83,15 @@ fn containers_are_told_of_by_name_and_with_their_mounts() {
     );
     world.run_for(5);
     let containers = status(&world, "two").container_statuses.unwrap();
-    assert_eq!(containers.iter().map(|one| one.name.as_str()).collect::<Vec<_>>(), ["agent", "web"]);
+    assert_eq!(
+        containers.iter().map(|one| one.name.as_str()).collect::<Vec<_>>(),
+        ["agent", "web"]
+    );
     let mounts: Value = serde_json::to_value(&containers[0].volume_mounts).unwrap();
-    assert_eq!(mounts, json!([{"mountPath": "/v", "name": "v", "readOnly": true, "recursiveReadOnly": "Disabled"}]));
+    assert_eq!(
+        mounts,
+        json!([{"mountPath": "/v", "name": "v", "readOnly": true, "recursiveReadOnly": "Disabled"}])
+    );
 }
 
 #[test]

@@ -17,12 +17,18 @@ fn an_empty_dir_is_shared_and_outlives_a_restart() {
             {"name": "reader", "image": "busybox:1.36", "command": ["sleep", "600"],
              "volumeMounts": [{"name": "d", "mountPath": "/in", "readOnly": true}]}]}}));
     world.run_for(5);
-    assert_eq!(world.exec_in("share", "reader", &["cat", "/in/shared"]), Ok(("start\n".to_owned(), 0)));
+    assert_eq!(
+        world.exec_in("share", "reader", &["cat", "/in/shared"]),
+        Ok(("start\n".to_owned(), 0))
+    );
     let refused = world.exec_in("share", "reader", &["touch", "/in/x"]);
     assert_eq!(refused, Ok(("touch: /in/x: Read-only file system\n".to_owned(), 1)));
     world.exec_in("share", "writer", &["touch", "/d/die"]).unwrap();
     world.run_for(5);
-    assert_eq!(world.exec_in("share", "reader", &["cat", "/in/shared"]), Ok(("start\nstart\n".to_owned(), 0)));
+    assert_eq!(
+        world.exec_in("share", "reader", &["cat", "/in/shared"]),
+        Ok(("start\nstart\n".to_owned(), 0))
+    );
     assert_eq!(world.exec_in("share", "writer", &["cat", "/own"]), Ok(("start\n".to_owned(), 0)));
     assert_eq!(world.pod("share").container_statuses()[1].restart_count, 1);
 }
@@ -79,7 +85,9 @@ fn the_contents_of_a_claim_outlive_its_pod() {
         "spec": {"accessModes": ["ReadWriteMany"], "volumeName": "pv-1", "resources": {"requests": {"storage": "1Gi"}}},
         "status": {"phase": "Bound"}}),
     );
-    for (name, script) in [("one", "echo hello > /data/file; sleep 600"), ("two", "cat /data/file; sleep 600")] {
+    for (name, script) in
+        [("one", "echo hello > /data/file; sleep 600"), ("two", "cat /data/file; sleep 600")]
+    {
         world.apply(
             Kind::Pod,
             json!({"metadata": {"name": name}, "spec": {"terminationGracePeriodSeconds": 1,

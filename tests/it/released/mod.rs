@@ -1,4 +1,5 @@
-//! What released versions of podlab wrote opens whole. The files in `d709d36/` were written by that commit and never change.
+//! What released versions of podlab wrote opens whole. The files in `d709d36/` were written by that
+//! commit and never change.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -23,7 +24,8 @@ fn read(name: &str) -> String {
 
 /// Without the notes, which tell of lessons that were reworded since.
 fn grades(lines: &str) -> Vec<Value> {
-    let mut grades: Vec<Value> = lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let mut grades: Vec<Value> =
+        lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     for grade in &mut grades {
         grade["notes"].take();
     }
@@ -61,7 +63,15 @@ fn every_input_of_the_attempts_is_read() {
         all += &text;
     }
 
-    for kind in ["\"edited\"", "\"typed\"", "\"fault\"", "\"interrupt\"", "exec -it", "\"ssh node-1\"", "hand in"] {
+    for kind in [
+        "\"edited\"",
+        "\"typed\"",
+        "\"fault\"",
+        "\"interrupt\"",
+        "exec -it",
+        "\"ssh node-1\"",
+        "hand in",
+    ] {
         assert!(all.contains(kind), "no sample has {kind}");
     }
 }
@@ -79,7 +89,8 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
     }
     Terminal::start(data.path(), "play hello-pod").sees("You are back at 0:28");
 
-    let kept = Progress::from_json(&fs::read_to_string(data.path().join("progress.json")).unwrap()).unwrap();
+    let kept = Progress::from_json(&fs::read_to_string(data.path().join("progress.json")).unwrap())
+        .unwrap();
     assert_eq!(kept.scenarios["quorum"], progress.scenarios["quorum"]);
 }
 
@@ -90,16 +101,27 @@ fn a_class_goes_on_with_its_results_and_its_seats() {
 
     let server = Server::start(data.path(), &[]);
     assert_eq!(server.printed("Code"), "786T3Q");
-    assert_eq!(results(&server.page("Results", "results.csv")), results(&read("class-results.csv")));
+    assert_eq!(
+        results(&server.page("Results", "results.csv")),
+        results(&read("class-results.csv"))
+    );
 
     // A device keeps a seat under the address and the code of its class.
     let name = scenario_hash(&format!("{} 786T3Q", server.printed("Address")));
     fs::create_dir(data.path().join("classes")).unwrap();
-    fs::copy(sample("seat.json"), data.path().join(format!("classes/{}.json", &name[..16]))).unwrap();
+    fs::copy(sample("seat.json"), data.path().join(format!("classes/{}.json", &name[..16])))
+        .unwrap();
     fs::write(data.path().join("typed"), "get pod hello -o name\n").unwrap();
 
     let output = Command::new(program())
-        .args(["join", server.printed("Address"), "786T3Q", "--plain", "--fingerprint", server.printed("Certificate")])
+        .args([
+            "join",
+            server.printed("Address"),
+            "786T3Q",
+            "--plain",
+            "--fingerprint",
+            server.printed("Certificate"),
+        ])
         .env("PODLAB_DATA", data.path())
         .stdin(Stdio::from(fs::File::open(data.path().join("typed")).unwrap()))
         .output()

@@ -17,7 +17,12 @@ fn assert_terminates(machine: &Machine, image: &str, shell: &str, script: &str) 
     let sandbox = machine.run_sandbox(SimTime::ZERO, SandboxConfig::default(), none).unwrap();
     let command = vec![shell.into(), "-c".into(), script.into()];
     let limit = Some(64 << 20);
-    let config = ContainerConfig { image: image.into(), command, memory_limit: limit, ..ContainerConfig::default() };
+    let config = ContainerConfig {
+        image: image.into(),
+        command,
+        memory_limit: limit,
+        ..ContainerConfig::default()
+    };
     let id = machine.create_container(SimTime::ZERO, sandbox, config, none).unwrap();
     machine.start_container(SimTime::ZERO, id, none).unwrap();
     for (seconds, signal) in [(1, Signal::Term), (2, Signal::Kill)] {
@@ -32,7 +37,8 @@ fn assert_terminates(machine: &Machine, image: &str, shell: &str, script: &str) 
 }
 
 fn machine() -> Machine {
-    let mut machine = Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
+    let mut machine =
+        Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
     for image in ["debian", "busybox"] {
         machine.preload_image(image).unwrap();
     }
@@ -45,7 +51,9 @@ const SHELLS: [(&str, &str); 3] = [("debian", "sh"), ("debian", "bash"), ("busyb
 #[test]
 fn what_was_found_stays_found() {
     let machine = machine();
-    let text = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/shell/found.sh")).unwrap();
+    let text =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/shell/found.sh"))
+            .unwrap();
     for (index, script) in text.split("\n### ").enumerate() {
         let script = script.split_once('\n').unwrap().1;
         let (image, shell) = SHELLS[index % SHELLS.len()];
@@ -58,7 +66,12 @@ fn no_script_stops_the_simulator() {
     let machine = machine();
     // A fixed seed, so that an unrelated test run never hits a new hanging script.
     let cases = 120;
-    let config = Config { cases, failure_persistence: None, rng_seed: RngSeed::Fixed(7), ..Config::default() };
+    let config = Config {
+        cases,
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(7),
+        ..Config::default()
+    };
     proptest!(config, |(script in grammar::script(), shell in 0..3usize)| {
         let (image, shell) = SHELLS[shell];
         assert_terminates(&machine, image, shell, &script);
@@ -69,7 +82,12 @@ fn no_script_stops_the_simulator() {
 fn no_awk_program_stops_the_simulator() {
     let machine = machine();
     // Many of them never end, and take half a second each; `no_script_is_slow` tries more.
-    let config = Config { cases: 12, failure_persistence: None, rng_seed: RngSeed::Fixed(3), ..Config::default() };
+    let config = Config {
+        cases: 12,
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(3),
+        ..Config::default()
+    };
     proptest!(config, |(script in grammar::awk(), shell in 0..3usize)| {
         let (image, shell) = SHELLS[shell];
         assert_terminates(&machine, image, shell, &script);
@@ -79,8 +97,8 @@ fn no_awk_program_stops_the_simulator() {
 /// The wall-clock limit for one script.
 const MAX_REAL_SECS: f64 = 1.0;
 
-/// `PROPTEST_CASES` sets the number of scripts and `PROPTEST_RNG_SEED` varies them. To diagnose a hang, the running script is
-/// written to `scripts/current` in `CARGO_TARGET_TMPDIR`.
+/// `PROPTEST_CASES` sets the number of scripts and `PROPTEST_RNG_SEED` varies them. To diagnose a
+/// hang, the running script is written to `scripts/current` in `CARGO_TARGET_TMPDIR`.
 #[test]
 #[ignore = "for a machine that has nothing else to do"]
 fn no_script_is_slow() {
@@ -95,14 +113,20 @@ fn no_script_is_slow() {
     for number in 0..cases as usize {
         let script = scripts.new_tree(&mut runner).unwrap().current();
         let (image, shell) = SHELLS[number % SHELLS.len()];
-        std::fs::write(folder.join("current"), format!("# {number} {shell} of {image}\n{script}\n")).unwrap();
+        std::fs::write(
+            folder.join("current"),
+            format!("# {number} {shell} of {image}\n{script}\n"),
+        )
+        .unwrap();
         #[expect(clippy::disallowed_methods, reason = "this is about the time of podlab itself")]
         let start = std::time::Instant::now();
         let run = || assert_terminates(&machine, image, shell, &script);
         let has_failed = std::panic::catch_unwind(std::panic::AssertUnwindSafe(run)).is_err();
         let seconds = start.elapsed().as_secs_f64();
         if has_failed || seconds > MAX_REAL_SECS {
-            found += &format!("### {seconds:.1} s, {shell} of {image}, failed: {has_failed}\n{script}\n");
+            found += &format!(
+                "### {seconds:.1} s, {shell} of {image}, failed: {has_failed}\n{script}\n"
+            );
             std::fs::write(folder.join("found"), &found).unwrap();
         }
     }

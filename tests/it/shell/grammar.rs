@@ -238,13 +238,23 @@ const AWK_FRAMES: &[(&str, &str)] = &[
 pub(super) fn awk() -> impl Strategy<Value = String> {
     let statement = (prop::sample::select(AWK_FRAMES), prop::sample::select(AWK))
         .prop_map(|((before, behind), piece)| format!("{before}{piece}{behind}"));
-    let rule = (prop::sample::select(&["BEGIN", "END", "", "NR == 2", "/a/", "/a/, /b/"][..]), vec(statement, 1..5))
+    let rule = (
+        prop::sample::select(&["BEGIN", "END", "", "NR == 2", "/a/", "/a/, /b/"][..]),
+        vec(statement, 1..5),
+    )
         .prop_map(|(pattern, body)| format!("{pattern} {{ {} }}", body.join("; ")));
     let call = prop::sample::select(
-        &["", "function f(y) { return f(y) } ", "function f(y, z) { z[y] = y; y[1]; return length(z) } "][..],
+        &[
+            "",
+            "function f(y) { return f(y) } ",
+            "function f(y, z) { z[y] = y; y[1]; return length(z) } ",
+        ][..],
     );
     (call, vec(rule, 1..4)).prop_map(|(call, rules)| {
-        format!("printf 'a b\\nb c d\\n\\na\\n' | awk '{call}{}'", rules.join(" ").replace('\'', ""))
+        format!(
+            "printf 'a b\\nb c d\\n\\na\\n' | awk '{call}{}'",
+            rules.join(" ").replace('\'', "")
+        )
     })
 }
 
@@ -255,9 +265,11 @@ pub(super) fn script() -> impl Strategy<Value = String> {
         prop_oneof![
             (list.clone(), list.clone()).prop_map(|(a, b)| format!("if {a}\nthen {b}\nfi")),
             (list.clone(), list.clone()).prop_map(|(a, b)| format!("while {a}\ndo {b}\ndone")),
-            (word(), list.clone()).prop_map(|(word, body)| format!("for x in {word} a b\ndo {body}\ndone")),
-            (word(), word(), list.clone())
-                .prop_map(|(word, pattern, body)| format!("case {word} in {pattern}) {body}\n;; *) : ;; esac")),
+            (word(), list.clone())
+                .prop_map(|(word, body)| format!("for x in {word} a b\ndo {body}\ndone")),
+            (word(), word(), list.clone()).prop_map(|(word, pattern, body)| format!(
+                "case {word} in {pattern}) {body}\n;; *) : ;; esac"
+            )),
             list.clone().prop_map(|body| format!("f() {{\n{body}\n}}")),
             list.clone().prop_map(|body| format!("(\n{body}\n)")),
             list.clone().prop_map(|body| format!("{{\n{body}\n}} &")),

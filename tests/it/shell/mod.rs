@@ -1,8 +1,10 @@
-//! Differential tests: the same scripts run in podlab's shell and in the host's real shells must give identical output.
+//! Differential tests: the same scripts run in podlab's shell and in the host's real shells must
+//! give identical output.
 //!
-//! `scripts/` has one file per topic; each script follows a line that begins with `###`. No expected output is stored: the real
-//! dash and bash (and busybox, if installed) run every time, with `sleep` shortened by [`MILLIS_PER_SECOND`]. A title that ends
-//! in `(not busybox)` skips that shell.
+//! `scripts/` has one file per topic; each script follows a line that begins with `###`. No
+//! expected output is stored: the real dash and bash (and busybox, if installed) run every time,
+//! with `sleep` shortened by [`MILLIS_PER_SECOND`]. A title that ends in `(not busybox)` skips that
+//! shell.
 
 mod fuzz;
 mod grammar;
@@ -44,7 +46,9 @@ fn without_pids(text: &str) -> String {
             let words: Vec<&str> = rest.split_whitespace().collect();
             match words.as_slice() {
                 [number, pid, tail @ ..]
-                    if number.ends_with(':') && (is_number(pid) || pid.parse::<u8>().is_ok()) && !tail.is_empty() =>
+                    if number.ends_with(':')
+                        && (is_number(pid) || pid.parse::<u8>().is_ok())
+                        && !tail.is_empty() =>
                 {
                     format!("{before}: line {number} PID {}", tail.join(" "))
                 }
@@ -54,7 +58,9 @@ fn without_pids(text: &str) -> String {
         None => line.to_owned(),
     };
     text.split_inclusive('\n')
-        .map(|text| line(text.trim_end_matches('\n')) + if text.ends_with('\n') { "\n" } else { "" })
+        .map(|text| {
+            line(text.trim_end_matches('\n')) + if text.ends_with('\n') { "\n" } else { "" }
+        })
         .collect()
 }
 
@@ -63,7 +69,10 @@ fn cases(subject: &Path) -> Vec<Case> {
     let subject = subject.file_stem().unwrap().to_string_lossy().into_owned();
     let case = |part: &str| {
         let (title, script) = part.split_once('\n').unwrap();
-        Case { name: format!("{subject}: {}", title.trim()), script: script.trim_end_matches('\n').to_owned() + "\n" }
+        Case {
+            name: format!("{subject}: {}", title.trim()),
+            script: script.trim_end_matches('\n').to_owned() + "\n",
+        }
     };
     text.split("\n### ")
         .enumerate()
@@ -75,10 +84,12 @@ fn cases(subject: &Path) -> Vec<Case> {
 fn differences(dialect: &str) -> String {
     let Some(real) = RealShell::find(dialect) else { return String::new() };
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/shell/scripts");
-    let mut files: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut files: Vec<_> =
+        std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();
     let all = files.iter().flat_map(|file| cases(file));
-    let cases: Vec<Case> = all.filter(|case| !case.name.ends_with(&format!("(not {dialect})"))).collect();
+    let cases: Vec<Case> =
+        all.filter(|case| !case.name.ends_with(&format!("(not {dialect})"))).collect();
     assert!(cases.len() >= 200, "{} scripts", cases.len());
     let scripts: Vec<&str> = cases.iter().map(|case| case.script.as_str()).collect();
     let real_outputs = real.run(&scripts, MILLIS_PER_SECOND[0]);
@@ -93,8 +104,10 @@ fn differences(dialect: &str) -> String {
             }
         }
         if ours != expected {
-            found +=
-                &format!("=== {dialect} · {}\n{}--- real\n{expected}\n--- podlab\n{ours}\n", case.name, case.script);
+            found += &format!(
+                "=== {dialect} · {}\n{}--- real\n{expected}\n--- podlab\n{ours}\n",
+                case.name, case.script
+            );
         }
     }
     found

@@ -1,7 +1,7 @@
 //! How a container's PID 1 reacts to `SIGTERM`, compared with measurements of real processes.
 //!
-//! Measured in PID namespaces with dash 0.5.12, bash 5.2, node 20, Java 17, Python 3. `TERM` comes after a second, `KILL` when the grace
-//! period of 30 seconds is over, as from the kubelet.
+//! Measured in PID namespaces with dash 0.5.12, bash 5.2, node 20, Java 17, Python 3. `TERM` comes
+//! after a second, `KILL` when the grace period of 30 seconds is over, as from the kubelet.
 
 use std::sync::Arc;
 
@@ -41,7 +41,8 @@ fn terminate(machine: &mut Machine, image: &str, command: &[&str]) -> (u64, i32,
 
 #[test]
 fn each_row_of_the_table_ends_as_it_was_measured() {
-    let mut machine = Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
+    let mut machine =
+        Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
     let mut row = |image: &str, command: &[&str]| terminate(&mut machine, image, command);
     let killed = |log: &str| (GRACE, 137, log.to_owned());
     // dash stays PID 1 and ignores the signal; bash execs the command, which has no handler either.
@@ -57,10 +58,14 @@ fn each_row_of_the_table_ends_as_it_was_measured() {
     assert_eq!(row("debian", &["bash", "-c", script]), (5, 0, "trap".into()));
     assert_eq!(row("busybox", &["sh", "-c", script]), (5, 0, "trap".into()));
     // With the child in the background, the trap runs at once and forwards the signal.
-    let script = "trap 'kill -TERM $c; wait $c; echo child $?; exit 3' TERM; sleep 100 & c=$!; wait $c";
+    let script =
+        "trap 'kill -TERM $c; wait $c; echo child $?; exit 3' TERM; sleep 100 & c=$!; wait $c";
     for (image, shell) in [("debian", "sh"), ("debian", "bash"), ("busybox", "sh")] {
         let (seconds, code, log) = row(image, &[shell, "-c", script]);
-        assert!((seconds, code) == (0, 3) && log.ends_with("child 143"), "{shell}: {seconds} {code} {log}");
+        assert!(
+            (seconds, code) == (0, 3) && log.ends_with("child 143"),
+            "{shell}: {seconds} {code} {log}"
+        );
     }
     // A trap without `exit`: `wait` gives 143 and the script goes on with its next line.
     let script = "trap 'echo trap' TERM; sleep 100 & wait $!; echo next $?; sleep 2; exit 4";
@@ -77,14 +82,19 @@ fn each_row_of_the_table_ends_as_it_was_measured() {
     assert_eq!((seconds, code), (0, 0));
     // Java runs its shutdown hooks and exits with 143; behind a shell it never receives the signal.
     let (seconds, code, log) = row("podlab/spring", &["java", "-jar", "app.jar"]);
-    assert!((seconds, code) == (0, 143) && log.ends_with("Graceful shutdown complete"), "{seconds} {code} {log}");
+    assert!(
+        (seconds, code) == (0, 143) && log.ends_with("Graceful shutdown complete"),
+        "{seconds} {code} {log}"
+    );
     assert_eq!(row("podlab/spring", &["sh", "-c", "java -jar app.jar; true"]).0, GRACE);
 }
 
-/// Recorded from real processes in PID namespaces: whether each exits within three seconds, and its exit code.
+/// Recorded from real processes in PID namespaces: whether each exits within three seconds, and its
+/// exit code.
 #[test]
 fn the_recorded_processes_do_it_again() {
-    let mut machine = Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
+    let mut machine =
+        Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
     let mut row = |image: &str, command: &[&str]| {
         let (seconds, code, _) = terminate(&mut machine, image, command);
         (seconds < 3, code)

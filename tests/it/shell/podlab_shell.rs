@@ -27,7 +27,8 @@ impl Sandbox {
             "bash" => ("debian", "bash"),
             _ => ("busybox", "sh"),
         };
-        let mut machine = Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
+        let mut machine =
+            Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
         machine.preload_image(image).unwrap();
         Self { machine, now: SimTime::ZERO, image, shell }
     }
@@ -46,26 +47,42 @@ impl Sandbox {
         let container = self.machine.create_container(self.now, sandbox, config, none).unwrap();
         self.machine.start_container(self.now, container, none).unwrap();
         let argv = vec![self.shell.into(), "-c".into(), script.into()];
-        let exec = self.machine.exec(self.now, container, ExecConfig { argv, ..ExecConfig::default() }, none);
+        let exec = self.machine.exec(
+            self.now,
+            container,
+            ExecConfig { argv, ..ExecConfig::default() },
+            none,
+        );
         let end = self.now + SimDuration::from_secs(TIMEOUT_SECS);
         let mut result = None;
         while result.is_none()
             && let Some(at) = self.machine.next_at().filter(|at| *at <= end)
         {
             self.now = self.now.max(at);
-            result = self.machine.advance(self.now).into_iter().find_map(|event| match event.what {
-                MachineEventKind::ExecFinished { exec: done, stdout, stderr, exit_code, .. } if done == exec => {
-                    let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
-                    Some(ScriptOutput {
-                        stdout: text(stdout),
-                        stderr: without_pids(&text(stderr)),
-                        code: Some(exit_code),
-                    })
-                }
-                _ => None,
-            });
+            result =
+                self.machine.advance(self.now).into_iter().find_map(|event| match event.what {
+                    MachineEventKind::ExecFinished {
+                        exec: done,
+                        stdout,
+                        stderr,
+                        exit_code,
+                        ..
+                    } if done == exec => {
+                        let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
+                        Some(ScriptOutput {
+                            stdout: text(stdout),
+                            stderr: without_pids(&text(stderr)),
+                            code: Some(exit_code),
+                        })
+                    }
+                    _ => None,
+                });
         }
         self.machine.remove_sandbox(self.now, sandbox, none);
-        result.unwrap_or_else(|| ScriptOutput { stdout: "never ended\n".into(), stderr: String::new(), code: None })
+        result.unwrap_or_else(|| ScriptOutput {
+            stdout: "never ended\n".into(),
+            stderr: String::new(),
+            code: None,
+        })
     }
 }

@@ -55,10 +55,13 @@ impl RealShell {
             let started: Vec<(Child, PathBuf)> = scripts
                 .iter()
                 .enumerate()
-                .map(|(index, script)| self.start(script, &tools, &format!("{scale}-{group}-{index}")))
+                .map(|(index, script)| {
+                    self.start(script, &tools, &format!("{scale}-{group}-{index}"))
+                })
                 .collect();
             let tools = format!("{}/", tools.display());
-            results.extend(started.into_iter().map(|(child, folder)| finish(child, &folder, &tools)));
+            results
+                .extend(started.into_iter().map(|(child, folder)| finish(child, &folder, &tools)));
         }
         results
     }
@@ -67,7 +70,8 @@ impl RealShell {
         let folder = self.folder.path().join(name);
         fs::create_dir_all(folder.join("work")).unwrap();
         let file = |name: &str| File::create(folder.join(name)).unwrap();
-        // The parent may ignore signals, and a shell cannot trap a signal that was ignored on entry.
+        // The parent may ignore signals, and a shell cannot trap a signal that was ignored on
+        // entry.
         let child = Command::new("/usr/bin/env")
             .args(["--default-signal", self.name, "-c", script])
             .current_dir(folder.join("work"))
@@ -87,7 +91,9 @@ fn finish(mut child: Child, folder: &Path, tools: &str) -> ScriptOutput {
     let status = child.wait().unwrap();
     let here = folder.join("work").display().to_string();
     let text = |name: &str| {
-        String::from_utf8_lossy(&fs::read(folder.join(name)).unwrap()).replace(tools, "/bin/").replace(&here, "/work")
+        String::from_utf8_lossy(&fs::read(folder.join(name)).unwrap())
+            .replace(tools, "/bin/")
+            .replace(&here, "/work")
     };
     let code = status.code().or(status.signal().map(|signal| 128 + signal));
     ScriptOutput { stdout: text("out"), stderr: without_pids(&text("err")), code }

@@ -13,7 +13,8 @@ fn write_attempt(folder: &Path, lesson: &str, commands: &[&str], end_seconds: u6
     let scenario = podlab::scenario::load("flag.yaml", lesson).unwrap();
     let mut text = podlab::session::attempt::Header::new(&scenario, 1).line();
     for (command, number) in commands.iter().zip(1_u64..) {
-        let input = serde_json::json!({"atTerminal": {"invocation": number, "line": command, "files": {}}});
+        let input =
+            serde_json::json!({"atTerminal": {"invocation": number, "line": command, "files": {}}});
         text += &format!("{}\n", serde_json::json!({"at": number * 1_000_000, "input": input}));
     }
     text += &format!("{{\"at\":{}}}\n", end_seconds * 1_000_000);
@@ -33,8 +34,16 @@ fn a_command_that_panics_is_reported_and_the_lesson_goes_on_before_it() {
     let folder = folder_with(LESSON);
     let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
     // While time is paused the command runs before it is saved.
-    terminal.sees("Goals").types(" ;create configmap kept\r").sees("kept created").types(&format!("{PANICS}\r"));
-    terminal.sees("This is a bug in podlab").sees("The next start of flag").sees("podlab report").ends();
+    terminal
+        .sees("Goals")
+        .types(" ;create configmap kept\r")
+        .sees("kept created")
+        .types(&format!("{PANICS}\r"));
+    terminal
+        .sees("This is a bug in podlab")
+        .sees("The next start of flag")
+        .sees("podlab report")
+        .ends();
     assert!(terminal.is_restored());
 
     let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
@@ -64,7 +73,12 @@ fn an_attempt_of_the_first_release_that_panics_opens_at_the_second_try_in_the_pl
 fn a_panic_that_comes_again_goes_back_further_each_time() {
     let lesson = format!("{LESSON}  timeline: [{{at: 5s, run: [kubectl {PANICS}]}}]\n");
     let folder = folder_with(&lesson);
-    write_attempt(folder.path(), &lesson, &["get pods", "get nodes", "get secrets", "get services"], 4);
+    write_attempt(
+        folder.path(),
+        &lesson,
+        &["get pods", "get nodes", "get secrets", "get services"],
+        4,
+    );
     let play_on = |greeting: &str| {
         let mut terminal = Terminal::start(folder.path(), "play --plain flag.yaml");
         terminal.sees(greeting).types("wait 10s\r").sees("This is a bug in podlab").ends();
@@ -76,7 +90,8 @@ fn a_panic_that_comes_again_goes_back_further_each_time() {
     play_on("You are back at 0:04, paused just before");
     play_on("You are back at 0:02, paused just before");
     play_on("You are back at 0:01, paused just before");
-    Terminal::start(folder.path(), "play --plain flag.yaml").sees("You are back at 0:00, paused shortly before");
+    Terminal::start(folder.path(), "play --plain flag.yaml")
+        .sees("You are back at 0:00, paused shortly before");
 }
 
 #[test]
@@ -84,7 +99,8 @@ fn a_replay_that_dies_without_a_word_is_tried_once_more_and_then_cut() {
     let folder = folder_with(LESSON);
     write_attempt(folder.path(), LESSON, &["create configmap kept", "get nodes"], 10_000_000);
 
-    // Each is killed, as by the kernel when memory runs out. The first time the user may have done that.
+    // Each is killed, as by the kernel when memory runs out. The first time the user may have done
+    // that.
     for _ in 0..2 {
         Terminal::start(folder.path(), "play flag.yaml").sees("Replaying the attempt");
     }
@@ -99,5 +115,8 @@ fn a_command_without_an_attempt_says_whose_bug_it_is() {
     let folder = folder_with(LESSON);
     let (code, output) = podlab(folder.path(), &format!("kubectl --in flag.yaml -- {PANICS}"));
     assert_ne!(code, 0);
-    assert!(output.contains("a panic for the tests") && output.contains("This is a bug in podlab"), "{output}");
+    assert!(
+        output.contains("a panic for the tests") && output.contains("This is a bug in podlab"),
+        "{output}"
+    );
 }

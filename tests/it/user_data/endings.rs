@@ -1,4 +1,5 @@
-//! The app saves and ends when its terminal goes away or a signal asks it to, and not when ctrl-c is meant for a shell.
+//! The app saves and ends when its terminal goes away or a signal asks it to, and not when ctrl-c
+//! is meant for a shell.
 
 use std::fs;
 use std::io::Read;
@@ -67,7 +68,8 @@ fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
 fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
     let folder = folder_with(LESSON);
     let shell = folder.path().join("shell");
-    fs::write(&shell, "#!/bin/sh\ntrap 'echo stopped' INT; echo waiting; read a || read a").unwrap();
+    fs::write(&shell, "#!/bin/sh\ntrap 'echo stopped' INT; echo waiting; read a || read a")
+        .unwrap();
     fs::set_permissions(&shell, fs::Permissions::from_mode(0o755)).unwrap();
 
     let mut command = command(folder.path(), "play flag.yaml");

@@ -17,7 +17,9 @@ fn a_picture_keeps_the_link_and_the_permissions_of_the_file_that_it_replaces() {
     symlink("private.txt", folder.path().join("link.txt")).unwrap();
 
     assert_eq!(podlab(folder.path(), "shot flag.yaml -o link.txt").0, 0);
-    assert!(folder.path().join("link.txt").is_symlink() && read(&private).contains("Raise the flag"));
+    assert!(
+        folder.path().join("link.txt").is_symlink() && read(&private).contains("Raise the flag")
+    );
     assert_eq!(private.metadata().unwrap().permissions().mode() & 0o777, 0o600);
 }
 
@@ -28,14 +30,17 @@ fn a_report_replaces_no_other_report_no_attempt_and_no_protected_file() {
     fs::write(folder.path().join("podlab-report.jsonl"), "yesterday's").unwrap();
 
     for _ in 0..2 {
-        assert!(podlab(folder.path(), "report attempt.jsonl").1.starts_with("podlab-report-2.jsonl: "));
+        assert!(
+            podlab(folder.path(), "report attempt.jsonl").1.starts_with("podlab-report-2.jsonl: ")
+        );
     }
     assert_eq!(read(folder.path().join("podlab-report.jsonl")), "yesterday's");
 
     assert_eq!(podlab(folder.path(), "report attempt.jsonl -o ./attempt.jsonl").0, 2);
     assert_eq!(read(folder.path().join("attempt.jsonl")), ATTEMPT);
 
-    fs::set_permissions(folder.path().join("flag.yaml"), fs::Permissions::from_mode(0o444)).unwrap();
+    fs::set_permissions(folder.path().join("flag.yaml"), fs::Permissions::from_mode(0o444))
+        .unwrap();
     assert!(podlab(folder.path(), "report attempt.jsonl -o flag.yaml").1.contains("read-only"));
     assert_eq!(read(folder.path().join("flag.yaml")), LESSON);
 }
@@ -47,7 +52,10 @@ fn a_new_lesson_leaves_somebody_elses_schema() {
 
     for name in ["one", "two"] {
         assert_eq!(podlab(folder.path(), &format!("new {name}")).0, 0);
-        assert!(read(folder.path().join(format!("{name}.yaml"))).contains("$schema=scenario.schema-2.json"));
+        assert!(
+            read(folder.path().join(format!("{name}.yaml")))
+                .contains("$schema=scenario.schema-2.json")
+        );
     }
     assert_eq!(read(folder.path().join("scenario.schema.json")), "{}");
 }

@@ -68,7 +68,12 @@ fn config(folder: &Path) -> Value {
 }
 
 fn entries(config: &Value, list: &str) -> Vec<String> {
-    config[list].as_array().unwrap().iter().map(|entry| entry["name"].as_str().unwrap().to_owned()).collect()
+    config[list]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|entry| entry["name"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn assert_is_as_before(folder: &Path) {
@@ -158,7 +163,10 @@ fn a_new_file_is_private_and_goes_at_the_end() {
     let folder = folder_with(LESSON);
     let served = Served::start(folder.path());
     assert_eq!(entries(&config(folder.path()), "users"), ["kubernetes-admin"]);
-    assert_eq!(folder.path().join("kube/config").metadata().unwrap().permissions().mode() & 0o777, 0o600);
+    assert_eq!(
+        folder.path().join("kube/config").metadata().unwrap().permissions().mode() & 0o777,
+        0o600
+    );
 
     served.stop("TERM");
     assert!(names(&folder.path().join("kube")).is_empty());
@@ -166,7 +174,9 @@ fn a_new_file_is_private_and_goes_at_the_end() {
 
 #[test]
 fn a_file_that_is_no_kubeconfig_is_left_alone() {
-    for bytes in [&b"clusters: [\n"[..], b"kind: Pod\n", b"my notes\n", b"clusters: 3\n", b"\xc3\x28"] {
+    for bytes in
+        [&b"clusters: [\n"[..], b"kind: Pod\n", b"my notes\n", b"clusters: 3\n", b"\xc3\x28"]
+    {
         let folder = folder_with_config(bytes);
         let (code, output) = podlab(folder.path(), "serve flag.yaml --kubeconfig kube/config");
         assert!(code == 2 && output.contains("kube/config is left as it is"), "{output}");

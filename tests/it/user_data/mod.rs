@@ -1,4 +1,5 @@
-//! Nothing of the user's is lost: not to podlab's own files, to a second podlab, to a full disk, or to the way podlab ends.
+//! Nothing of the user's is lost: not to podlab's own files, to a second podlab, to a full disk, or
+//! to the way podlab ends.
 
 #[cfg(unix)]
 mod crashes;
@@ -39,7 +40,8 @@ fn folder_with(lesson: &str) -> tempfile::TempDir {
 
 fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).unwrap();
-    let mut names: Vec<String> = entries.map(|entry| entry.unwrap().file_name().display().to_string()).collect();
+    let mut names: Vec<String> =
+        entries.map(|entry| entry.unwrap().file_name().display().to_string()).collect();
     names.sort();
     names
 }
@@ -50,6 +52,7 @@ fn read(path: impl AsRef<Path>) -> String {
 
 #[cfg(unix)]
 fn send_signal(name: &str, process: u32) {
-    let sent = std::process::Command::new("sh").args(["-c", &format!("kill -{name} {process}")]).status();
+    let sent =
+        std::process::Command::new("sh").args(["-c", &format!("kill -{name} {process}")]).status();
     assert!(sent.unwrap().success());
 }

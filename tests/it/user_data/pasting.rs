@@ -8,7 +8,8 @@ use podlab::tui::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 use super::LESSON;
 use crate::app::{assert_shows, at_home, press};
 
-const MANIFEST: &str = "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
+const MANIFEST: &str =
+    "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
 
 fn in_lesson(keys: &str) -> App {
     let mut app = at_home();
@@ -63,7 +64,11 @@ fn a_terminal_without_bracketed_paste_makes_no_staircase() {
     let folder = super::folder_with(LESSON);
     let mut terminal = crate::app::Terminal::start(folder.path(), "play flag.yaml");
     terminal.sees("Goals").types(";vi new.yaml\r").sees("ctrl-s");
-    terminal.types(&MANIFEST.replace('\n', "\r")).sees("image: nginx").types("\x13cat new.yaml\r").sees("$ cat");
+    terminal
+        .types(&MANIFEST.replace('\n', "\r"))
+        .sees("image: nginx")
+        .types("\x13cat new.yaml\r")
+        .sees("$ cat");
 
     let attempt = super::read(folder.path().join("attempts/flag-1.jsonl"));
     assert!(attempt.contains(&MANIFEST.replace('\n', "\\n")), "{attempt}");

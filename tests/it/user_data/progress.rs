@@ -18,14 +18,18 @@ const SOLVE: &str = "; 'create configmap flag' enter wait:1s";
 
 fn at_home(data: &Path) -> App {
     let progress = Some(data.join("progress.json"));
-    let options = Options { seed: 1, speed: 1_000, language: None, progress, theme: Theme::detect(|_| None) };
+    let options =
+        Options { seed: 1, speed: 1_000, language: None, progress, theme: Theme::detect(|_| None) };
     let mut app = app(None, options).unwrap();
     app.keep_attempts_in(Box::new(AttemptFolder::new(data.join("attempts"))));
     app
 }
 
 fn play(app: &mut App, name: &str) {
-    let lesson = podlab::scenario::load("flag.yaml", &LESSON.replace("name: flag", &format!("name: {name}")));
+    let lesson = podlab::scenario::load(
+        "flag.yaml",
+        &LESSON.replace("name: flag", &format!("name: {name}")),
+    );
     app.play(Arc::new(lesson.unwrap())).unwrap();
     app.finish_loading();
     app.settle();
@@ -49,7 +53,11 @@ fn a_second_podlab_keeps_what_the_first_has_solved_and_what_a_newer_one_has_writ
     play(&mut waiting, "other");
 
     assert!(is_solved(data.path(), "flag") && waiting.lesson_list().is_solved("flag"));
-    assert!(read(&file).contains("\"streak\": 7") && read(&file).contains("\"stars\": 3"), "{}", read(&file));
+    assert!(
+        read(&file).contains("\"streak\": 7") && read(&file).contains("\"stars\": 3"),
+        "{}",
+        read(&file)
+    );
 }
 
 #[test]

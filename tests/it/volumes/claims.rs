@@ -7,8 +7,10 @@ const GROW: &str = r#"patch pvc data -p '{"spec":{"resources":{"requests":{"stor
 #[test]
 fn a_full_disk_grows_while_it_is_mounted() {
     for (addon, class) in [("default-storage-class", "standard"), ("aws-ebs-csi", "gp3")] {
-        let (mut lab, fill) =
-            (lab_with_claim(addon, class), "exec one -- dd if=/dev/zero of=/data/big bs=1M count=1500");
+        let (mut lab, fill) = (
+            lab_with_claim(addon, class),
+            "exec one -- dd if=/dev/zero of=/data/big bs=1M count=1500",
+        );
         lab.assert_shows(fill, "No space left on device");
         lab.run(GROW);
         lab.wait(65);
@@ -37,8 +39,14 @@ fn an_in_tree_class_is_served_by_the_driver_in_an_allowed_zone() {
     let mut lab = Lab::new("addons: [gce-pd-csi]");
     let zones = "allowedTopologies: [{matchLabelExpressions: [{key: topology.gke.io/zone, values: [zone-b]}]}]";
     lab.apply(&class("old", &format!("provisioner: kubernetes.io/gce-pd, {zones}")));
-    lab.apply(&(claim("data", "storageClassName: old").replace("1Gi", "100Mi") + &pod("one", "a-1", &claimed("data"))));
-    lab.assert_shows("get pv -o jsonpath='{..storage} {..values[0]} {..pdName}'", "1Gi zone-b pvc-");
+    lab.apply(
+        &(claim("data", "storageClassName: old").replace("1Gi", "100Mi")
+            + &pod("one", "a-1", &claimed("data"))),
+    );
+    lab.assert_shows(
+        "get pv -o jsonpath='{..storage} {..values[0]} {..pdName}'",
+        "1Gi zone-b pvc-",
+    );
     lab.assert_shows("describe pod one", "didn't match PersistentVolume's node affinity");
     lab.run("delete pod/one pvc/data");
     lab.apply(&claim("shared", "storageClassName: old").replace("Once", "Many"));
@@ -50,14 +58,18 @@ fn an_in_tree_class_is_served_by_the_driver_in_an_allowed_zone() {
 fn fs_group_opens_a_disk_and_on_root_mismatch_skips_one_that_is_open() {
     let mut lab = lab_with_claim("default-storage-class", "standard");
     let start = |lab: &mut Lab, name: &str, fields: &str| {
-        lab.apply(&format!("{}  securityContext: {{runAsUser: 1000, {fields}}}", pod(name, "a-1", &claimed("data"))));
+        lab.apply(&format!(
+            "{}  securityContext: {{runAsUser: 1000, {fields}}}",
+            pod(name, "a-1", &claimed("data"))
+        ));
         lab.write(name, "x")
     };
     assert!(start(&mut lab, "plain", "runAsGroup: 1000").contains("Permission denied"));
     assert_eq!(start(&mut lab, "group", "fsGroup: 2000"), "");
     lab.run("exec one -- chmod 600 /data/file");
     assert!(
-        start(&mut lab, "lazy", "fsGroup: 2000, fsGroupChangePolicy: OnRootMismatch").contains("Permission denied")
+        start(&mut lab, "lazy", "fsGroup: 2000, fsGroupChangePolicy: OnRootMismatch")
+            .contains("Permission denied")
     );
     assert_eq!(start(&mut lab, "always", "fsGroup: 2000"), "");
 }

@@ -1,4 +1,5 @@
-//! Volumes in a whole cluster: drivers, attachments, expansion, snapshots, and which file survives what.
+//! Volumes in a whole cluster: drivers, attachments, expansion, snapshots, and which file survives
+//! what.
 
 mod attachments;
 mod claims;
@@ -46,7 +47,10 @@ impl Lab {
     #[track_caller]
     fn apply(&mut self, manifests: &str) {
         let output = kubectl_with_stdin(&mut self.0, "apply -f -", Some(manifests));
-        assert!(output.lines().all(|line| line.ends_with(" created") || line.starts_with("Warning")), "{output}");
+        assert!(
+            output.lines().all(|line| line.ends_with(" created") || line.starts_with("Warning")),
+            "{output}"
+        );
         self.wait(15);
     }
 
@@ -71,7 +75,9 @@ impl Lab {
 
     #[track_caller]
     fn assert_event(&mut self, name: &str, expected: &str) {
-        let line = format!("get events --field-selector involvedObject.name={name} -o jsonpath={{..message}}");
+        let line = format!(
+            "get events --field-selector involvedObject.name={name} -o jsonpath={{..message}}"
+        );
         self.assert_shows(&line, expected);
     }
 }
@@ -104,7 +110,9 @@ spec: {{accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}},
 }
 
 fn class(name: &str, fields: &str) -> String {
-    format!("---\n{{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: {name}}}, {fields}}}\n")
+    format!(
+        "---\n{{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {{name: {name}}}, {fields}}}\n"
+    )
 }
 
 fn claimed(name: &str) -> String {
@@ -114,7 +122,10 @@ fn claimed(name: &str) -> String {
 /// The Pod `one` on `a-1` has written `first` to the claim `data`.
 fn lab_with_claim(addons: &str, class: &str) -> Lab {
     let mut lab = Lab::new(&format!("addons: [{addons}]"));
-    lab.apply(&(claim("data", &format!("storageClassName: {class}")) + &pod("one", "a-1", &claimed("data"))));
+    lab.apply(
+        &(claim("data", &format!("storageClassName: {class}"))
+            + &pod("one", "a-1", &claimed("data"))),
+    );
     assert_eq!(lab.write("one", "first"), "", "{}", lab.run("get pods,events -A"));
     lab
 }

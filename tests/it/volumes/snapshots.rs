@@ -14,19 +14,26 @@ driver: ";
 
 #[test]
 fn a_snapshot_restores_a_deleted_claim_in_another_zone() {
-    for (addon, class, driver) in
-        [("default-storage-class", "standard", "podlab.dev/disk"), ("aws-ebs-csi", "gp3", "ebs.csi.aws.com")]
-    {
+    for (addon, class, driver) in [
+        ("default-storage-class", "standard", "podlab.dev/disk"),
+        ("aws-ebs-csi", "gp3", "ebs.csi.aws.com"),
+    ] {
         let mut lab = lab_with_claim(&format!("{addon}, volume-snapshots"), class);
         lab.apply(SNAPSHOT);
         lab.assert_event("monday", "cannot find default snapshot class");
         lab.apply(&format!("{CLASS}{driver}"));
-        assert_eq!(lab.run("get vs monday -o jsonpath='{..readyToUse} {..restoreSize}{..error}'"), "true 1Gi");
+        assert_eq!(
+            lab.run("get vs monday -o jsonpath='{..readyToUse} {..restoreSize}{..error}'"),
+            "true 1Gi"
+        );
         lab.write("one", "second");
         lab.run("delete pod/one pvc/data");
-        let source = "dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}";
-        let restore =
-            |name| claim(name, &format!("storageClassName: {class}, {source}")) + &pod(name, "b-1", &claimed(name));
+        let source =
+            "dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}";
+        let restore = |name| {
+            claim(name, &format!("storageClassName: {class}, {source}"))
+                + &pod(name, "b-1", &claimed(name))
+        };
         lab.apply(&restore("two"));
         assert_eq!(lab.read("two"), "first");
         lab.run("delete vs monday");
@@ -39,8 +46,10 @@ fn a_snapshot_restores_a_deleted_claim_in_another_zone() {
 #[test]
 fn a_clone_is_independent_and_at_least_as_large() {
     let mut lab = lab_with_claim("default-storage-class", "standard");
-    let clone =
-        |name| claim(name, "dataSource: {kind: PersistentVolumeClaim, name: data}") + &pod(name, "a-2", &claimed(name));
+    let clone = |name| {
+        claim(name, "dataSource: {kind: PersistentVolumeClaim, name: data}")
+            + &pod(name, "a-2", &claimed(name))
+    };
     lab.apply(&(clone("copy") + &clone("small").replace("1Gi", "1Mi")));
     lab.write("one", "second");
     assert_eq!(lab.read("copy"), "first");

@@ -33,7 +33,10 @@ const TYPES: [(&str, &str); 19] = [
     ("persistentVolumeClaim: local, `Retain`", "persistentVolumeClaim: {claimName: local}"),
     ("configMap", "configMap: {name: data}"),
     ("secret", "secret: {secretName: data}"),
-    ("downwardAPI", "downwardAPI: {items: [{path: file, fieldRef: {fieldPath: metadata.namespace}}]}"),
+    (
+        "downwardAPI",
+        "downwardAPI: {items: [{path: file, fieldRef: {fieldPath: metadata.namespace}}]}",
+    ),
     ("projected", "projected: {sources: [{secret: {name: data}}]}"),
     ("rbd", "rbd: {monitors: [ceph], image: data}"),
     ("glusterfs", "glusterfs: {endpoints: gluster, path: data}"),
@@ -53,7 +56,11 @@ spec:
 ";
 
 fn create_claims(lab: &mut Lab) {
-    lab.apply(&["standard", "retain", "local"].map(|name| claim(name, &format!("storageClassName: {name}"))).concat());
+    lab.apply(
+        &["standard", "retain", "local"]
+            .map(|name| claim(name, &format!("storageClassName: {name}")))
+            .concat(),
+    );
 }
 
 fn create_pods(lab: &mut Lab, node: &str) {
@@ -119,7 +126,9 @@ fn the_documented_table_is_what_the_simulation_does() {
     let mut lab = Lab::new("addons: [default-storage-class, gce-pd-csi, aws-ebs-csi]");
     lab.run("create configmap data --from-literal=file=default");
     lab.run("create secret generic data --from-literal=file=default");
-    lab.apply(&(class("retain", "provisioner: podlab.dev/disk, reclaimPolicy: Retain") + LOCAL_VOLUME));
+    lab.apply(
+        &(class("retain", "provisioner: podlab.dev/disk, reclaimPolicy: Retain") + LOCAL_VOLUME),
+    );
     create_claims(&mut lab);
     create_pods(&mut lab, "a-1");
     for index in 0..TYPES.len() {
@@ -135,7 +144,9 @@ fn the_documented_table_is_what_the_simulation_does() {
         }
     }
     let captions = EVENTS.map(|(event, _)| event).join(" | ");
-    let table = format!("| volume | {captions} |\n|---|---|---|---|---|---|\n{}\n", rows.join("\n"));
-    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/storage.md")).unwrap();
+    let table =
+        format!("| volume | {captions} |\n|---|---|---|---|---|---|\n{}\n", rows.join("\n"));
+    let page =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/storage.md")).unwrap();
     assert!(page.replace('\r', "").contains(&table), "put this into docs/storage.md:\n{table}");
 }

@@ -14,7 +14,10 @@ fn without_its_driver_a_cloud_disk_times_out() {
     let mut lab = Lab::new("");
     lab.apply(&pod("one", "a-1", EBS));
     lab.assert_event("one", "which is not installed; it comes with the add-on aws-ebs-csi");
-    lab.assert_shows("describe pod one", "AWSElasticBlockStore (a Persistent Disk resource in AWS)");
+    lab.assert_shows(
+        "describe pod one",
+        "AWSElasticBlockStore (a Persistent Disk resource in AWS)",
+    );
     assert_eq!(lab.run("get volumeattachments -o jsonpath={..attacher}"), "ebs.csi.aws.com");
     lab.wait(100);
     assert!(!lab.run("get events").contains("timed out"));
@@ -30,9 +33,19 @@ fn without_its_driver_a_cloud_disk_times_out() {
 #[test]
 fn a_cloud_disk_attaches_to_one_node_of_its_zone() {
     let mut lab = Lab::new(CLOUDS);
-    lab.apply(&[pod("gce", "b-1", GCE), pod("ebs", "b-1", EBS), pod("typo", "a-1", &EBS.replace("-1", "-2"))].concat());
+    lab.apply(
+        &[
+            pod("gce", "b-1", GCE),
+            pod("ebs", "b-1", EBS),
+            pod("typo", "a-1", &EBS.replace("-1", "-2")),
+        ]
+        .concat(),
+    );
     lab.assert_event("gce", "Disk must be in the same zone as the instance.");
-    lab.assert_event("ebs", "InvalidVolume.ZoneMismatch: The volume 'vol-1' is not in the same availability zone");
+    lab.assert_event(
+        "ebs",
+        "InvalidVolume.ZoneMismatch: The volume 'vol-1' is not in the same availability zone",
+    );
     lab.assert_event("typo", "InvalidVolume.NotFound: The volume 'vol-2' does not exist.");
     lab.run("delete pods --all");
     lab.apply(&(pod("gce", "a-1", GCE) + &pod("ebs", "a-1", EBS)));
@@ -54,22 +67,41 @@ fn several_nodes_may_read_a_persistent_disk() {
 
 #[test]
 fn an_iscsi_target_serves_only_its_luns() {
-    let mut lab = Lab::new("disks: [{type: iscsi, name: '10.0.0.9/iqn.2026-01.com.example:db/0', files: {file: lun}}]");
+    let mut lab = Lab::new(
+        "disks: [{type: iscsi, name: '10.0.0.9/iqn.2026-01.com.example:db/0', files: {file: lun}}]",
+    );
     let lun = |portal, lun| {
-        format!("iscsi: {{targetPortal: '{portal}:3260', iqn: 'iqn.2026-01.com.example:db', lun: {lun}}}")
+        format!(
+            "iscsi: {{targetPortal: '{portal}:3260', iqn: 'iqn.2026-01.com.example:db', lun: {lun}}}"
+        )
     };
-    let pods = [("good", "a-1", "10.0.0.9", 0), ("lun", "a-2", "10.0.0.9", 1), ("portal", "b-1", "10.0.0.8", 0)];
-    lab.apply(&pods.map(|(name, node, portal, number)| pod(name, node, &lun(portal, number))).concat());
+    let pods = [
+        ("good", "a-1", "10.0.0.9", 0),
+        ("lun", "a-2", "10.0.0.9", 1),
+        ("portal", "b-1", "10.0.0.8", 0),
+    ];
+    lab.apply(
+        &pods.map(|(name, node, portal, number)| pod(name, node, &lun(portal, number))).concat(),
+    );
     assert_eq!(lab.read("good"), "lun");
-    lab.assert_event("lun", "failed to get any path for iscsi disk, last err seen:\nCould not attach disk");
+    lab.assert_event(
+        "lun",
+        "failed to get any path for iscsi disk, last err seen:\nCould not attach disk",
+    );
     lab.assert_event("portal", "iscsi: failed to sendtargets to portal 10.0.0.8:3260");
 }
 
 #[test]
 fn nodes_that_share_an_export_keep_each_others_files() {
-    let (mut lab, nfs) = (Lab::new("disks: [{type: nfs, name: 'files:/srv'}]"), "nfs: {server: files, path: /srv}");
+    let (mut lab, nfs) =
+        (Lab::new("disks: [{type: nfs, name: 'files:/srv'}]"), "nfs: {server: files, path: /srv}");
     lab.apply(
-        &[pod("one", "a-1", nfs), pod("two", "b-1", nfs), pod("typo", "a-1", &nfs.replace("/srv", "/x"))].concat(),
+        &[
+            pod("one", "a-1", nfs),
+            pod("two", "b-1", nfs),
+            pod("typo", "a-1", &nfs.replace("/srv", "/x")),
+        ]
+        .concat(),
     );
     lab.run("exec one -- touch /data/one");
     lab.run("exec two -- touch /data/two");
@@ -87,8 +119,18 @@ fn a_removed_type_fails_and_podlab_names_its_successor() {
             "no volume plugin matched",
             "v1.31; its successor is the CSI driver rbd.csi.ceph.com",
         ),
-        ("gluster", "glusterfs: {endpoints: a, path: a}", "no volume plugin matched", "v1.26; use nfs"),
-        ("git", "gitRepo: {repository: a}", "git-repo volume plugin has been disabled", "with an init container"),
+        (
+            "gluster",
+            "glusterfs: {endpoints: a, path: a}",
+            "no volume plugin matched",
+            "v1.26; use nfs",
+        ),
+        (
+            "git",
+            "gitRepo: {repository: a}",
+            "git-repo volume plugin has been disabled",
+            "with an init container",
+        ),
     ] {
         lab.apply(&pod(name, "a-1", source));
         lab.assert_event(name, error);
@@ -121,6 +163,10 @@ fn files_can_be_created_beside_a_mount_point() {
 #[test]
 fn the_api_server_warns_of_a_removed_type() {
     let manifest = pod("old", "a-1", "glusterfs: {endpoints: a, path: a}");
-    let output = crate::ha::kubectl_with_stdin(&mut Lab::new("").0, "apply -f -", Some(manifest.as_str()));
-    assert!(output.contains("spec.volumes[0].glusterfs: deprecated in v1.25, non-functional in v1.26+"), "{output}");
+    let output =
+        crate::ha::kubectl_with_stdin(&mut Lab::new("").0, "apply -f -", Some(manifest.as_str()));
+    assert!(
+        output.contains("spec.volumes[0].glusterfs: deprecated in v1.25, non-functional in v1.26+"),
+        "{output}"
+    );
 }

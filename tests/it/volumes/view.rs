@@ -22,13 +22,15 @@ fn each_chain_names_the_link_that_does_not_hold() {
         .concat(),
     );
     let [pods, claims, volumes, nodes] =
-        [Kind::Pod, Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::Node].map(|kind| lab.0.objects(kind));
+        [Kind::Pod, Kind::PersistentVolumeClaim, Kind::PersistentVolume, Kind::Node]
+            .map(|kind| lab.0.objects(kind));
     let starts = chain_starts(&pods, &claims, &volumes);
     let lines = starts.iter().map(|start| {
         let chain = VolumeChain::new(start, &lab.0, &nodes);
         let first = Stage::ALL.into_iter().find_map(|stage| chain.link(stage)).unwrap();
-        let problem =
-            chain.problem().map_or("fine".to_owned(), |problem| format!("{problem:?} at {:?}", problem.stage()));
+        let problem = chain
+            .problem()
+            .map_or("fine".to_owned(), |problem| format!("{problem:?} at {:?}", problem.stage()));
         format!("{}: {problem}\n", first.name)
     });
     insta::assert_snapshot!(lines.collect::<String>(), @r#"

@@ -12,7 +12,8 @@ spec:
   versionPriority: 200
   insecureSkipTLSVerify: true
   service: {namespace: default, name: wardle}";
-const FLUNDER: &str = "apiVersion: wardle.example.com/v1alpha1\nkind: Flunder\nmetadata: {name: first}";
+const FLUNDER: &str =
+    "apiVersion: wardle.example.com/v1alpha1\nkind: Flunder\nmetadata: {name: first}";
 
 #[test]
 fn their_resources_are_discovered_and_served_to_those_who_may() {
@@ -27,7 +28,11 @@ fn their_resources_are_discovered_and_served_to_those_who_may() {
     served.run("run wardle --image=registry.k8s.io/e2e-test-images/sample-apiserver:1.29.2 --port=443 --expose");
     served.skip(15);
     assert_says("api-resources", "", "Flunder");
-    assert_says("create --validate=false -f -", FLUNDER, "flunder.wardle.example.com/first created");
+    assert_says(
+        "create --validate=false -f -",
+        FLUNDER,
+        "flunder.wardle.example.com/first created",
+    );
     assert_says("label flunder first size=big", "", "labeled");
     assert_says("get flunders -A -l size=big", "", "default     first");
     assert_says("get flunders --as=ann", "", r#"User "ann" cannot list resource "flunders""#);

@@ -1,5 +1,5 @@
-//! Tests of unauthenticated, oversized and malformed requests. The server must respond with a Status or close the connection,
-//! without panicking.
+//! Tests of unauthenticated, oversized and malformed requests. The server must respond with a
+//! Status or close the connection, without panicking.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -49,7 +49,11 @@ fn start() -> (ServedCluster, usize) {
 /// Asserts that the reply is an error Status, and returns it.
 fn assert_status(reply: &Reply, what: &str) -> Value {
     let status: Value = serde_json::from_slice(&reply.body).unwrap_or_default();
-    assert_eq!((&status["kind"], &status["apiVersion"]), (&json!("Status"), &json!("v1")), "{what}: {reply:?}");
+    assert_eq!(
+        (&status["kind"], &status["apiVersion"]),
+        (&json!("Status"), &json!("v1")),
+        "{what}: {reply:?}"
+    );
     assert_eq!(status["code"], reply.code, "{what}: {status}");
     assert!(reply.code >= 400 && reply.head.contains("application/json"), "{what}: {reply:?}");
     status
@@ -64,9 +68,15 @@ fn whoever_has_no_credentials_is_refused() {
     let ran = served.run("get --raw /api/v1/nodes --token=wrong");
     assert!(ran.code != 0, "{}", ran.out);
     let mut socket = Socket::open(&served);
-    for request in ["GET /api/v1/pods", "POST /api/v1/namespaces/default/pods?dryRun=nonsense", "GET /version", "GET /"]
-    {
-        socket.send(format!("{request} HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\n{{").as_bytes());
+    for request in [
+        "GET /api/v1/pods",
+        "POST /api/v1/namespaces/default/pods?dryRun=nonsense",
+        "GET /version",
+        "GET /",
+    ] {
+        socket.send(
+            format!("{request} HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\n{{").as_bytes(),
+        );
         assert_eq!(assert_status(&socket.read_reply(), request)["reason"], "Unauthorized");
     }
 }
@@ -80,7 +90,10 @@ fn whoever_is_refused_while_still_sending_hears_why() {
     for _ in 0..5 {
         let mut socket = Socket::open(&served);
         assert!(socket.send(&request), "all of it is taken");
-        assert_eq!(assert_status(&socket.read_reply(), "16 MiB from a stranger")["reason"], "Unauthorized");
+        assert_eq!(
+            assert_status(&socket.read_reply(), "16 MiB from a stranger")["reason"],
+            "Unauthorized"
+        );
     }
     assert_alive(&served, panics);
 }
@@ -138,17 +151,28 @@ fn broken_tls_and_broken_http_are_cut_off() {
         format!("GET / HTTP/1.1\r\n{token}Host a\r\n\r\n"),
         format!("GET / HTTP/1.1\r\n{token}: a\r\n\r\n"),
         format!("POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Content-Length: minus\r\n\r\n"),
-        format!("POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Content-Length: 2\r\nContent-Length: 3\r\n\r\n{{}}"),
-        format!("POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Transfer-Encoding: chunked\r\n\r\nZZ\r\n{{}}\r\n0\r\n\r\n"),
-        format!("POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Transfer-Encoding: chunked\r\n\r\nffffffffffffffff\r\n"),
+        format!(
+            "POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Content-Length: 2\r\nContent-Length: 3\r\n\r\n{{}}"
+        ),
+        format!(
+            "POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Transfer-Encoding: chunked\r\n\r\nZZ\r\n{{}}\r\n0\r\n\r\n"
+        ),
+        format!(
+            "POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Transfer-Encoding: chunked\r\n\r\nffffffffffffffff\r\n"
+        ),
         format!("POST {PODS} HTTP/1.1\r\nHost: a\r\n{token}Transfer-Encoding: gzip\r\n\r\nx"),
         "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\u{7f}\u{7f}\u{7f}\u{7f}".to_owned(),
     ];
     for request in requests {
         let mut socket = Socket::open(&served);
         let _all_taken = socket.send(request.as_bytes());
-        let output = String::from_utf8_lossy(&socket.read_remaining(Duration::from_millis(300))).into_owned();
-        assert!(!output.starts_with("HTTP/1.1 2"), "{}: {output}", &request[..request.len().min(80)]);
+        let output = String::from_utf8_lossy(&socket.read_remaining(Duration::from_millis(300)))
+            .into_owned();
+        assert!(
+            !output.starts_with("HTTP/1.1 2"),
+            "{}: {output}",
+            &request[..request.len().min(80)]
+        );
     }
     assert_alive(&served, panics);
 }
@@ -171,7 +195,9 @@ fn too_much_is_refused() {
         let (open, close) = ("[".repeat(depth), "]".repeat(depth));
         let json = format!("{{\"kind\":\"Pod\",\"metadata\":{open}{close}}}");
         let flow = format!("{open}{close}");
-        let block = (0..depth.min(1_500)).map(|level| format!("{}a:\n", " ".repeat(level))).collect::<String>();
+        let block = (0..depth.min(1_500))
+            .map(|level| format!("{}a:\n", " ".repeat(level)))
+            .collect::<String>();
         let proto = [&b"k8s\0"[..], &b"\x12\xff\xff\x03".repeat(depth)].concat();
         for (type_, body) in [
             ("application/json", json.as_bytes()),
@@ -182,15 +208,29 @@ fn too_much_is_refused() {
             let reply = Socket::open(&served).request(&served, "POST", PODS, type_, body);
             assert_status(&reply, &format!("{depth} levels of {type_}"));
         }
-        for type_ in ["application/merge-patch+json", "application/json-patch+json", "application/apply-patch+yaml"] {
+        for type_ in [
+            "application/merge-patch+json",
+            "application/json-patch+json",
+            "application/apply-patch+yaml",
+        ] {
             let path = format!("{CONFIGS}/kube-root-ca.crt?fieldManager=a");
-            assert_status(&Socket::open(&served).request(&served, "PATCH", &path, type_, json.as_bytes()), type_);
+            assert_status(
+                &Socket::open(&served).request(&served, "PATCH", &path, type_, json.as_bytes()),
+                type_,
+            );
         }
     }
     // YAML aliases that expand exponentially.
-    let laughs = (1..30).map(|n| format!("a{n}: &a{n} [*a{0},*a{0},*a{0},*a{0},*a{0},*a{0},*a{0},*a{0}]\n", n - 1));
+    let laughs = (1..30)
+        .map(|n| format!("a{n}: &a{n} [*a{0},*a{0},*a{0},*a{0},*a{0},*a{0},*a{0},*a{0}]\n", n - 1));
     let laughs = format!("a0: &a0 [lol]\n{}", laughs.collect::<String>());
-    let reply = Socket::open(&served).request(&served, "POST", CONFIGS, "application/yaml", laughs.as_bytes());
+    let reply = Socket::open(&served).request(
+        &served,
+        "POST",
+        CONFIGS,
+        "application/yaml",
+        laughs.as_bytes(),
+    );
     assert_status(&reply, "a billion laughs");
     assert_alive(&served, panics);
 }
@@ -210,7 +250,12 @@ fn mangled_bodies_are_answered_with_a_status() {
         ("POST", PODS.to_owned(), "application/yaml", &yaml),
         ("POST", CONFIGS.to_owned(), "application/vnd.kubernetes.protobuf", &proto),
         ("PATCH", format!("{PODS}/x"), "application/strategic-merge-patch+json", &json),
-        ("PATCH", format!("{PODS}/x?fieldManager=f&force=true"), "application/apply-patch+yaml", &yaml),
+        (
+            "PATCH",
+            format!("{PODS}/x?fieldManager=f&force=true"),
+            "application/apply-patch+yaml",
+            &yaml,
+        ),
         ("DELETE", format!("{PODS}/x"), "application/json", &json),
     ];
     let mut random = Seed(11).stream("hostile");
@@ -263,7 +308,13 @@ fn wrong_frames_end_a_stream_and_nothing_else() {
     let (served, panics) = start();
     let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
         "spec": {"containers": [{"name": "web", "image": "nginx"}]}});
-    let reply = Socket::open(&served).request(&served, "POST", PODS, "application/json", pod.to_string().as_bytes());
+    let reply = Socket::open(&served).request(
+        &served,
+        "POST",
+        PODS,
+        "application/json",
+        pod.to_string().as_bytes(),
+    );
     assert_eq!(reply.code, 201);
     let is_running = || {
         let reply = Socket::open(&served).request(&served, "GET", &format!("{PODS}/web"), "", b"");
@@ -275,9 +326,11 @@ fn wrong_frames_end_a_stream_and_nothing_else() {
     let exec = format!("{PODS}/web/exec?command=cat&stdin=true&stdout=true");
     let forward = format!("{PODS}/web/portforward?ports=80");
     let mut random = Seed(13).stream("hostile");
-    for (path, protocol) in
-        [(&exec, "v5.channel.k8s.io"), (&forward, "SPDY/3.1+portforward.k8s.io"), (&forward, "v4.channel.k8s.io")]
-    {
+    for (path, protocol) in [
+        (&exec, "v5.channel.k8s.io"),
+        (&forward, "SPDY/3.1+portforward.k8s.io"),
+        (&forward, "v4.channel.k8s.io"),
+    ] {
         for round in 0..40 {
             let mut socket = Socket::open(&served);
             let head = format!(
@@ -287,7 +340,8 @@ fn wrong_frames_end_a_stream_and_nothing_else() {
             );
             socket.send(head.as_bytes());
             assert_eq!(socket.read_reply().code, 101, "{path} {protocol}");
-            let payload: Vec<u8> = (0..random.below(200)).map(|_| random.below(256) as u8).collect();
+            let payload: Vec<u8> =
+                (0..random.below(200)).map(|_| random.below(256) as u8).collect();
             let sent = match round % 6 {
                 0 => payload,
                 // An oversized frame, an unmasked frame, and an unknown opcode.

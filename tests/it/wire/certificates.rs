@@ -18,7 +18,10 @@ fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
         "apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": name},
         "spec": {"request": request, "signerName": "kubernetes.io/kube-apiserver-client", "usages": ["client auth"]}
     });
-    assert_eq!(served.run_with_stdin("create --validate=false -f -", &manifest.to_string()).code, 0);
+    assert_eq!(
+        served.run_with_stdin("create --validate=false -f -", &manifest.to_string()).code,
+        0
+    );
 }
 
 #[test]
@@ -41,7 +44,13 @@ fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
     served.run("create clusterrole csr --verb=get,update --resource=csr,csr/approval");
     served.run("create clusterrolebinding csr --clusterrole=csr --user=bob");
     let refusal = served.run("--as=bob certificate approve bob").out;
-    assert!(refusal.contains("user not permitted to approve requests with signerName"), "{refusal}");
+    assert!(
+        refusal.contains("user not permitted to approve requests with signerName"),
+        "{refusal}"
+    );
     served.run("certificate approve bob");
-    assert_eq!(served.run("get csr bob -o jsonpath={..certificate}{.status..type}").out, "Approved Failed");
+    assert_eq!(
+        served.run("get csr bob -o jsonpath={..certificate}{.status..type}").out,
+        "Approved Failed"
+    );
 }

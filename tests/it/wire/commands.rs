@@ -13,7 +13,11 @@ fn the_first_hour_with_the_real_kubectl() {
     };
     let fails = |line: &str, wanted: &str| {
         let ran = served.run(line);
-        assert!(ran.out.contains(wanted) && ran.code != 0, "kubectl {line}\nwanted: {wanted}\n{}", ran.out);
+        assert!(
+            ran.out.contains(wanted) && ran.code != 0,
+            "kubectl {line}\nwanted: {wanted}\n{}",
+            ran.out
+        );
     };
     succeeds("version", "-podlab");
     succeeds("get nodes", "node-3");
@@ -76,7 +80,9 @@ fn what_the_outside_did_stands_in_the_journal_with_its_cause() {
     assert_eq!(served.run("create configmap one --from-literal=a=1").code, 0);
     let is_traced = served.with_session(|session| {
         let trace = session.cluster().trace();
-        trace.iter().any(|(_, cause)| &*cause.actor == "kubectl (outside)" && cause.object.contains("one"))
+        trace
+            .iter()
+            .any(|(_, cause)| &*cause.actor == "kubectl (outside)" && cause.object.contains("one"))
     });
     assert!(is_traced, "the trace does not say who made the ConfigMap");
     served.with_session(move |session| session.rewind(start));

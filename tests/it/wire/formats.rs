@@ -12,25 +12,41 @@ fn strict_validation_reports_in_the_order_of_the_document() {
     let served = ServedCluster::start("kubectl".into());
     let assert_error = |method, name, type_, body: &str, wanted: &str| {
         let path = format!("{CONFIG_MAPS}{name}?fieldValidation=Strict&fieldManager=test");
-        let text = Socket::open(&served).request(&served, method, &path, type_, body.as_bytes()).text();
+        let text =
+            Socket::open(&served).request(&served, method, &path, type_, body.as_bytes()).text();
         assert!(text.replace("\\\"", "'").contains(wanted), "{text}");
     };
     let json = r#"{"data":{},"z":1,"data":{},"a":1}"#;
     let errors = "unknown field 'z', duplicate field 'data', unknown field 'a'";
     assert_error("POST", "", "application/json", json, errors);
-    assert_error("PATCH", "/kube-root-ca.crt", "application/merge-patch+json", json, "duplicate field 'data'");
+    assert_error(
+        "PATCH",
+        "/kube-root-ca.crt",
+        "application/merge-patch+json",
+        json,
+        "duplicate field 'data'",
+    );
     let yaml = "\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  k: a\n  k: b";
     assert_error("POST", "", "application/yaml", yaml, "line 7: key 'k' already set in map");
-    assert_error("PATCH", "/a", "application/apply-patch+yaml", yaml, "line 7: key 'k' already set in map");
+    assert_error(
+        "PATCH",
+        "/a",
+        "application/apply-patch+yaml",
+        yaml,
+        "line 7: key 'k' already set in map",
+    );
 }
 
 #[test]
 fn json_is_indented_for_people() {
     let served = ServedCluster::start("kubectl".into());
-    let get = |path: &str, agent| Socket::open(&served).request_with(&served, "GET", path, agent).text();
+    let get =
+        |path: &str, agent| Socket::open(&served).request_with(&served, "GET", path, agent).text();
     let missing = get(&format!("{CONFIG_MAPS}/a"), "User-Agent: curl/8");
     assert!(
-        missing.starts_with("{\n  \"kind\": \"Status\",\n  \"apiVersion\": \"v1\",\n  \"metadata\": {},\n"),
+        missing.starts_with(
+            "{\n  \"kind\": \"Status\",\n  \"apiVersion\": \"v1\",\n  \"metadata\": {},\n"
+        ),
         "{missing}"
     );
     assert!(missing.contains(r#""message": "configmaps \"a\" not found","#), "{missing}");
@@ -43,7 +59,10 @@ fn a_scale_has_a_table_and_a_review_has_none() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     served.run("create deployment web --image=nginx:1.27 --replicas=2");
-    served.run_until("get deploy web --subresource=scale", "NAME   DESIRED   AVAILABLE   AGE\nweb    2         2 ");
+    served.run_until(
+        "get deploy web --subresource=scale",
+        "NAME   DESIRED   AVAILABLE   AGE\nweb    2         2 ",
+    );
     let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
     let accept = "Accept: application/json;as=Table;v=v1;g=meta.k8s.io";
     assert_eq!(Socket::open(&served).request_with(&served, "POST", path, accept).code, 406);
@@ -75,11 +94,18 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
             served.identity.token
         );
         assert!(socket.send(head.as_bytes()));
-        readers.push((frame, std::thread::spawn(move || socket.read_remaining(Duration::from_secs(2)))));
+        readers.push((
+            frame,
+            std::thread::spawn(move || socket.read_remaining(Duration::from_secs(2))),
+        ));
     }
     for (frame, reader) in readers {
         let (bytes, normal_close) = (reader.join().unwrap(), b"\x88\x02\x03\xe8");
-        assert!(bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()), "{}", bytes.escape_ascii());
+        assert!(
+            bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()),
+            "{}",
+            bytes.escape_ascii()
+        );
     }
 }
 
@@ -88,9 +114,15 @@ fn a_body_without_a_version_has_that_of_the_path() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     let event = r#"{"metadata": {"name": "e"}, "regarding": {"name": "web"}, "note": "first"}"#;
-    served.run_with_stdin("create --raw /apis/events.k8s.io/v1/namespaces/default/events -f -", event);
+    served.run_with_stdin(
+        "create --raw /apis/events.k8s.io/v1/namespaces/default/events -f -",
+        event,
+    );
     served.run(r#"patch events.v1.events.k8s.io e -p '{"note": "second"}'"#);
-    assert_eq!(served.run("get event e -o 'jsonpath={.involvedObject.name} {.message}'").out, "web second");
+    assert_eq!(
+        served.run("get event e -o 'jsonpath={.involvedObject.name} {.message}'").out,
+        "web second"
+    );
 }
 
 #[test]
@@ -103,6 +135,9 @@ fn kubectl_computes_ages_in_a_cluster_that_is_ahead_of_its_clock() {
     for line in ["describe pod web", "events --for pod/web"] {
         let output = served.run(line).out;
         let scheduled = output.lines().find(|line| line.contains("Successfully assigned"));
-        assert!(scheduled.is_some_and(|line| line.contains("2m")) && !output.contains("<invalid>"), "{output}");
+        assert!(
+            scheduled.is_some_and(|line| line.contains("2m")) && !output.contains("<invalid>"),
+            "{output}"
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Tests helm install, upgrade, rollback and uninstall. `HELM` overrides the helm on the `PATH`; without a helm the test prints
-//! a notice and passes.
+//! Tests helm install, upgrade, rollback and uninstall. `HELM` overrides the helm on the `PATH`;
+//! without a helm the test prints a notice and passes.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -52,11 +52,16 @@ fn helm() -> Option<PathBuf> {
     let named = std::env::var_os("HELM").map(PathBuf::from);
     let on_path = || {
         let folders = std::env::var_os("PATH")?;
-        std::env::split_paths(&folders).map(|folder| folder.join("helm")).find(|path| path.is_file())
+        std::env::split_paths(&folders)
+            .map(|folder| folder.join("helm"))
+            .find(|path| path.is_file())
     };
     let found = named.or_else(on_path);
     if found.is_none() {
-        assert!(std::env::var_os("PODLAB_NEEDS_HELM").is_none(), "there is no helm; install one or name it with HELM");
+        assert!(
+            std::env::var_os("PODLAB_NEEDS_HELM").is_none(),
+            "there is no helm; install one or name it with HELM"
+        );
         eprintln!("skipped: there is no helm; install one or name it with HELM");
     }
     found
@@ -70,7 +75,10 @@ fn run(served: &ServedCluster, helm: &PathBuf, line: &str) -> CommandOutput {
         .output()
         .unwrap();
     let out = [output.stdout, output.stderr].concat();
-    CommandOutput { out: String::from_utf8_lossy(&out).into_owned(), code: output.status.code().unwrap_or(-1) }
+    CommandOutput {
+        out: String::from_utf8_lossy(&out).into_owned(),
+        code: output.status.code().unwrap_or(-1),
+    }
 }
 
 #[test]
@@ -79,20 +87,33 @@ fn helm_installs_upgrades_rolls_back_and_uninstalls() {
     let served = ServedCluster::start(kubectl);
     let templates = served.folder.path().join("shop/templates");
     std::fs::create_dir_all(&templates).unwrap();
-    let files = [("../Chart.yaml", CHART), ("../values.yaml", VALUES), ("all.yaml", TEMPLATE), ("hook.yaml", HOOK)];
+    let files = [
+        ("../Chart.yaml", CHART),
+        ("../values.yaml", VALUES),
+        ("all.yaml", TEMPLATE),
+        ("hook.yaml", HOOK),
+    ];
     for (name, text) in files {
         std::fs::write(templates.join(name), text).unwrap();
     }
     let succeeds = |line: &str, wanted: &str| {
         let ran = run(&served, &helm, line);
-        assert!(ran.out.contains(wanted) && ran.code == 0, "helm {line}\nwanted: {wanted}\n{}", ran.out);
+        assert!(
+            ran.out.contains(wanted) && ran.code == 0,
+            "helm {line}\nwanted: {wanted}\n{}",
+            ran.out
+        );
     };
-    let kubectl_prints = |line: &str, wanted: &str| assert_eq!(served.run(line).out, wanted, "kubectl {line}");
+    let kubectl_prints =
+        |line: &str, wanted: &str| assert_eq!(served.run(line).out, wanted, "kubectl {line}");
     succeeds("install one ./shop --wait --timeout 90s", "STATUS: deployed");
     succeeds("list", "shop-0.1.0");
     kubectl_prints("get job one-migrate -o jsonpath={.status.succeeded}", "1");
     kubectl_prints("get deploy one -o jsonpath={.status.readyReplicas}", "2");
-    succeeds("upgrade one ./shop --set replicas=3,greeting=bye --wait --timeout 90s", "has been upgraded");
+    succeeds(
+        "upgrade one ./shop --set replicas=3,greeting=bye --wait --timeout 90s",
+        "has been upgraded",
+    );
     kubectl_prints("get deploy one -o jsonpath={.status.readyReplicas}", "3");
     kubectl_prints("get configmap one-conf -o jsonpath={.data.greeting}", "bye");
     succeeds("rollback one 1 --wait --timeout 90s", "Rollback was a success");

@@ -6,7 +6,8 @@ use futures_util::{AsyncBufReadExt, StreamExt};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::{ConfigMap, Pod};
 use kube::api::{
-    AttachParams, DeleteParams, ListParams, LogParams, Patch, PatchParams, PostParams, WatchEvent, WatchParams,
+    AttachParams, DeleteParams, ListParams, LogParams, Patch, PatchParams, PostParams, WatchEvent,
+    WatchParams,
 };
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt};
@@ -20,9 +21,12 @@ fn with_client<F: Future<Output = ()>>(served: &ServedCluster, run: impl FnOnce(
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let file = Kubeconfig::read_from(served.folder.path().join("config")).unwrap();
     runtime.block_on(async {
-        let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+        let config =
+            Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
         let client = Client::try_from(config).unwrap();
-        tokio::time::timeout(Duration::from_secs(60), run(client)).await.expect("nothing came for a minute");
+        tokio::time::timeout(Duration::from_secs(60), run(client))
+            .await
+            .expect("nothing came for a minute");
     });
 }
 
@@ -42,7 +46,8 @@ async fn until_ready(pods: &Api<Pod>, name: &str) {
     while let Some(event) = events.next().await {
         match event.unwrap() {
             WatchEvent::Added(pod) | WatchEvent::Modified(pod) => {
-                let conditions = pod.status.and_then(|status| status.conditions).unwrap_or_default();
+                let conditions =
+                    pod.status.and_then(|status| status.conditions).unwrap_or_default();
                 if conditions.iter().any(|one| one.type_ == "Ready" && one.status == "True") {
                     return;
                 }
@@ -82,7 +87,10 @@ fn a_foreign_library_lists_watches_and_patches() {
 
         let patch = Patch::Merge(json!({"data": {"a": null, "b": "2"}}));
         let patched = configs.patch("conf-0", &PatchParams::default(), &patch).await.unwrap();
-        assert_eq!(patched.data.unwrap().into_iter().collect::<Vec<_>>(), [("b".to_owned(), "2".to_owned())]);
+        assert_eq!(
+            patched.data.unwrap().into_iter().collect::<Vec<_>>(),
+            [("b".to_owned(), "2".to_owned())]
+        );
         let applied = Patch::Apply(
             json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "mine"}, "data": {"a": "1"}}),
         );
@@ -96,8 +104,12 @@ fn a_foreign_library_lists_watches_and_patches() {
             panic!("no answer of the API")
         };
         assert_eq!(refused.code, 409);
-        assert_eq!(refused.message, "Apply failed with 1 conflict: conflict with \"library\": .data.a");
-        let forced = configs.patch("mine", &PatchParams::apply("another").force(), &other).await.unwrap();
+        assert_eq!(
+            refused.message,
+            "Apply failed with 1 conflict: conflict with \"library\": .data.a"
+        );
+        let forced =
+            configs.patch("mine", &PatchParams::apply("another").force(), &other).await.unwrap();
         assert_eq!(forced.data.unwrap()["a"], "2");
         assert!(configs.get_opt("nobody").await.unwrap().is_none());
 
@@ -111,10 +123,13 @@ fn a_foreign_library_lists_watches_and_patches() {
         let scale = deployments.patch_scale("web", &PatchParams::default(), &more).await.unwrap();
         assert_eq!(scale.spec.unwrap().replicas, Some(2));
 
-        let from = configs.list(&ListParams::default()).await.unwrap().metadata.resource_version.unwrap();
+        let from =
+            configs.list(&ListParams::default()).await.unwrap().metadata.resource_version.unwrap();
         configs.delete("conf-1", &DeleteParams::default()).await.unwrap();
         let mut events = configs.watch(&WatchParams::default(), &from).await.unwrap().boxed();
-        let WatchEvent::Deleted(gone) = events.next().await.unwrap().unwrap() else { panic!("nothing was deleted") };
+        let WatchEvent::Deleted(gone) = events.next().await.unwrap().unwrap() else {
+            panic!("nothing was deleted")
+        };
         assert_eq!(gone.name_any(), "conf-1");
     });
 }
@@ -125,20 +140,27 @@ fn a_foreign_library_runs_commands_follows_logs_and_forwards() {
     with_client(&served, async |client| {
         let pods: Api<Pod> = Api::namespaced(client, "default");
         let script = "while true; do i=$((i+1)); echo line $i; sleep 1; done";
-        pods.create(&PostParams::default(), &pod("counter", "busybox", &["sh", "-c", script])).await.unwrap();
-        let web =
-            typed(json!({"metadata": {"name": "web"}, "spec": {"containers": [{"name": "main", "image": "nginx"}]}}));
+        pods.create(&PostParams::default(), &pod("counter", "busybox", &["sh", "-c", script]))
+            .await
+            .unwrap();
+        let web = typed(
+            json!({"metadata": {"name": "web"}, "spec": {"containers": [{"name": "main", "image": "nginx"}]}}),
+        );
         pods.create(&PostParams::default(), &web).await.unwrap();
         until_ready(&pods, "counter").await;
         until_ready(&pods, "web").await;
 
-        let mut ran = pods.exec("counter", ["sh", "-c", "echo out; exit 3"], &AttachParams::default()).await.unwrap();
+        let mut ran = pods
+            .exec("counter", ["sh", "-c", "echo out; exit 3"], &AttachParams::default())
+            .await
+            .unwrap();
         let (mut text, status) = (String::new(), ran.take_status().unwrap());
         ran.stdout().unwrap().read_to_string(&mut text).await.unwrap();
         let status = status.await.unwrap();
         assert_eq!((text.as_str(), status.reason.as_deref()), ("out\n", Some("NonZeroExitCode")));
 
-        let mut ran = pods.exec("counter", ["cat"], &AttachParams::default().stdin(true)).await.unwrap();
+        let mut ran =
+            pods.exec("counter", ["cat"], &AttachParams::default().stdin(true)).await.unwrap();
         let (mut stdin, mut stdout) = (ran.stdin().unwrap(), ran.stdout().unwrap());
         stdin.write_all(b"back and forth\n").await.unwrap();
         let mut output = [0; 15];
@@ -154,10 +176,16 @@ fn a_foreign_library_runs_commands_follows_logs_and_forwards() {
 
         let mut forward = pods.portforward("web", &[80]).await.unwrap();
         let mut stream = forward.take_stream(80).unwrap();
-        stream.write_all(b"GET / HTTP/1.1\r\nHost: web\r\nConnection: close\r\n\r\n").await.unwrap();
+        stream
+            .write_all(b"GET / HTTP/1.1\r\nHost: web\r\nConnection: close\r\n\r\n")
+            .await
+            .unwrap();
         let mut page = String::new();
         stream.read_to_string(&mut page).await.unwrap();
-        assert!(page.starts_with("HTTP/1.1 200 OK") && page.contains("Welcome to nginx!"), "{page}");
+        assert!(
+            page.starts_with("HTTP/1.1 200 OK") && page.contains("Welcome to nginx!"),
+            "{page}"
+        );
 
         pods.delete("counter", &DeleteParams::default().grace_period(0)).await.unwrap();
     });

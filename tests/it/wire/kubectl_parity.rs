@@ -64,5 +64,11 @@ fn both_kubectls_print_the_same() {
             differences.push(format!("=== kubectl {line}\n--- real\n{real}\n--- podlab\n{own}"));
         }
     }
-    assert!(differences.is_empty(), "{} of {} differ\n{}", differences.len(), COMMANDS.len(), differences.join("\n"));
+    assert!(
+        differences.is_empty(),
+        "{} of {} differ\n{}",
+        differences.len(),
+        COMMANDS.len(),
+        differences.join("\n")
+    );
 }

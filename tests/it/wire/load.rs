@@ -1,4 +1,5 @@
-//! Load test with many concurrent watches and requests: no lost events, bounded memory growth, low latency.
+//! Load test with many concurrent watches and requests: no lost events, bounded memory growth, low
+//! latency.
 //!
 //! The measurement proper takes a minute and an optimised build:
 //! `cargo test --release --test it -- --ignored --nocapture wire::load`.
@@ -12,7 +13,9 @@ use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
 use k8s_openapi::api::core::v1::{ConfigMap, Namespace};
-use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, WatchEvent, WatchParams};
+use kube::api::{
+    DeleteParams, ListParams, Patch, PatchParams, PostParams, WatchEvent, WatchParams,
+};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt};
 use serde_json::json;
@@ -52,7 +55,8 @@ struct Server {
 impl Server {
     fn start() -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let program = std::env::var("PODLAB").unwrap_or_else(|_| env!("CARGO_BIN_EXE_podlab").to_owned());
+        let program =
+            std::env::var("PODLAB").unwrap_or_else(|_| env!("CARGO_BIN_EXE_podlab").to_owned());
         let mut child = Command::new(program)
             .args(["serve", "--nodes", "3", "--kubeconfig"])
             .arg(folder.path().join("config"))
@@ -74,7 +78,8 @@ impl Server {
 
     async fn client(&self) -> Client {
         let file = Kubeconfig::read_from(self.folder.path().join("config")).unwrap();
-        let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+        let config =
+            Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
         Client::try_from(config).unwrap()
     }
 }
@@ -91,13 +96,16 @@ fn namespace_name(namespace: usize) -> String {
 }
 
 fn config(name: &str) -> ConfigMap {
-    podlab::model::from_value(json!({"metadata": {"name": name}, "data": {"number": "0", "text": "x".repeat(200)}}))
-        .unwrap()
+    podlab::model::from_value(
+        json!({"metadata": {"name": name}, "data": {"number": "0", "text": "x".repeat(200)}}),
+    )
+    .unwrap()
 }
 
 fn run_plan(plan: LoadPlan) -> Report {
     let server = Server::start();
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
+    let runtime =
+        tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     runtime.block_on(async { run_against(plan, &server).await })
 }
 
@@ -105,7 +113,9 @@ async fn run_against(plan: LoadPlan, server: &Server) -> Report {
     let client = server.client().await;
     let namespaces: Api<Namespace> = Api::all(client.clone());
     for number in 0..NAMESPACES {
-        let namespace = podlab::model::from_value(json!({"metadata": {"name": namespace_name(number)}})).unwrap();
+        let namespace =
+            podlab::model::from_value(json!({"metadata": {"name": namespace_name(number)}}))
+                .unwrap();
         namespaces.create(&PostParams::default(), &namespace).await.unwrap();
         let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &namespace_name(number));
         configs.create(&PostParams::default(), &config("shared")).await.unwrap();
@@ -155,13 +165,17 @@ async fn run_against(plan: LoadPlan, server: &Server) -> Report {
     let mut report = Report::default();
     send_requests(plan, server, &client, &mut report).await;
     // Wait for the events still in flight.
-    let per_namespace = |namespace: usize| (0..plan.watches).filter(|watch| watch % NAMESPACES == namespace).count();
+    let per_namespace = |namespace: usize| {
+        (0..plan.watches).filter(|watch| watch % NAMESPACES == namespace).count()
+    };
     report.expected = (0..plan.rate * plan.seconds)
         .filter(|number| is_write(*number))
         .map(|number| per_namespace(number % NAMESPACES) * event_count(number))
         .sum();
     let started = Instant::now();
-    while seen.load(Ordering::SeqCst) < report.expected && started.elapsed() < Duration::from_secs(20) {
+    while seen.load(Ordering::SeqCst) < report.expected
+        && started.elapsed() < Duration::from_secs(20)
+    {
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     tokio::time::sleep(Duration::from_millis(500)).await;
@@ -193,7 +207,8 @@ async fn send_requests(plan: LoadPlan, server: &Server, client: &Client, report:
         if number % plan.rate == 0 {
             report.memory.extend(server.memory());
         }
-        let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &namespace_name(number % NAMESPACES));
+        let configs: Api<ConfigMap> =
+            Api::namespaced(client.clone(), &namespace_name(number % NAMESPACES));
         in_flight.push(tokio::spawn(send_request(configs, number)));
     }
     report.took = started.elapsed();
@@ -207,7 +222,10 @@ async fn send_requests(plan: LoadPlan, server: &Server, client: &Client, report:
     report.latencies.values_mut().for_each(|latencies| latencies.sort_unstable());
 }
 
-async fn send_request(configs: Api<ConfigMap>, number: usize) -> kube::Result<(&'static str, Duration)> {
+async fn send_request(
+    configs: Api<ConfigMap>,
+    number: usize,
+) -> kube::Result<(&'static str, Duration)> {
     let started = Instant::now();
     let verb = match number {
         _ if number.is_multiple_of(15) => {
@@ -239,8 +257,12 @@ impl Report {
         let at = |latencies: &[Duration], percent: usize| {
             latencies[(latencies.len() - 1) * percent / 100].as_secs_f64() * 1e3
         };
-        let mut text =
-            format!("sent in {:.1} s; {} of {} events seen\n", self.took.as_secs_f64(), self.seen, self.expected);
+        let mut text = format!(
+            "sent in {:.1} s; {} of {} events seen\n",
+            self.took.as_secs_f64(),
+            self.seen,
+            self.expected
+        );
         for (verb, latencies) in &self.latencies {
             text += &format!(
                 "{verb:>7}: {:>6} times; p50 {:.1} ms, p90 {:.1} ms, p99 {:.1} ms, longest {:.1} ms\n",
@@ -256,7 +278,12 @@ impl Report {
     }
 
     fn assert_nothing_lost(&self) {
-        assert!(self.failures.is_empty(), "{} failures: {:?}", self.failures.len(), &self.failures[..1]);
+        assert!(
+            self.failures.is_empty(),
+            "{} failures: {:?}",
+            self.failures.len(),
+            &self.failures[..1]
+        );
         assert_eq!(self.seen, self.expected, "{}", self.text());
     }
 }
@@ -272,10 +299,16 @@ fn two_hundred_watches_and_five_hundred_requests_a_second_for_a_minute() {
     let report = run_plan(LoadPlan { watches: 200, rate: 500, seconds: 60 });
     eprintln!("{}", report.text());
     report.assert_nothing_lost();
-    // History, journal and causes are kept on purpose, so that a run can be rewound: a request costs some KiB (a third of these
-    // write), and no more later than at the start.
-    let grown = report.memory.last().unwrap_or(&0).saturating_sub(*report.memory.first().unwrap_or(&0));
+    // History, journal and causes are kept on purpose, so that a run can be rewound: a request
+    // costs some KiB (a third of these write), and no more later than at the start.
+    let grown =
+        report.memory.last().unwrap_or(&0).saturating_sub(*report.memory.first().unwrap_or(&0));
     assert!(grown / 30 < 6 * 1024, "{} KiB for each thousand requests", grown / 30);
-    let slowest = report.latencies.values().map(|latencies| latencies[(latencies.len() - 1) * 99 / 100]).max().unwrap();
+    let slowest = report
+        .latencies
+        .values()
+        .map(|latencies| latencies[(latencies.len() - 1) * 99 / 100])
+        .max()
+        .unwrap();
     assert!(slowest < Duration::from_millis(500), "{}", report.text());
 }

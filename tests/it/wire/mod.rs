@@ -62,7 +62,9 @@ pub(super) fn kubectl() -> Option<PathBuf> {
     let named = std::env::var_os("KUBECTL").map(PathBuf::from);
     let on_path = || {
         let folders = std::env::var_os("PATH")?;
-        std::env::split_paths(&folders).map(|folder| folder.join("kubectl")).find(|path| path.is_file())
+        std::env::split_paths(&folders)
+            .map(|folder| folder.join("kubectl"))
+            .find(|path| path.is_file())
     };
     let found = named.or_else(on_path);
     if found.is_none() {
@@ -78,8 +80,10 @@ pub(super) fn kubectl() -> Option<PathBuf> {
 impl ServedCluster {
     /// Serves a new three-node cluster whose clock matches the real time.
     pub(super) fn start(kubectl: PathBuf) -> Self {
-        let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
-        let born = podlab::model::time::Timestamp::from_second(i64::try_from(now).unwrap() - 25).unwrap();
+        let now =
+            std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
+        let born =
+            podlab::model::time::Timestamp::from_second(i64::try_from(now).unwrap() - 25).unwrap();
         let spec = ClusterSpec {
             control_plane_nodes: false,
             nodes: vec![NodePool { count: 3, ..NodePool::default() }],
@@ -89,17 +93,30 @@ impl ServedCluster {
         let mut session = Session::open(Arc::new(bare::scenario(&spec).unwrap()), 1).unwrap();
         let (session_sender, mut session_receiver) = session_channel::open();
         let identity = Identity::new([127, 0, 0, 1].into()).unwrap();
-        let server = Server::start(SocketAddr::from(([127, 0, 0, 1], 0)), &identity, session_sender.clone()).unwrap();
+        let server =
+            Server::start(SocketAddr::from(([127, 0, 0, 1], 0)), &identity, session_sender.clone())
+                .unwrap();
         let folder = tempfile::tempdir().unwrap();
         let url = format!("https://{}", server.address());
-        kubeconfig::write(&folder.path().join("config"), &kubeconfig::text(&identity, &url)).unwrap();
+        kubeconfig::write(&folder.path().join("config"), &kubeconfig::text(&identity, &url))
+            .unwrap();
         let stop = Arc::new(AtomicBool::new(false));
         let stopped = Arc::clone(&stop);
         let thread = std::thread::Builder::new().name("podlab-serving".to_owned());
         let thread = thread
-            .spawn(move || serving::serve(&mut session, &mut session_receiver, Speed::Times(1.0), &stopped))
+            .spawn(move || {
+                serving::serve(&mut session, &mut session_receiver, Speed::Times(1.0), &stopped)
+            })
             .unwrap();
-        Self { server: Some(server), session_sender, folder, kubectl, identity, stop, thread: Some(thread) }
+        Self {
+            server: Some(server),
+            session_sender,
+            folder,
+            kubectl,
+            identity,
+            stop,
+            thread: Some(thread),
+        }
     }
 
     pub(super) fn address(&self) -> SocketAddr {
@@ -159,13 +176,20 @@ impl ServedCluster {
             if ran.out.contains(wanted) {
                 return ran.out;
             }
-            assert!(started.elapsed() < Duration::from_secs(60), "{line} never said {wanted:?}; last:\n{}", ran.out);
+            assert!(
+                started.elapsed() < Duration::from_secs(60),
+                "{line} never said {wanted:?}; last:\n{}",
+                ran.out
+            );
             std::thread::sleep(Duration::from_millis(200));
         }
     }
 
     /// Runs `act` on the serving thread and returns its result.
-    pub(super) fn with_session<T: Send + 'static>(&self, act: impl FnOnce(&mut Session) -> T + Send + 'static) -> T {
+    pub(super) fn with_session<T: Send + 'static>(
+        &self,
+        act: impl FnOnce(&mut Session) -> T + Send + 'static,
+    ) -> T {
         let (sender, done) = mpsc::channel();
         self.session_sender.act(move |session| drop(sender.send(act(session))));
         done.recv_timeout(Duration::from_secs(30)).unwrap()

@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 use super::{ServedCluster, kubectl};
 
 fn definitions(served: &ServedCluster) -> Value {
-    serde_json::from_str::<Value>(&served.run("get --raw /openapi/v2").out).unwrap()["definitions"].take()
+    serde_json::from_str::<Value>(&served.run("get --raw /openapi/v2").out).unwrap()["definitions"]
+        .take()
 }
 
 #[test]

@@ -9,7 +9,9 @@ fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     let served = ServedCluster::start(kubectl);
     served.run("create role one --verb=get --resource=pods/proxy --resource-name=http --resource-name=http:mine:80");
     served.run("create rolebinding one --role=one --user=ann");
-    let get = |name: &str| served.run(&format!("--as=ann get --raw /api/v1/namespaces/default/pods/{name}/proxy/")).out;
+    let get = |name: &str| {
+        served.run(&format!("--as=ann get --raw /api/v1/namespaces/default/pods/{name}/proxy/")).out
+    };
     let other = get("http:other:80");
     assert!(other.contains("(Forbidden)"), "{other}");
     assert!(get("http:mine:80").contains("(NotFound)"));
@@ -22,9 +24,15 @@ fn links_lead_through_the_proxy_again() {
     let prefix = "/api/v1/namespaces/default/pods/web/proxy";
     served.run("run web --image=nginx:1.27");
     served.run_until(&format!("get --raw {prefix}/"), "Welcome");
-    let page = |prefix| format!(r#"<a id="/a" href="{prefix}/b?c=/d"> src=/e <img src="f"><a href="//g/">"#);
-    served.run_with_stdin("exec -i web -- sh -c 'cat > /usr/share/nginx/html/index.html'", &page(""));
+    let page = |prefix| {
+        format!(r#"<a id="/a" href="{prefix}/b?c=/d"> src=/e <img src="f"><a href="//g/">"#)
+    };
+    served
+        .run_with_stdin("exec -i web -- sh -c 'cat > /usr/share/nginx/html/index.html'", &page(""));
     assert_eq!(served.run(&format!("get --raw {prefix}/")).out, page(prefix));
     let reply = Socket::open(&served).request(&served, "GET", &format!("{prefix}?a=b"), "", b"");
-    assert!(reply.code == 301 && reply.head.contains(&format!("location: {prefix}/?a=b")), "{reply:?}");
+    assert!(
+        reply.code == 301 && reply.head.contains(&format!("location: {prefix}/?a=b")),
+        "{reply:?}"
+    );
 }

@@ -73,9 +73,17 @@ impl Socket {
     }
 
     /// Like `request`, with more header lines and without a body.
-    pub(super) fn request_with(&mut self, served: &ServedCluster, method: &str, path: &str, headers: &str) -> Reply {
+    pub(super) fn request_with(
+        &mut self,
+        served: &ServedCluster,
+        method: &str,
+        path: &str,
+        headers: &str,
+    ) -> Reply {
         let token = &served.identity.token;
-        let head = format!("{method} {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {token}\r\n{headers}\r\n\r\n");
+        let head = format!(
+            "{method} {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {token}\r\n{headers}\r\n\r\n"
+        );
         assert!(self.send(head.as_bytes()));
         self.read_reply()
     }
@@ -88,7 +96,8 @@ impl Socket {
             if let Some(end) = bytes.windows(4).position(|four| four == b"\r\n\r\n") {
                 let head = String::from_utf8_lossy(&bytes[..end]).into_owned();
                 let field = |name: &str| {
-                    let line = head.lines().find(|line| line.to_ascii_lowercase().starts_with(name))?;
+                    let line =
+                        head.lines().find(|line| line.to_ascii_lowercase().starts_with(name))?;
                     line[name.len()..].trim().parse::<usize>().ok()
                 };
                 let length = field("content-length:").unwrap_or(0);

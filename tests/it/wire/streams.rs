@@ -1,4 +1,5 @@
-//! Tests of streaming with the real kubectl (exec, attach, cp, port-forward, debug, `logs -f`) and of replaying it.
+//! Tests of streaming with the real kubectl (exec, attach, cp, port-forward, debug, `logs -f`) and
+//! of replaying it.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -64,7 +65,13 @@ impl BackgroundKubectl {
     fn forward(served: &ServedCluster, target: &str) -> (Self, u16) {
         let mut forward = Self::start(served, &format!("port-forward {target}"));
         let output = forward.read_line_with("Forwarding from 127.0.0.1:");
-        let port = output.split(':').nth(1).and_then(|rest| rest.split(' ').next()).unwrap().parse().unwrap();
+        let port = output
+            .split(':')
+            .nth(1)
+            .and_then(|rest| rest.split(' ').next())
+            .unwrap()
+            .parse()
+            .unwrap();
         (forward, port)
     }
 }
@@ -101,14 +108,18 @@ fn a_command_has_a_terminal_or_pipes() {
     ];
     let ran = served.in_terminal("exec -it web -- sh", &keys);
     assert!(ran.out.contains("command terminated with exit code 3") && ran.code == 3, "{ran:?}");
-    let ran = served.in_terminal("exec -it web -- bash", &[("root@web:/# ", "echo $0\r"), ("root@web:/# ", "\x04")]);
+    let ran = served.in_terminal(
+        "exec -it web -- bash",
+        &[("root@web:/# ", "echo $0\r"), ("root@web:/# ", "\x04")],
+    );
     assert!(ran.out.contains("\nbash\r\n") && ran.code == 0, "{ran:?}");
 
     let ran = served.run("exec web -- sh -c 'echo out; echo err >&2; exit 4'");
     // kubectl copies the two streams side by side.
     assert!(ran.out.contains("out\n") && ran.out.contains("err\n") && ran.code == 4, "{ran:?}");
     assert!(ran.out.ends_with("command terminated with exit code 4\n"), "{ran:?}");
-    let ran = served.run_with_stdin("exec -i web -- sh -c 'read line; echo \"<$line>\"'", "what is read\n");
+    let ran = served
+        .run_with_stdin("exec -i web -- sh -c 'read line; echo \"<$line>\"'", "what is read\n");
     assert_eq!(ran.out, "<what is read>\n");
     let ran = served.run("exec web -- nonsense");
     assert!(ran.out.contains("exec: \"nonsense\": executable file not found in $PATH"), "{ran:?}");
@@ -121,14 +132,22 @@ fn people_attach_to_what_runs() {
     let ran = served.in_terminal("run box --image=busybox -it --rm -- sh", &keys);
     assert!(ran.out.contains("pod \"box\" deleted") && ran.code == 0, "{ran:?}");
 
-    assert_output(&served, "run shell --image=busybox -i --tty --attach=false -- sh", "pod/shell created");
+    assert_output(
+        &served,
+        "run shell --image=busybox -i --tty --attach=false -- sh",
+        "pod/shell created",
+    );
     assert_output(&served, "wait pod/shell --for=condition=Ready --timeout=60s", "condition met");
     let keys = [(HINT, "\r"), (ASH, "name=value\r"), (ASH, "echo it is $name; exit\r")];
     let ran = served.in_terminal("attach -it shell", &keys);
     assert!(ran.out.contains("it is value"), "{ran:?}");
 
     // Ctrl-P Ctrl-Q detaches and leaves the container running, if this kubectl supports it.
-    assert_output(&served, "run stays --image=busybox -i --tty --attach=false -- sh", "pod/stays created");
+    assert_output(
+        &served,
+        "run stays --image=busybox -i --tty --attach=false -- sh",
+        "pod/stays created",
+    );
     assert_output(&served, "wait pod/stays --for=condition=Ready --timeout=60s", "condition met");
     if served.run("attach --help").out.contains("--detach-keys") {
         let ran = served.in_terminal("attach -it stays", &[(HINT, "\r"), (ASH, "\x10\x11")]);
@@ -136,19 +155,25 @@ fn people_attach_to_what_runs() {
         assert_output(&served, "get pod stays", "1/1     Running   0");
     }
 
-    let ran = served.run("run once --image=busybox --restart=Never --attach -- sh -c 'sleep 1; echo told; exit 5'");
+    let ran = served.run(
+        "run once --image=busybox --restart=Never --attach -- sh -c 'sleep 1; echo told; exit 5'",
+    );
     assert!(ran.out.contains("told") && ran.code == 5, "{ran:?}");
     let counts = "run counter --image=busybox -- sh -c 'while sleep 1; do echo again; done'";
     assert_output(&served, counts, "pod/counter created");
     assert_output(&served, "wait pod/counter --for=condition=Ready --timeout=60s", "condition met");
-    assert_eq!(BackgroundKubectl::start(&served, "attach counter").read_line_with("again"), "again");
+    assert_eq!(
+        BackgroundKubectl::start(&served, "attach counter").read_line_with("again"),
+        "again"
+    );
 }
 
 #[test]
 fn files_are_copied_both_ways() {
     let Some(served) = with_web() else { return };
     let here = |name: &str| served.folder.path().join(name);
-    let bytes: Vec<u8> = (0..200_000u32).map(|number| (number.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
+    let bytes: Vec<u8> =
+        (0..200_000u32).map(|number| (number.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
     std::fs::create_dir_all(here("there/deep")).unwrap();
     std::fs::write(here("there/deep/noise"), &bytes).unwrap();
     std::fs::write(here("there/page"), "a page\n").unwrap();
@@ -159,9 +184,13 @@ fn files_are_copied_both_ways() {
     assert_output(&served, "cp there/page web:/usr/share/nginx/html/index.html", "");
     assert_output(&served, "cp web:/usr/share/nginx/html/index.html again", "");
     assert_eq!(std::fs::read_to_string(here("again")).unwrap(), "a page\n");
-    // What kubectl cp says of it depends on whether it sees the end of the archive or that of the command first.
+    // What kubectl cp says of it depends on whether it sees the end of the archive or that of the
+    // command first.
     let ran = served.run("exec web -- tar cf - /none");
-    assert!(ran.out.contains("tar: /none: Cannot stat: No such file or directory") && ran.code == 2, "{ran:?}");
+    assert!(
+        ran.out.contains("tar: /none: Cannot stat: No such file or directory") && ran.code == 2,
+        "{ran:?}"
+    );
 }
 
 #[test]
@@ -169,7 +198,10 @@ fn ports_are_forwarded() {
     let Some(served) = with_web() else { return };
     let (mut forward, port) = BackgroundKubectl::forward(&served, "pod/web :80");
     let text = http_get(port, "/");
-    assert!(text.starts_with("HTTP/1.1 200 OK\r\n") && text.contains("Welcome to nginx!"), "{text}");
+    assert!(
+        text.starts_with("HTTP/1.1 200 OK\r\n") && text.contains("Welcome to nginx!"),
+        "{text}"
+    );
     assert!(http_get(port, "/none").starts_with("HTTP/1.1 404 Not Found\r\n"));
     forward.read_line_with("Handling connection for");
     // Concurrent connections.
@@ -184,10 +216,18 @@ fn ports_are_forwarded() {
     // Through the API server's `proxy` subresource.
     let service = "get --raw /api/v1/namespaces/default/services/web:8080/proxy/";
     assert_output(&served, service, "Welcome to nginx!");
-    assert_output(&served, "get --raw /api/v1/namespaces/default/pods/web/proxy/index.html", "Welcome to nginx!");
+    assert_output(
+        &served,
+        "get --raw /api/v1/namespaces/default/pods/web/proxy/index.html",
+        "Welcome to nginx!",
+    );
     let ran = served.run("get --raw /api/v1/namespaces/default/pods/web:81/proxy/");
-    let refused = "Error from server (ServiceUnavailable): error trying to reach service: dial tcp 10.244.";
-    assert!(ran.out.contains(refused) && ran.out.contains(":81: connect: connection refused"), "{ran:?}");
+    let refused =
+        "Error from server (ServiceUnavailable): error trying to reach service: dial tcp 10.244.";
+    assert!(
+        ran.out.contains(refused) && ran.out.contains(":81: connect: connection refused"),
+        "{ran:?}"
+    );
     let ran = served.run("get --raw /api/v1/namespaces/default/services/web:9/proxy/");
     assert!(ran.out.contains("no service port \"9\" found for service \"web\""), "{ran:?}");
 
@@ -201,7 +241,11 @@ fn ports_are_forwarded() {
 fn forwarded_ports_carry_other_protocols() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
-    for line in ["web --image=nginx", "cache --image=redis", "db --image=postgres --env=POSTGRES_PASSWORD=secret"] {
+    for line in [
+        "web --image=nginx",
+        "cache --image=redis",
+        "db --image=postgres --env=POSTGRES_PASSWORD=secret",
+    ] {
         served.run(&format!("run {line}"));
     }
     served.skip(30);
@@ -213,13 +257,24 @@ fn forwarded_ports_carry_other_protocols() {
             stream.write_all(sent.as_bytes()).unwrap();
             let (mut received, mut byte) = (Vec::new(), [0]);
             while !received.ends_with(wanted.as_bytes()) {
-                assert!(stream.read_exact(&mut byte).is_ok(), "{sent:?}: {}", received.escape_ascii());
+                assert!(
+                    stream.read_exact(&mut byte).is_ok(),
+                    "{sent:?}: {}",
+                    received.escape_ascii()
+                );
                 received.extend(byte);
             }
         }
     };
     talk("web :80", &[("hello\n", "400 Bad Request")]);
-    talk("cache :6379", &[("MULTI\r\nINC", "+OK\r\n"), ("R visits\r\n", "+QUEUED\r\n"), ("EXEC\r\n", "*1\r\n:1\r\n")]);
+    talk(
+        "cache :6379",
+        &[
+            ("MULTI\r\nINC", "+OK\r\n"),
+            ("R visits\r\n", "+QUEUED\r\n"),
+            ("EXEC\r\n", "*1\r\n:1\r\n"),
+        ],
+    );
     let login = ("\0\0\0\x17\0\x03\0\0user\0postgres\0\0", "Z\0\0\0\x05I");
     talk("db :5432", &[login, ("Q\0\0\0\x0fselect 6*7\0", "42C\0\0\0\x0dSELECT 1\0")]);
 }
@@ -227,9 +282,17 @@ fn forwarded_ports_carry_other_protocols() {
 #[test]
 fn what_runs_can_be_looked_into() {
     let Some(served) = with_web() else { return };
-    let keys = [(HINT, "\r"), (ASH, "ps\r"), ("nginx", "wget -qO- localhost | grep Thank\r"), ("Thank you", "exit\r")];
+    let keys = [
+        (HINT, "\r"),
+        (ASH, "ps\r"),
+        ("nginx", "wget -qO- localhost | grep Thank\r"),
+        ("Thank you", "exit\r"),
+    ];
     let ran = served.in_terminal("debug -it web --image=busybox --target=web -c looker", &keys);
-    assert!(ran.out.contains("the ephemeral container will not be restarted") && ran.code == 0, "{ran:?}");
+    assert!(
+        ran.out.contains("the ephemeral container will not be restarted") && ran.code == 0,
+        "{ran:?}"
+    );
     served.run_until("describe pod web", "Completed");
     assert_output(&served, "get pod web -o jsonpath={.spec.ephemeralContainers[*].name}", "looker");
     assert_output(&served, "get pod web", "1/1     Running");
@@ -242,7 +305,10 @@ fn what_runs_can_be_looked_into() {
 
     let keys = [(HINT, "\r"), (ASH, "ls /host\r"), ("etc", "exit\r")];
     let ran = served.in_terminal("debug node/node-1 -it --image=busybox", &keys);
-    assert!(ran.out.contains("Creating debugging pod node-debugger-node-1-") && ran.code == 0, "{ran:?}");
+    assert!(
+        ran.out.contains("Creating debugging pod node-debugger-node-1-") && ran.code == 0,
+        "{ran:?}"
+    );
 }
 
 #[test]
@@ -259,12 +325,20 @@ fn logs_go_on_and_are_cut() {
     assert!(all.starts_with("line 1\nline 2\nline 3\n"), "{all}");
     assert_eq!(served.run("logs counter --tail=1").out.lines().count(), 1);
     assert!(served.run("logs counter --since=2s").out.lines().count() <= 3);
-    let stamped = assert_output(&served, "logs counter --timestamps --limit-bytes=60", "Z line 1\n");
+    let stamped =
+        assert_output(&served, "logs counter --timestamps --limit-bytes=60", "Z line 1\n");
     assert_eq!(stamped.len(), 60, "{stamped}");
-    let labelled = assert_output(&served, "logs -l app=web --all-containers --prefix --tail=1", "[pod/web/web] ");
+    let labelled = assert_output(
+        &served,
+        "logs -l app=web --all-containers --prefix --tail=1",
+        "[pod/web/web] ",
+    );
     assert_eq!(labelled.lines().count(), 1);
     let ran = served.run("logs counter --previous");
-    assert!(ran.out.contains("previous terminated container \"counter\" in pod \"counter\" not found"), "{ran:?}");
+    assert!(
+        ran.out.contains("previous terminated container \"counter\" in pod \"counter\" not found"),
+        "{ran:?}"
+    );
     let ends = "run fails --image=busybox -- sh -c 'echo once more; exit 1'";
     assert_output(&served, ends, "pod/fails created");
     served.run_until("get pod fails", "CrashLoopBackOff");
@@ -275,9 +349,16 @@ fn logs_go_on_and_are_cut() {
 fn clients_of_spdy_are_told_why_not() {
     let Some(served) = with_web() else { return };
     let ran = served.run_after("export KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false;", "exec web -- ls");
-    assert!(ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0, "{ran:?}");
-    let ran = served.run_after("export KUBECTL_PORT_FORWARD_WEBSOCKETS=false;", "port-forward web :80");
-    assert!(ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0, "{ran:?}");
+    assert!(
+        ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0,
+        "{ran:?}"
+    );
+    let ran =
+        served.run_after("export KUBECTL_PORT_FORWARD_WEBSOCKETS=false;", "port-forward web :80");
+    assert!(
+        ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0,
+        "{ran:?}"
+    );
 }
 
 #[test]
@@ -286,7 +367,10 @@ fn what_was_typed_and_forwarded_can_be_replayed() {
     let typed = [("# ", "echo written > /tmp/file; sleep 1\r"), ("# ", "exit\r")];
     assert_eq!(served.in_terminal("exec -it web -- sh", &typed).code, 0);
     let keys = [(HINT, "\r"), (ASH, "echo attached; exit\r")];
-    assert_eq!(served.in_terminal("run box --image=busybox -it --restart=Never -- sh", &keys).code, 0);
+    assert_eq!(
+        served.in_terminal("run box --image=busybox -it --restart=Never -- sh", &keys).code,
+        0
+    );
     let (forward, port) = BackgroundKubectl::forward(&served, "pod/web :80");
     assert!(http_get(port, "/").contains("Welcome"));
     drop(forward);
@@ -301,7 +385,8 @@ fn what_was_typed_and_forwarded_can_be_replayed() {
         assert!(has(|input| matches!(input, Input::StreamData { .. })));
         assert!(has(|input| matches!(input, Input::Forward { request: Some(_), .. })));
         assert!(has(|input| matches!(input, Input::Resize { .. })));
-        let mut replay = Session::open(std::sync::Arc::clone(session.scenario()), session.seed()).unwrap();
+        let mut replay =
+            Session::open(std::sync::Arc::clone(session.scenario()), session.seed()).unwrap();
         for entry in journal.entries() {
             replay.run_until(entry.at);
             replay.submit(entry.input.clone());

@@ -12,7 +12,8 @@ const SIZE: PtySize = PtySize { rows: 24, cols: 80, pixel_width: 0, pixel_height
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 impl ServedCluster {
-    /// `keys` holds (cue, input) pairs, in order: each input is typed once its cue appears in the output.
+    /// `keys` holds (cue, input) pairs, in order: each input is typed once its cue appears in the
+    /// output.
     pub(super) fn in_terminal(&self, line: &str, keys: &[(&str, &str)]) -> CommandOutput {
         let pair = native_pty_system().openpty(SIZE).unwrap();
         let mut command = CommandBuilder::new("sh");
@@ -23,7 +24,8 @@ impl ServedCluster {
         command.cwd(self.folder.path());
         let mut child = pair.slave.spawn_command(command).unwrap();
         drop(pair.slave);
-        let (mut output, mut input) = (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
+        let (mut output, mut input) =
+            (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
         let (sender, chunks) = mpsc::channel();
         std::thread::spawn(move || {
             let mut chunk = [0; 4096];

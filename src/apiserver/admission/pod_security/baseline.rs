@@ -4,7 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use podlab_model::core::{HTTPGetAction, LifecycleHandler, PodSpec, SELinuxOptions, TCPSocketAction};
+use podlab_model::core::{
+    HTTPGetAction, LifecycleHandler, PodSpec, SELinuxOptions, TCPSocketAction,
+};
 use podlab_model::metav1::ObjectMeta;
 
 use super::Violation;
@@ -51,8 +53,9 @@ const APPARMOR_ANNOTATION_PREFIX: &str = "container.apparmor.security.beta.kuber
 pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Violation> {
     let (version, restricted) = (level.version, level.level == Level::Restricted);
     let containers = all_containers(spec);
-    let unless_overridden =
-        |replaced: bool, violation: Option<Violation>| violation.filter(|_| !(restricted && replaced));
+    let unless_overridden = |replaced: bool, violation: Option<Violation>| {
+        violation.filter(|_| !(restricted && replaced))
+    };
     [
         app_armor(meta, spec, &containers),
         unless_overridden(version.is_at_least(22), capabilities(&containers)),
@@ -61,7 +64,10 @@ pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -
         host_ports(&containers),
         version.is_at_least(34).then(|| probe_and_lifecycle_hosts(&containers)).flatten(),
         privileged(&containers),
-        unless_overridden(version.is_at_least(35), proc_mount(spec, &containers, version.is_at_least(35))),
+        unless_overridden(
+            version.is_at_least(35),
+            proc_mount(spec, &containers, version.is_at_least(35)),
+        ),
         se_linux(spec, &containers, version),
         unless_overridden(version.is_at_least(19), seccomp(spec, &containers, version)),
         sysctls(spec, version),
@@ -72,10 +78,15 @@ pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -
     .collect()
 }
 
-fn app_armor(meta: &ObjectMeta, spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
+fn app_armor(
+    meta: &ObjectMeta,
+    spec: &PodSpec,
+    containers: &[ContainerView<'_>],
+) -> Option<Violation> {
     let is_bad = |kind: &&str| !matches!(*kind, "RuntimeDefault" | "Localhost");
     let mut values = BTreeSet::new();
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
+    let pod_level =
+        spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
     values.extend(pod_level);
     let mut bad = Vec::new();
@@ -86,27 +97,40 @@ fn app_armor(meta: &ObjectMeta, spec: &PodSpec, containers: &[ContainerView<'_>]
             bad.push(one.name);
         }
     }
-    let is_allowed = |value: &str| value.is_empty() || value == "runtime/default" || value.starts_with("localhost/");
-    let annotations = meta
-        .annotations
-        .iter()
-        .flatten()
-        .filter(|(key, value)| key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed(value));
-    let annotations: Vec<String> = annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
-    let mut offenders: Vec<String> = format_offenders(pod_level.is_some(), &bad).into_iter().collect();
+    let is_allowed = |value: &str| {
+        value.is_empty() || value == "runtime/default" || value.starts_with("localhost/")
+    };
+    let annotations =
+        meta.annotations.iter().flatten().filter(|(key, value)| {
+            key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed(value)
+        });
+    let annotations: Vec<String> =
+        annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
+    let mut offenders: Vec<String> =
+        format_offenders(pod_level.is_some(), &bad).into_iter().collect();
     if !annotations.is_empty() {
         offenders.push(plural("annotation", "annotations", annotations.len()).to_owned());
     }
-    let values: Vec<&str> = values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
+    let values: Vec<&str> =
+        values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
-    let detail = || format!("{} must not set AppArmor profile type to {}", offenders.join(" and "), quoted(&values));
+    let detail = || {
+        format!(
+            "{} must not set AppArmor profile type to {}",
+            offenders.join(" and "),
+            quoted(&values)
+        )
+    };
     (!offenders.is_empty()).then(|| Violation::new(reason, detail()))
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
     for one in containers {
-        let added = one.context.and_then(|context| context.capabilities.as_ref()?.add.as_deref()).unwrap_or_default();
+        let added = one
+            .context
+            .and_then(|context| context.capabilities.as_ref()?.add.as_deref())
+            .unwrap_or_default();
         let before = bad.len();
         for capability in added.iter().filter(|one| !ALLOWED_CAPABILITIES.contains(&one.as_str())) {
             values.insert(capability.as_str());
@@ -125,10 +149,16 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
 }
 
 fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
-    let requested =
-        [("hostNetwork=true", spec.host_network), ("hostPID=true", spec.host_pid), ("hostIPC=true", spec.host_ipc)];
-    let requested: Vec<_> =
-        requested.into_iter().filter(|(_, requested)| *requested == Some(true)).map(|(name, _)| name).collect();
+    let requested = [
+        ("hostNetwork=true", spec.host_network),
+        ("hostPID=true", spec.host_pid),
+        ("hostIPC=true", spec.host_ipc),
+    ];
+    let requested: Vec<_> = requested
+        .into_iter()
+        .filter(|(_, requested)| *requested == Some(true))
+        .map(|(name, _)| name)
+        .collect();
     (!requested.is_empty()).then(|| Violation::new("host namespaces", requested.join(", ")))
 }
 
@@ -142,7 +172,8 @@ fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
 fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let (mut bad, mut ports) = (Vec::new(), BTreeSet::new());
     for one in containers {
-        let taken: Vec<_> = one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
+        let taken: Vec<_> =
+            one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
         if !taken.is_empty() {
             bad.push(one.name);
         }
@@ -150,7 +181,8 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     }
     let detail = || {
         let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
-        let (uses, noun) = (plural("uses", "use", bad.len()), plural("hostPort", "hostPorts", ports.len()));
+        let (uses, noun) =
+            (plural("uses", "use", bad.len()), plural("hostPort", "hostPorts", ports.len()));
         format!("{} {uses} {noun} {list}", format_containers(&bad))
     };
     (!bad.is_empty()).then(|| Violation::new("hostPort", detail()))
@@ -162,7 +194,9 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
         tcp: Option<&'a TCPSocketAction>,
     ) -> impl Iterator<Item = &'a str> {
         let http = http.and_then(|one| one.host.as_deref());
-        http.into_iter().chain(tcp.and_then(|one| one.host.as_deref())).filter(|host| !host.is_empty())
+        http.into_iter()
+            .chain(tcp.and_then(|one| one.host.as_deref()))
+            .filter(|host| !host.is_empty())
     }
     let (mut bad, mut values) = (BTreeSet::new(), BTreeSet::new());
     for one in containers {
@@ -171,9 +205,11 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             .iter()
             .flatten()
             .flat_map(|probe| action_hosts(probe.http_get.as_ref(), probe.tcp_socket.as_ref()));
-        let hooks = one.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten();
         let hooks =
-            hooks.flat_map(|hook: &LifecycleHandler| action_hosts(hook.http_get.as_ref(), hook.tcp_socket.as_ref()));
+            one.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten();
+        let hooks = hooks.flat_map(|hook: &LifecycleHandler| {
+            action_hosts(hook.http_get.as_ref(), hook.tcp_socket.as_ref())
+        });
         for host in probes.chain(hooks) {
             bad.insert(one.name);
             values.insert(host);
@@ -191,14 +227,21 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
 }
 
 fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let is_bad = |one: &&ContainerView<'_>| one.context.is_some_and(|context| context.privileged == Some(true));
+    let is_bad = |one: &&ContainerView<'_>| {
+        one.context.is_some_and(|context| context.privileged == Some(true))
+    };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
-    let detail = || format!("{} must not set securityContext.privileged=true", format_containers(&bad));
+    let detail =
+        || format!("{} must not set securityContext.privileged=true", format_containers(&bad));
     (!bad.is_empty()).then(|| Violation::new("privileged", detail()))
 }
 
 /// `relaxed` exempts Pods in a user namespace.
-pub(super) fn proc_mount(spec: &PodSpec, containers: &[ContainerView<'_>], relaxed: bool) -> Option<Violation> {
+pub(super) fn proc_mount(
+    spec: &PodSpec,
+    containers: &[ContainerView<'_>],
+    relaxed: bool,
+) -> Option<Violation> {
     if relaxed && spec.host_users == Some(false) {
         return None;
     }
@@ -210,17 +253,27 @@ pub(super) fn proc_mount(spec: &PodSpec, containers: &[ContainerView<'_>], relax
             values.insert(mount);
         }
     }
-    let detail =
-        || format!("{} must not set securityContext.procMount to {}", format_containers(&bad), quoted_set(&values));
+    let detail = || {
+        format!(
+            "{} must not set securityContext.procMount to {}",
+            format_containers(&bad),
+            quoted_set(&values)
+        )
+    };
     (!bad.is_empty()).then(|| Violation::new("procMount", detail()))
 }
 
-fn se_linux(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) -> Option<Violation> {
+fn se_linux(
+    spec: &PodSpec,
+    containers: &[ContainerView<'_>],
+    version: Version,
+) -> Option<Violation> {
     let (mut types, mut user, mut role) = (BTreeSet::new(), false, false);
     let mut is_bad = |options: &SELinuxOptions| {
         let kind = options.type_.clone().unwrap_or_default();
-        let is_known = matches!(kind.as_str(), "" | "container_t" | "container_init_t" | "container_kvm_t")
-            || (version.is_at_least(31) && kind == "container_engine_t");
+        let is_known =
+            matches!(kind.as_str(), "" | "container_t" | "container_init_t" | "container_kvm_t")
+                || (version.is_at_least(31) && kind == "container_engine_t");
         let sets = |value: &Option<String>| value.as_ref().is_some_and(|value| !value.is_empty());
         if !is_known {
             types.insert(kind);
@@ -229,7 +282,8 @@ fn se_linux(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) 
         role |= sets(&options.role);
         !is_known || sets(&options.user) || sets(&options.role)
     };
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
+    let pod_level =
+        spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
     let pod_is_bad = pod_level.is_some_and(&mut is_bad);
     let options = |one: &&ContainerView<'_>| {
         one.context.and_then(|context| context.se_linux_options.as_ref()).is_some_and(&mut is_bad)
@@ -243,17 +297,23 @@ fn se_linux(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) 
     }
     details.extend(user.then(|| "user may not be set".to_owned()));
     details.extend(role.then(|| "role may not be set".to_owned()));
-    let detail = format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
+    let detail =
+        format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
     Some(Violation::new("seLinuxOptions", detail))
 }
 
 /// Before v1.19 profiles were annotations, which no API server takes any more.
-fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) -> Option<Violation> {
+fn seccomp(
+    spec: &PodSpec,
+    containers: &[ContainerView<'_>],
+    version: Version,
+) -> Option<Violation> {
     if !version.is_at_least(19) {
         return None;
     }
     let is_bad = |kind: &&str| !matches!(*kind, "Localhost" | "RuntimeDefault");
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
+    let pod_level =
+        spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
     let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
     values.extend(pod_level);
@@ -265,20 +325,27 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) -
         }
     }
     let offenders = format_offenders(pod_level.is_some(), &bad)?;
-    let detail = format!("{offenders} must not set securityContext.seccompProfile.type to {}", quoted_set(&values));
+    let detail = format!(
+        "{offenders} must not set securityContext.seccompProfile.type to {}",
+        quoted_set(&values)
+    );
     Some(Violation::new("seccompProfile", detail))
 }
 
 fn sysctls(spec: &PodSpec, version: Version) -> Option<Violation> {
-    let requested = spec.security_context.iter().flat_map(|context| context.sysctls.iter().flatten());
-    let is_allowed =
-        |name: &str| ALLOWED_SYSCTLS.iter().any(|(one, since)| *one == name && version.is_at_least(*since));
-    let bad: Vec<_> = requested.map(|sysctl| sysctl.name.as_str()).filter(|name| !is_allowed(name)).collect();
+    let requested =
+        spec.security_context.iter().flat_map(|context| context.sysctls.iter().flatten());
+    let is_allowed = |name: &str| {
+        ALLOWED_SYSCTLS.iter().any(|(one, since)| *one == name && version.is_at_least(*since))
+    };
+    let bad: Vec<_> =
+        requested.map(|sysctl| sysctl.name.as_str()).filter(|name| !is_allowed(name)).collect();
     (!bad.is_empty()).then(|| Violation::new("forbidden sysctls", bad.join(", ")))
 }
 
 fn host_process(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.windows_options.as_ref());
+    let pod_level =
+        spec.security_context.as_ref().and_then(|context| context.windows_options.as_ref());
     let pod_is_bad = pod_level.is_some_and(|options| options.host_process == Some(true));
     let is_bad = |one: &&ContainerView<'_>| {
         let options = one.context.and_then(|context| context.windows_options.as_ref());

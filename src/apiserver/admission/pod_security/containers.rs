@@ -1,4 +1,5 @@
-//! Helpers for PodSecurity checks: a common view of init, regular and ephemeral containers, and message formatting.
+//! Helpers for PodSecurity checks: a common view of init, regular and ephemeral containers, and
+//! message formatting.
 //!
 //! Source: `pod-security-admission/policy/{visitor,helpers}.go`.
 
@@ -16,18 +17,27 @@ pub(super) struct ContainerView<'a> {
 
 /// In reporting order: init, regular, ephemeral.
 pub(super) fn all_containers(spec: &PodSpec) -> Vec<ContainerView<'_>> {
-    let regular = spec.init_containers.iter().flatten().chain(&spec.containers).map(|one| ContainerView {
-        name: &one.name,
-        context: one.security_context.as_ref(),
-        ports: one.ports.as_deref().unwrap_or_default(),
-        probes: [one.liveness_probe.as_ref(), one.readiness_probe.as_ref(), one.startup_probe.as_ref()],
-        lifecycle: one.lifecycle.as_ref(),
-    });
+    let regular =
+        spec.init_containers.iter().flatten().chain(&spec.containers).map(|one| ContainerView {
+            name: &one.name,
+            context: one.security_context.as_ref(),
+            ports: one.ports.as_deref().unwrap_or_default(),
+            probes: [
+                one.liveness_probe.as_ref(),
+                one.readiness_probe.as_ref(),
+                one.startup_probe.as_ref(),
+            ],
+            lifecycle: one.lifecycle.as_ref(),
+        });
     let ephemeral = spec.ephemeral_containers.iter().flatten().map(|one| ContainerView {
         name: &one.name,
         context: one.security_context.as_ref(),
         ports: one.ports.as_deref().unwrap_or_default(),
-        probes: [one.liveness_probe.as_ref(), one.readiness_probe.as_ref(), one.startup_probe.as_ref()],
+        probes: [
+            one.liveness_probe.as_ref(),
+            one.readiness_probe.as_ref(),
+            one.startup_probe.as_ref(),
+        ],
         lifecycle: one.lifecycle.as_ref(),
     });
     regular.chain(ephemeral).collect()

@@ -1,7 +1,9 @@
-//! PodSecurity: enforces, or warns about, the Pod Security Standards level set by a namespace's labels.
+//! PodSecurity: enforces, or warns about, the Pod Security Standards level set by a namespace's
+//! labels.
 //!
-//! Source: `staging/src/k8s.io/pod-security-admission/admission/admission.go`. **Not modelled:** the configuration file with
-//! its defaults and exemptions, and audit annotations. There is no audit log, so the audit label is only validated.
+//! Source: `staging/src/k8s.io/pod-security-admission/admission/admission.go`. **Not modelled:**
+//! the configuration file with its defaults and exemptions, and audit annotations. There is no
+//! audit log, so the audit label is only validated.
 //!
 //! Reading order: [`policy`], [`containers`], [`baseline`], [`restricted`], then this file.
 
@@ -21,7 +23,8 @@ use podlab_model::{Kind, Meta, Object, Pod};
 use super::{AdmissionCtx, display_name, lookup, lookup_all};
 use policy::{Level, LevelVersion, Policy};
 
-/// The most Pods checked when a namespace's labels change. Source: `defaultNamespaceMaxPodsToCheck`.
+/// The most Pods checked when a namespace's labels change. Source:
+/// `defaultNamespaceMaxPodsToCheck`.
 const MAX_PODS: usize = 3000;
 
 /// One failed check.
@@ -40,7 +43,11 @@ impl Violation {
 ///
 /// # Errors
 /// 403 for a Pod that violates the enforced level, 422 for invalid namespace labels.
-pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate(
+    object: &Object,
+    old: Option<&Object>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     if let Object::Namespace(namespace) = object {
         let old = old.and_then(|old| old.get::<Namespace>());
         return validate_namespace(namespace, old.map(|old| &**old), ctx);
@@ -48,19 +55,33 @@ pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut Admissio
     let Some((meta, spec)) = extract_pod_spec(object) else { return Ok(()) };
     let Some(policy) = namespace_policy(ctx) else { return Ok(()) };
     match (object, old) {
-        (Object::Pod(pod), Some(Object::Pod(old))) if !is_significant_update(pod, old) => return Ok(()),
+        (Object::Pod(pod), Some(Object::Pod(old))) if !is_significant_update(pod, old) => {
+            return Ok(());
+        }
         (Object::Pod(pod), _) => {
             let violations = evaluate(policy.enforce, meta, spec);
             if !violations.is_empty() {
-                let reason = format!("violates PodSecurity \"{}\": {}", policy.enforce, format_violations(&violations));
-                return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
+                let reason = format!(
+                    "violates PodSecurity \"{}\": {}",
+                    policy.enforce,
+                    format_violations(&violations)
+                );
+                return Err(Box::new(Status::forbidden(
+                    Kind::Pod,
+                    display_name(&pod.metadata),
+                    &reason,
+                )));
             }
         }
         _ => {}
     }
     let violations = evaluate(policy.warn, meta, spec);
     if !violations.is_empty() {
-        let text = format!("would violate PodSecurity \"{}\": {}", policy.warn, format_violations(&violations));
+        let text = format!(
+            "would violate PodSecurity \"{}\": {}",
+            policy.warn,
+            format_violations(&violations)
+        );
         ctx.warnings.push(text.into());
     }
     Ok(())
@@ -70,7 +91,8 @@ pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut Admissio
 fn namespace_policy(ctx: &AdmissionCtx<'_>) -> Option<Policy> {
     let namespace = lookup::<Namespace>(ctx.store, "", &ctx.request.namespace)?;
     let (policy, _) = Policy::from_labels(namespace.metadata.label_map());
-    (policy.enforce.level != Level::Privileged || policy.warn.level != Level::Privileged).then_some(policy)
+    (policy.enforce.level != Level::Privileged || policy.warn.level != Level::Privileged)
+        .then_some(policy)
 }
 
 /// The metadata and spec of a Pod, or of a workload's Pod template.
@@ -78,16 +100,23 @@ fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
     let template = match object {
         Object::Pod(pod) => return Some((&pod.metadata, &pod.spec)),
         Object::PodTemplate(workload) => workload.template.as_ref(),
-        Object::ReplicationController(workload) => workload.spec.as_ref().and_then(|spec| spec.template.as_ref()),
-        Object::ReplicaSet(workload) => workload.spec.as_ref().and_then(|spec| spec.template.as_ref()),
+        Object::ReplicationController(workload) => {
+            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
+        }
+        Object::ReplicaSet(workload) => {
+            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
+        }
         Object::Deployment(workload) => workload.spec.as_ref().map(|spec| &spec.template),
         Object::DaemonSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
         Object::StatefulSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
         Object::Job(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::CronJob(workload) => workload.spec.job_template.spec.as_ref().map(|spec| &spec.template),
+        Object::CronJob(workload) => {
+            workload.spec.job_template.spec.as_ref().map(|spec| &spec.template)
+        }
         _ => None,
     }?;
-    static NO_METADATA: std::sync::LazyLock<ObjectMeta> = std::sync::LazyLock::new(ObjectMeta::default);
+    static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
+        std::sync::LazyLock::new(ObjectMeta::default);
     Some((template.metadata.as_ref().unwrap_or(&NO_METADATA), template.spec.as_ref()?))
 }
 
@@ -97,7 +126,8 @@ fn is_significant_update(pod: &Pod, old: &Pod) -> bool {
         new.len() != old.len() || new.iter().zip(old).any(|(new, old)| new.image != old.image)
     };
     let init = |pod: &Pod| pod.spec.init_containers.clone().unwrap_or_default();
-    let old_ephemeral = |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+    let old_ephemeral =
+        |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
     differ(&pod.spec.containers, &old.spec.containers)
         || differ(&init(pod), &init(old))
         || pod
@@ -136,10 +166,15 @@ fn validate_namespace(
 ) -> Result<(), Box<Status>> {
     let (policy, label_errors) = Policy::from_labels(namespace.metadata.label_map());
     let before = old.map(|old| Policy::from_labels(old.metadata.label_map()));
-    if !label_errors.is_empty() && before.as_ref().is_none_or(|(_, before)| *before != label_errors) {
+    if !label_errors.is_empty() && before.as_ref().is_none_or(|(_, before)| *before != label_errors)
+    {
         let mut errors = Errors::default();
         for error in label_errors {
-            errors.invalid(format_args!("metadata.labels[{}]", error.label), error.value.as_str(), error.detail);
+            errors.invalid(
+                format_args!("metadata.labels[{}]", error.label),
+                error.value.as_str(),
+                error.detail,
+            );
         }
         return Err(Box::new(errors.into_status(Kind::Namespace, namespace.metadata.name())));
     }
@@ -158,8 +193,9 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
     let pods = lookup_all::<Pod>(ctx.store, namespace);
     // One Pod of each controller first, then the others.
     let mut controllers = BTreeSet::new();
-    let is_first =
-        |pod: &&std::sync::Arc<Pod>| pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()));
+    let is_first = |pod: &&std::sync::Arc<Pod>| {
+        pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
+    };
     let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
     let total = pods.len();
     let mut by_reasons: BTreeMap<String, (String, usize)> = BTreeMap::new();
@@ -168,7 +204,8 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         if violations.is_empty() {
             continue;
         }
-        let reasons = violations.iter().map(|violation| violation.reason).collect::<Vec<_>>().join(", ");
+        let reasons =
+            violations.iter().map(|violation| violation.reason).collect::<Vec<_>>().join(", ");
         let name = pod.metadata.name();
         let entry = by_reasons.entry(reasons).or_insert_with(|| (name.to_owned(), 0));
         entry.1 += 1;
@@ -177,13 +214,15 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         }
     }
     if total > MAX_PODS {
-        let text =
-            format!("new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} existing pods");
+        let text = format!(
+            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} existing pods"
+        );
         ctx.warnings.push(text.into());
     }
     if !by_reasons.is_empty() {
-        let text =
-            format!("existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \"{level}\"");
+        let text = format!(
+            "existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \"{level}\""
+        );
         ctx.warnings.push(text.into());
     }
     let line = |(reasons, (name, count)): (String, (String, usize))| match count {

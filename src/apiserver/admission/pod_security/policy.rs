@@ -68,8 +68,9 @@ impl Policy {
         let mut errors = Vec::new();
         let mut read = |mode: &str, fallback: Level| {
             let label = |suffix: &str| format!("pod-security.kubernetes.io/{mode}{suffix}");
-            let mut report =
-                |label: String, value: &str, detail| errors.push(LabelError { label, value: value.into(), detail });
+            let mut report = |label: String, value: &str, detail| {
+                errors.push(LabelError { label, value: value.into(), detail })
+            };
             let level = labels.get(&label("")).map(|value| {
                 parse_level(value).map_err(|detail| {
                     report(label(""), value, detail);
@@ -91,9 +92,8 @@ impl Policy {
             Some(Ok(level) | Err(level)) => level,
             None => Level::Privileged,
         };
-        let level_version = |(parsed, version): (Option<Result<Level, Level>>, Option<Version>)| LevelVersion {
-            level: level(parsed),
-            version: version.unwrap_or(Version::LATEST),
+        let level_version = |(parsed, version): (Option<Result<Level, Level>>, Option<Version>)| {
+            LevelVersion { level: level(parsed), version: version.unwrap_or(Version::LATEST) }
         };
         let mut policy = Self { enforce: level_version(enforce), warn: level_version(warn) };
         // Without a `warn` label, the warn level defaults to the enforce level.

@@ -29,15 +29,20 @@ const ALLOWED_VOLUME_TYPES: [&str; 9] = [
 
 pub(super) fn evaluate(version: Version, spec: &PodSpec) -> Vec<Violation> {
     let containers = all_containers(spec);
-    let is_windows = version.is_at_least(25) && spec.os.as_ref().is_some_and(|os| os.name == "windows");
+    let is_windows =
+        version.is_at_least(25) && spec.os.as_ref().is_some_and(|os| os.name == "windows");
     let user_namespace = version.is_at_least(35) && spec.host_users == Some(false);
     [
-        (version.is_at_least(8) && !is_windows).then(|| privilege_escalation(&containers)).flatten(),
+        (version.is_at_least(8) && !is_windows)
+            .then(|| privilege_escalation(&containers))
+            .flatten(),
         (version.is_at_least(22) && !is_windows).then(|| capabilities(&containers)).flatten(),
         version.is_at_least(35).then(|| proc_mount(spec, &containers, false)).flatten(),
         volumes(spec),
         (!user_namespace).then(|| run_as_non_root(spec, &containers)).flatten(),
-        (version.is_at_least(23) && !user_namespace).then(|| run_as_user(spec, &containers)).flatten(),
+        (version.is_at_least(23) && !user_namespace)
+            .then(|| run_as_user(spec, &containers))
+            .flatten(),
         (version.is_at_least(19) && !is_windows).then(|| seccomp(spec, &containers)).flatten(),
     ]
     .into_iter()
@@ -46,10 +51,16 @@ pub(super) fn evaluate(version: Version, spec: &PodSpec) -> Vec<Violation> {
 }
 
 fn privilege_escalation(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let is_bad =
-        |one: &&ContainerView<'_>| one.context.and_then(|context| context.allow_privilege_escalation) != Some(false);
+    let is_bad = |one: &&ContainerView<'_>| {
+        one.context.and_then(|context| context.allow_privilege_escalation) != Some(false)
+    };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
-    let detail = || format!("{} must set securityContext.allowPrivilegeEscalation=false", format_containers(&bad));
+    let detail = || {
+        format!(
+            "{} must set securityContext.allowPrivilegeEscalation=false",
+            format_containers(&bad)
+        )
+    };
     (!bad.is_empty()).then(|| Violation::new("allowPrivilegeEscalation != false", detail()))
 }
 
@@ -62,7 +73,8 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
             missing_drop_all.push(one.name);
         }
         let more = capabilities.and_then(|one| one.add.as_deref()).unwrap_or_default();
-        let more: Vec<&str> = more.iter().map(String::as_str).filter(|one| *one != "NET_BIND_SERVICE").collect();
+        let more: Vec<&str> =
+            more.iter().map(String::as_str).filter(|one| *one != "NET_BIND_SERVICE").collect();
         if !more.is_empty() {
             adding.push(one.name);
         }
@@ -77,7 +89,9 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     }
     if !adding.is_empty() {
         let (offenders, what) = (format_containers(&adding), quoted_set(&added));
-        details.push(format!("{offenders} must not include {what} in securityContext.capabilities.add"));
+        details.push(format!(
+            "{offenders} must not include {what} in securityContext.capabilities.add"
+        ));
     }
     (!details.is_empty()).then(|| Violation::new("unrestricted capabilities", details.join("; ")))
 }
@@ -93,7 +107,8 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
     }
     let detail = || {
         let kinds: Vec<&str> = kinds.iter().map(String::as_str).collect();
-        let (volumes, uses) = (plural("volume", "volumes", bad.len()), plural("uses", "use", bad.len()));
+        let (volumes, uses) =
+            (plural("volume", "volumes", bad.len()), plural("uses", "use", bad.len()));
         let noun = plural("restricted volume type", "restricted volume types", kinds.len());
         format!("{volumes} {} {uses} {noun} {}", quoted(&bad), quoted(&kinds))
     };
@@ -103,28 +118,36 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
 /// The name of the volume's source field.
 fn volume_type(volume: &Volume) -> String {
     let fields = serde_json::to_value(volume).unwrap_or(Value::Null);
-    let found = fields.as_object().into_iter().flat_map(|fields| fields.keys()).find(|key| *key != "name");
+    let found =
+        fields.as_object().into_iter().flat_map(|fields| fields.keys()).find(|key| *key != "name");
     found.cloned().unwrap_or_else(|| "unknown".to_owned())
 }
 
 fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let pod_level = spec.security_context.as_ref().and_then(|context| context.run_as_non_root);
-    let container_level = |one: &ContainerView<'_>| one.context.and_then(|context| context.run_as_non_root);
+    let container_level =
+        |one: &ContainerView<'_>| one.context.and_then(|context| context.run_as_non_root);
     let names = |wanted: Option<bool>| -> Vec<&str> {
         containers.iter().filter(|one| container_level(one) == wanted).map(|one| one.name).collect()
     };
     const REASON: &str = "runAsNonRoot != true";
     if let Some(offenders) = format_offenders(pod_level == Some(false), &names(Some(false))) {
-        return Some(Violation::new(REASON, format!("{offenders} must not set securityContext.runAsNonRoot=false")));
+        return Some(Violation::new(
+            REASON,
+            format!("{offenders} must not set securityContext.runAsNonRoot=false"),
+        ));
     }
     let unset = names(None);
-    let detail = || format!("pod or {} must set securityContext.runAsNonRoot=true", format_containers(&unset));
+    let detail = || {
+        format!("pod or {} must set securityContext.runAsNonRoot=true", format_containers(&unset))
+    };
     (pod_level != Some(true) && !unset.is_empty()).then(|| Violation::new(REASON, detail()))
 }
 
 fn run_as_user(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let pod_level = spec.security_context.as_ref().and_then(|context| context.run_as_user);
-    let is_root = |one: &&ContainerView<'_>| one.context.and_then(|context| context.run_as_user) == Some(0);
+    let is_root =
+        |one: &&ContainerView<'_>| one.context.and_then(|context| context.run_as_user) == Some(0);
     let bad: Vec<_> = containers.iter().filter(is_root).map(|one| one.name).collect();
     let offenders = format_offenders(pod_level == Some(0), &bad)?;
     Some(Violation::new("runAsUser=0", format!("{offenders} must not set runAsUser=0")))
@@ -132,12 +155,17 @@ fn run_as_user(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Viola
 
 fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let is_good = |kind: &str| matches!(kind, "Localhost" | "RuntimeDefault");
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
+    let pod_level =
+        spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str());
     let (mut bad, mut unset, mut values) = (Vec::new(), Vec::new(), BTreeSet::new());
     values.extend(pod_level.filter(|kind| !is_good(kind)));
     for one in containers {
-        match one.context.and_then(|context| context.seccomp_profile.as_ref()).map(|profile| profile.type_.as_str()) {
+        match one
+            .context
+            .and_then(|context| context.seccomp_profile.as_ref())
+            .map(|profile| profile.type_.as_str())
+        {
             Some(kind) if is_good(kind) => {}
             Some(kind) => {
                 bad.push(one.name);
@@ -148,7 +176,10 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
     }
     const REASON: &str = "seccompProfile";
     if let Some(offenders) = format_offenders(pod_level.is_some_and(|kind| !is_good(kind)), &bad) {
-        let detail = format!("{offenders} must not set securityContext.seccompProfile.type to {}", quoted_set(&values));
+        let detail = format!(
+            "{offenders} must not set securityContext.seccompProfile.type to {}",
+            quoted_set(&values)
+        );
         return Some(Violation::new(REASON, detail));
     }
     let detail = || {

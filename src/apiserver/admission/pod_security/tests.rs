@@ -10,7 +10,9 @@ use podlab_model::core::PodSpec;
 use podlab_model::metav1::ObjectMeta;
 
 fn violations(labels: &[(&str, &str)], spec: Value) -> String {
-    let labels = labels.iter().map(|(mode, value)| (format!("pod-security.kubernetes.io/{mode}"), (*value).to_owned()));
+    let labels = labels
+        .iter()
+        .map(|(mode, value)| (format!("pod-security.kubernetes.io/{mode}"), (*value).to_owned()));
     let (policy, _) = Policy::from_labels(&labels.collect());
     let spec: PodSpec = podlab_model::from_value(spec).unwrap_or_default();
     format_violations(&evaluate(policy.enforce, &ObjectMeta::default(), &spec))
@@ -34,7 +36,9 @@ fn baseline_rejects_host_access_and_privileges() {
             "securityContext": {"privileged": true, "capabilities": {"add": ["NET_ADMIN", "CHOWN", "SYS_TIME"]}}}]});
     insta::assert_snapshot!(violations(&[("enforce", "baseline")], spec.clone()), @r#"non-default capabilities (container "a" must not include "NET_ADMIN", "SYS_TIME" in securityContext.capabilities.add), host namespaces (hostNetwork=true, hostPID=true), hostPath volumes (volume "root"), hostPort (container "a" uses hostPorts 80, 9), privileged (container "a" must not set securityContext.privileged=true)"#);
     let restricted = violations(&[("enforce", "restricted")], spec);
-    assert!(restricted.contains("restricted volume types (volume \"root\" uses restricted volume type \"hostPath\")"));
+    assert!(restricted.contains(
+        "restricted volume types (volume \"root\" uses restricted volume type \"hostPath\")"
+    ));
     assert!(!restricted.contains("non-default capabilities"));
 }
 
@@ -48,5 +52,8 @@ fn invalid_labels_are_reported_and_enforce_restricted() {
     let (policy, errors) = Policy::from_labels(&labels);
     assert_eq!((policy.enforce.level, policy.warn.level), (Level::Restricted, Level::Privileged));
     let messages: Vec<_> = errors.iter().map(|error| error.detail).collect();
-    assert_eq!(messages, ["must be one of privileged, baseline, restricted", "must be \"latest\" or \"v1.x\""]);
+    assert_eq!(
+        messages,
+        ["must be one of privileged, baseline, restricted", "must be \"latest\" or \"v1.x\""]
+    );
 }

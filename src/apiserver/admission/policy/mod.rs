@@ -1,4 +1,5 @@
-//! ValidatingAdmissionPolicy: CEL validations evaluated in the API server. See [`mutating`] for MutatingAdmissionPolicy.
+//! ValidatingAdmissionPolicy: CEL validations evaluated in the API server. See [`mutating`] for
+//! MutatingAdmissionPolicy.
 //!
 //! Source: `apiserver/pkg/admission/plugin/policy/{generic,validating}`. Not modelled: costs.
 
@@ -12,7 +13,8 @@ use crate::request::User;
 use crate::status::{FieldCause, Reason, Status};
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
-    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, ValidatingAdmissionPolicySpec, Validation, Variable,
+    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, ValidatingAdmissionPolicySpec,
+    Validation, Variable,
 };
 use podlab_model::cel::{self, CelAuthorizer, Scope};
 use podlab_model::core::Namespace;
@@ -21,7 +23,8 @@ use podlab_model::{Kind, Object};
 use super::attributes::Attributes;
 use super::{AdmissionCtx, lookup, lookup_all, matching};
 
-/// The maximum size of a `messageExpression` result. Source: `MaxEvaluatedMessageExpressionSizeBytes`.
+/// The maximum size of a `messageExpression` result. Source:
+/// `MaxEvaluatedMessageExpressionSizeBytes`.
 const MESSAGE_MAX: usize = 5 * 1024;
 
 /// A failed validation.
@@ -31,7 +34,10 @@ struct Denial {
 }
 
 /// Evaluates all matching bound policies and fails with the first denial.
-pub(super) fn validate(attrs: &Attributes<'_>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate(
+    attrs: &Attributes<'_>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
     if attrs.is_exempt() {
         return Ok(());
     }
@@ -43,7 +49,10 @@ pub(super) fn validate(attrs: &Attributes<'_>, ctx: &mut AdmissionCtx<'_>) -> Re
     let mut first_rejection = None;
     for policy in &policies {
         let spec = policy.spec.clone().unwrap_or_default();
-        if !spec.match_constraints.as_ref().is_some_and(|wanted| matching::matches_resources(wanted, attrs, ctx.store))
+        if !spec
+            .match_constraints
+            .as_ref()
+            .is_some_and(|wanted| matching::matches_resources(wanted, attrs, ctx.store))
         {
             continue;
         }
@@ -53,7 +62,9 @@ pub(super) fn validate(attrs: &Attributes<'_>, ctx: &mut AdmissionCtx<'_>) -> Re
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
-            for denial in with_authorization(ctx, |rights| evaluate_policy(&spec, binding, attrs, ctx, rights)) {
+            for denial in with_authorization(ctx, |rights| {
+                evaluate_policy(&spec, binding, attrs, ctx, rights)
+            }) {
                 let rejection = apply_validation_actions(name, binding, denial, attrs, ctx);
                 first_rejection = first_rejection.or(rejection);
             }
@@ -104,7 +115,11 @@ fn denial_status(attrs: &Attributes<'_>, error: String, reason: Option<&str>) ->
         _ => 422,
     };
     if let Some(details) = &mut status.details {
-        details.causes.push(FieldCause { reason: String::new(), message: error, field: String::new() });
+        details.causes.push(FieldCause {
+            reason: String::new(),
+            message: error,
+            field: String::new(),
+        });
     }
     Box::new(status)
 }
@@ -118,15 +133,25 @@ fn evaluate_policy(
     rights: &CelAuthorizer,
 ) -> Vec<Denial> {
     let fails_closed = spec.failure_policy.as_deref() != Some("Ignore");
-    let failed = |message: String| if fails_closed { vec![Denial { message, reason: None }] } else { Vec::new() };
-    let params = match params::collect(spec.param_kind.as_ref(), binding.spec.param_ref.as_ref(), attrs, ctx.store) {
+    let failed = |message: String| {
+        if fails_closed { vec![Denial { message, reason: None }] } else { Vec::new() }
+    };
+    let params = match params::collect(
+        spec.param_kind.as_ref(),
+        binding.spec.param_ref.as_ref(),
+        attrs,
+        ctx.store,
+    ) {
         Ok(params) => params,
         Err(error) => return failed(format!("failed to configure binding: {error}")),
     };
     let mut denials = Vec::new();
     for param in params {
         let scope = policy_scope(attrs, &param, ctx, rights);
-        match matching::matches_conditions(spec.match_conditions.as_deref().unwrap_or_default(), &scope) {
+        match matching::matches_conditions(
+            spec.match_conditions.as_deref().unwrap_or_default(),
+            &scope,
+        ) {
             Ok(true) => {}
             Ok(false) => continue,
             Err(error) => {
@@ -134,7 +159,8 @@ fn evaluate_policy(
                 continue;
             }
         }
-        let (scope, variable_errors) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
+        let (scope, variable_errors) =
+            with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
         for validation in spec.validations.iter().flatten() {
             denials.extend(evaluate_validation(validation, &scope, &variable_errors, fails_closed));
         }
@@ -143,18 +169,25 @@ fn evaluate_policy(
 }
 
 /// The CEL variables available to a policy.
-fn policy_scope(attrs: &Attributes<'_>, param: &Value, ctx: &AdmissionCtx<'_>, rights: &CelAuthorizer) -> Scope {
+fn policy_scope(
+    attrs: &Attributes<'_>,
+    param: &Value,
+    ctx: &AdmissionCtx<'_>,
+    rights: &CelAuthorizer,
+) -> Scope {
     let namespace = match attrs.request.kind {
         Kind::Namespace => None,
         _ => lookup::<Namespace>(ctx.store, "", &attrs.request.namespace),
     };
-    let namespace = namespace.map_or(Value::Null, |namespace| Object::Namespace(namespace).to_value());
+    let namespace =
+        namespace.map_or(Value::Null, |namespace| Object::Namespace(namespace).to_value());
     let authz = authorization::Attributes::from_request(attrs.request, &attrs.request.user);
     let resource = json!({
         "group": authz.group, "resource": authz.resource, "subresource": authz.subresource,
         "namespace": authz.namespace, "name": attrs.name(),
     });
-    let scope = matching::cel_scope(attrs).with("params", param).with("namespaceObject", &namespace);
+    let scope =
+        matching::cel_scope(attrs).with("params", param).with("namespaceObject", &namespace);
     scope.with_authorizer(rights, resource)
 }
 
@@ -210,21 +243,28 @@ fn evaluate_validation(
     match cel::evaluate_condition(&validation.expression, scope) {
         Ok(true) => None,
         Ok(false) => {
-            let computed =
-                validation.message_expression.as_deref().and_then(|source| cel::evaluate(source, scope).ok());
+            let computed = validation
+                .message_expression
+                .as_deref()
+                .and_then(|source| cel::evaluate(source, scope).ok());
             let computed = computed.and_then(|value| Some(value.as_str()?.trim().to_owned()));
-            let computed =
-                computed.filter(|text| !text.is_empty() && text.len() <= MESSAGE_MAX && !text.contains('\n'));
-            let given = validation.message.as_deref().map(str::trim).filter(|text| !text.is_empty());
-            let message =
-                computed.or(given.map(str::to_owned)).unwrap_or_else(|| format!("failed expression: {expression}"));
+            let computed = computed.filter(|text| {
+                !text.is_empty() && text.len() <= MESSAGE_MAX && !text.contains('\n')
+            });
+            let given =
+                validation.message.as_deref().map(str::trim).filter(|text| !text.is_empty());
+            let message = computed
+                .or(given.map(str::to_owned))
+                .unwrap_or_else(|| format!("failed expression: {expression}"));
             Some(Denial { message, reason: validation.reason.clone() })
         }
         Err(_) if !fails_closed => None,
         Err(error) => {
-            // Upstream evaluates variables lazily, so the error is reported where the variable is used.
-            let failed_variable =
-                variable_errors.iter().find(|(name, _)| expression.contains(&format!("variables.{name}")));
+            // Upstream evaluates variables lazily, so the error is reported where the variable is
+            // used.
+            let failed_variable = variable_errors
+                .iter()
+                .find(|(name, _)| expression.contains(&format!("variables.{name}")));
             let message = match failed_variable {
                 Some((name, cause)) => format!(
                     "expression '{expression}' resulted in error: composited variable \"{name}\" fails to evaluate: {cause}"

@@ -1,13 +1,16 @@
-//! MutatingAdmissionPolicy: CEL mutations evaluated in the API server, as an apply configuration or a JSON patch.
+//! MutatingAdmissionPolicy: CEL mutations evaluated in the API server, as an apply configuration or
+//! a JSON patch.
 //!
-//! Source: `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
+//! Source:
+//! `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
 
 use serde_json::{Value, json};
 
 use crate::status::{FieldCause, Reason, Status};
 use crate::{decode, registry};
 use podlab_model::admissionregistration::{
-    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingAdmissionPolicySpec, Mutation,
+    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding,
+    MutatingAdmissionPolicySpec, Mutation,
 };
 use podlab_model::cel::{self, CelAuthorizer, Constructed, Scope};
 use podlab_model::fields::{MergeSchema, merge};
@@ -54,7 +57,8 @@ pub(in crate::admission) fn mutate(
             continue;
         }
         let attrs = Attributes::new(ctx.request, Some(object), old);
-        let is_match = |wanted: &MatchResources| matching::matches_resources(wanted, &attrs, ctx.store);
+        let is_match =
+            |wanted: &MatchResources| matching::matches_resources(wanted, &attrs, ctx.store);
         if !spec.match_constraints.as_ref().is_some_and(is_match) {
             continue;
         }
@@ -73,13 +77,17 @@ pub(in crate::admission) fn mutate(
             });
             *object = new;
             let binding_name = binding.metadata.name();
-            errors.extend(found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
-                |error| {
-                    let message =
-                        format!("policy '{name}' with binding '{binding_name}' denied request: {}", error.message);
-                    PolicyError { message, ..error }
-                },
-            ));
+            errors.extend(
+                found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
+                    |error| {
+                        let message = format!(
+                            "policy '{name}' with binding '{binding_name}' denied request: {}",
+                            error.message
+                        );
+                        PolicyError { message, ..error }
+                    },
+                ),
+            );
         }
     }
     if errors.is_empty() { Ok(*object != before) } else { Err(denial_status(errors, object, ctx)) }
@@ -108,7 +116,10 @@ fn invoke(
     for param in params {
         let attrs = Attributes::new(ctx.request, Some(object), old);
         let scope = policy_scope(&attrs, &param, ctx, rights);
-        match matching::matches_conditions(spec.match_conditions.as_deref().unwrap_or_default(), &scope) {
+        match matching::matches_conditions(
+            spec.match_conditions.as_deref().unwrap_or_default(),
+            &scope,
+        ) {
             Ok(true) => {}
             Ok(false) => continue,
             Err(detail) => {
@@ -138,15 +149,21 @@ fn apply_mutation(
     scope: &Scope,
 ) -> Result<Option<Object>, String> {
     let value = if mutation.patch_type == "JSONPatch" {
-        let source = mutation.json_patch.as_ref().and_then(|patch| patch.expression.as_deref()).unwrap_or_default();
+        let source = mutation
+            .json_patch
+            .as_ref()
+            .and_then(|patch| patch.expression.as_deref())
+            .unwrap_or_default();
         match apply_json_patch(current, &cel::construct(source, scope)?)? {
             Some(value) => value,
             None => return Ok(None),
         }
     } else {
-        let source = mutation.apply_configuration.as_ref().and_then(|one| one.expression.as_deref());
+        let source =
+            mutation.apply_configuration.as_ref().and_then(|one| one.expression.as_deref());
         let constructed = cel::construct(source.unwrap_or_default(), scope)?;
-        let configuration = constructed.object("Object").map_err(|detail| format!("type mismatch: {detail}"))?;
+        let configuration =
+            constructed.object("Object").map_err(|detail| format!("type mismatch: {detail}"))?;
         apply_configuration(object, current, configuration)
             .map_err(|detail| format!("error applying patch: {detail}"))?
     };
@@ -157,7 +174,8 @@ fn apply_mutation(
 
 /// Source: `(*jsonPatcher).Patch`.
 fn apply_json_patch(current: &Value, operations: &Constructed) -> Result<Option<Value>, String> {
-    let operations = operations.json_patch().map_err(|detail| format!("type mismatch: {detail}"))?;
+    let operations =
+        operations.json_patch().map_err(|detail| format!("type mismatch: {detail}"))?;
     match patch::apply_json(current, &operations) {
         Ok(value) => Ok(Some(value)),
         // A patch whose `test` fails is skipped silently.
@@ -167,13 +185,18 @@ fn apply_json_patch(current: &Value, operations: &Constructed) -> Result<Option<
 }
 
 /// Source: `ApplyStructuredMergeDiff`.
-fn apply_configuration(object: &Object, current: &Value, mut configuration: Value) -> Result<Value, String> {
+fn apply_configuration(
+    object: &Object,
+    current: &Value,
+    mut configuration: Value,
+) -> Result<Value, String> {
     let kind = object.kind();
     configuration["apiVersion"] = json!(kind.api_version());
     configuration["kind"] = json!(kind.name());
-    let conversion_error = |detail: String| format!("failed to convert patch object to typed object: {detail}");
-    let (_, unknown) =
-        decode::patched(kind, configuration.clone()).map_err(|error| conversion_error(error.to_string()))?;
+    let conversion_error =
+        |detail: String| format!("failed to convert patch object to typed object: {detail}");
+    let (_, unknown) = decode::patched(kind, configuration.clone())
+        .map_err(|error| conversion_error(error.to_string()))?;
     if let Some(path) = unknown.first() {
         return Err(conversion_error(format!(".{path}: field not declared in schema")));
     }
@@ -182,7 +205,9 @@ fn apply_configuration(object: &Object, current: &Value, mut configuration: Valu
     find_atomic(&configuration, shape, "", &mut atomic);
     if !atomic.is_empty() {
         let paths = atomic.join(", ");
-        return Err(format!("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {paths}"));
+        return Err(format!(
+            "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {paths}"
+        ));
     }
     Ok(merge(current, &configuration, shape))
 }
@@ -210,7 +235,8 @@ fn find_atomic(value: &Value, shape: MergeSchema<'_>, path: &str, found: &mut Ve
     }
 }
 
-/// The first error supplies the message; all are listed as causes. Source: `(*policyDispatcher).Dispatch`.
+/// The first error supplies the message; all are listed as causes. Source:
+/// `(*policyDispatcher).Dispatch`.
 fn denial_status(errors: Vec<PolicyError>, object: &Object, ctx: &AdmissionCtx<'_>) -> Box<Status> {
     let attrs = Attributes::new(ctx.request, Some(object), None);
     let mut status = Status::forbidden(attrs.request.kind, attrs.display_name(), "");
@@ -219,8 +245,11 @@ fn denial_status(errors: Vec<PolicyError>, object: &Object, ctx: &AdmissionCtx<'
         status.reason = first.reason;
     }
     if let Some(details) = &mut status.details {
-        let cause =
-            |error: PolicyError| FieldCause { reason: String::new(), message: error.message, field: String::new() };
+        let cause = |error: PolicyError| FieldCause {
+            reason: String::new(),
+            message: error.message,
+            field: String::new(),
+        };
         details.causes.extend(errors.into_iter().map(cause));
     }
     Box::new(status)

@@ -21,15 +21,23 @@ pub(super) fn collect(
 ) -> Result<Vec<Value>, String> {
     let Some(kind) = kind else { return Ok(vec![Value::Null]) };
     let Some(reference) = reference else { return Ok(vec![Value::Null]) };
-    let (version, name) = (kind.api_version.as_deref().unwrap_or_default(), kind.kind.as_deref().unwrap_or_default());
-    let known = Kind::from_gvk(version, name).or_else(|| custom_resources::find_served_kind(version, name, store));
+    let (version, name) =
+        (kind.api_version.as_deref().unwrap_or_default(), kind.kind.as_deref().unwrap_or_default());
+    let known = Kind::from_gvk(version, name)
+        .or_else(|| custom_resources::find_served_kind(version, name, store));
     let Some(kind) = known else {
-        return Err(format!("failed to find resource referenced by paramKind: '{version}, Kind={name}'"));
+        return Err(format!(
+            "failed to find resource referenced by paramKind: '{version}, Kind={name}'"
+        ));
     };
     let given = reference.namespace.as_deref().unwrap_or_default();
     let namespace = match (kind.is_namespaced(), given) {
         (false, "") => String::new(),
-        (false, _) => return Err("paramRef.namespace must not be provided for a cluster-scoped `paramKind`".into()),
+        (false, _) => {
+            return Err(
+                "paramRef.namespace must not be provided for a cluster-scoped `paramKind`".into()
+            );
+        }
         (true, "") if !attrs.request.kind.is_namespaced() => {
             return Err("cannot use namespaced paramRef in policy binding that matches cluster-scoped resources".into());
         }
@@ -40,10 +48,15 @@ pub(super) fn collect(
     let found: Vec<Value> = match name {
         Some(name) => {
             let entry = store.get(&storage_key::for_object(kind, &namespace, name));
-            entry.and_then(|entry| Stored::read(entry)).map(|object| object.to_value()).into_iter().collect()
+            entry
+                .and_then(|entry| Stored::read(entry))
+                .map(|object| object.to_value())
+                .into_iter()
+                .collect()
         }
         None => {
-            let selector = Selector::from_typed(reference.selector.as_ref()).map_err(|error| error.to_string())?;
+            let selector = Selector::from_typed(reference.selector.as_ref())
+                .map_err(|error| error.to_string())?;
             let range = storage_key::range(kind, &namespace);
             let objects = store.iter(&range).filter_map(|entry| Stored::read(entry));
             let selected = objects.filter(|object| selector.matches(object.label_map()));

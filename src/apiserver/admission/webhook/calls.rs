@@ -18,8 +18,8 @@ use super::{HookName, target};
 /// The start of the message for a call that brought no review.
 pub(crate) const CALL_FAILED: &str = "failed to call webhook: ";
 
-/// Identifies one webhook invocation. If the stored object changes between attempts, the key differs and the webhook is called
-/// again.
+/// Identifies one webhook invocation. If the stored object changes between attempts, the key
+/// differs and the webhook is called again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum CallKey {
     /// `revision` is that of the stored object; 0 for a create.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
-    MatchCondition, MutatingWebhook, MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhook,
-    ValidatingWebhookConfiguration, WebhookClientConfig,
+    MatchCondition, MutatingWebhook, MutatingWebhookConfiguration, RuleWithOperations,
+    ValidatingWebhook, ValidatingWebhookConfiguration, WebhookClientConfig,
 };
 use podlab_model::metav1::LabelSelector;
 
@@ -48,7 +48,10 @@ macro_rules! hooks {
                     conditions: $webhook.match_conditions.clone().unwrap_or_default(),
                     ignores_failures: $webhook.failure_policy.as_deref() == Some("Ignore"),
                     timeout: SimDuration::from_secs(
-                        $webhook.timeout_seconds.and_then(|it| u64::try_from(it).ok()).unwrap_or(TIMEOUT_SECONDS),
+                        $webhook
+                            .timeout_seconds
+                            .and_then(|it| u64::try_from(it).ok())
+                            .unwrap_or(TIMEOUT_SECONDS),
                     ),
                     asks_again,
                 }
@@ -58,6 +61,8 @@ macro_rules! hooks {
     };
 }
 
-hooks!(of_mutating, MutatingWebhookConfiguration, MutatingWebhook, |webhook| webhook.reinvocation_policy.as_deref()
+hooks!(of_mutating, MutatingWebhookConfiguration, MutatingWebhook, |webhook| webhook
+    .reinvocation_policy
+    .as_deref()
     == Some("IfNeeded"));
 hooks!(of_validating, ValidatingWebhookConfiguration, ValidatingWebhook, |_webhook| false);

@@ -1,8 +1,9 @@
 //! Mutating and validating admission webhooks.
 //!
-//! Pipeline stages cannot block. When a write attempt reaches a webhook that has not been called yet, it queues the call in
-//! `Calls::queued` and aborts. The server makes the calls and then retries the write, which finds the results in `Calls`. The
-//! retry draws the same random values, so it produces the same AdmissionReview.
+//! Pipeline stages cannot block. When a write attempt reaches a webhook that has not been called
+//! yet, it queues the call in `Calls::queued` and aborts. The server makes the calls and then
+//! retries the write, which finds the results in `Calls`. The retry draws the same random values,
+//! so it produces the same AdmissionReview.
 //!
 //! Source: `apiserver/pkg/admission/plugin/webhook/{mutating,validating}/dispatcher.go`.
 
@@ -20,7 +21,9 @@ use crate::stored::Stored;
 use crate::{decode, registry};
 use podlab_etcd::Store;
 use podlab_model::Object;
-use podlab_model::admissionregistration::{MutatingWebhookConfiguration, ValidatingWebhookConfiguration};
+use podlab_model::admissionregistration::{
+    MutatingWebhookConfiguration, ValidatingWebhookConfiguration,
+};
 
 use super::attributes::{Attributes, is_exempt};
 use super::{AdmissionCtx, lookup_all, matching};
@@ -28,8 +31,8 @@ use calls::CallKey;
 use hook::Hook;
 use response::Admitted;
 
-/// Runs the mutating webhooks in order. If one changes the object, calls `reinvoke_built_in` and then reinvokes the webhooks
-/// with `reinvocationPolicy: IfNeeded`.
+/// Runs the mutating webhooks in order. If one changes the object, calls `reinvoke_built_in` and
+/// then reinvokes the webhooks with `reinvocationPolicy: IfNeeded`.
 ///
 /// # Errors
 /// A webhook's rejection, or a placeholder while a call is queued.
@@ -79,15 +82,18 @@ fn call_mutating_hook(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
     let attributes = Attributes::new(ctx.request, Some(object), old);
-    let Some(patch) = ask_mutating_hook(&attributes, old, hook, round, ctx)? else { return Ok(None) };
+    let Some(patch) = ask_mutating_hook(&attributes, old, hook, round, ctx)? else {
+        return Ok(None);
+    };
     let Some(patch) = patch else { return Ok(Some(false)) };
     let before = attributes.object;
     let after = response::apply_patch(hook, &before, &patch)?;
     if after == before {
         return Ok(Some(false));
     }
-    let (mut changed, _) = decode::patched(object.kind(), after)
-        .map_err(|error| Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error))))?;
+    let (mut changed, _) = decode::patched(object.kind(), after).map_err(|error| {
+        Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error)))
+    })?;
     registry::apply_defaults(&mut changed);
     *object = changed;
     Ok(Some(true))
@@ -100,8 +106,12 @@ pub(super) fn consult_mutating(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
     for hook in &mutating_hooks(ctx) {
-        let Some(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)?.flatten() else { continue };
-        if response::apply_patch(hook, &attributes.object, &patch).ok().as_ref() != Some(&attributes.object) {
+        let Some(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)?.flatten() else {
+            continue;
+        };
+        if response::apply_patch(hook, &attributes.object, &patch).ok().as_ref()
+            != Some(&attributes.object)
+        {
             let name = &hook.name.1;
             return Err(Box::new(Status::internal(&format!(
                 "admission webhook \"{name}\" attempted to modify the object, which is not supported for this operation"
@@ -181,7 +191,11 @@ fn validating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
 
 impl Hook {
     /// Fails if a match condition cannot be evaluated and the webhook fails closed.
-    fn should_call(&self, attrs: &Attributes<'_>, store: &Store<Stored>) -> Result<bool, Box<Status>> {
+    fn should_call(
+        &self,
+        attrs: &Attributes<'_>,
+        store: &Store<Stored>,
+    ) -> Result<bool, Box<Status>> {
         if attrs.is_exempt()
             || !matching::matches_rules(&self.rules, self.match_policy.as_deref(), attrs)
             || !matching::matches_namespace_selector(self.namespace_selector.as_ref(), attrs, store)
@@ -195,7 +209,9 @@ impl Hook {
         match matching::matches_conditions(&self.conditions, &matching::cel_scope(attrs)) {
             Ok(holds) => Ok(holds),
             Err(_) if self.ignores_failures => Ok(false),
-            Err(reason) => Err(Box::new(Status::forbidden(attrs.request.kind, attrs.display_name(), &reason))),
+            Err(reason) => {
+                Err(Box::new(Status::forbidden(attrs.request.kind, attrs.display_name(), &reason)))
+            }
         }
     }
 }

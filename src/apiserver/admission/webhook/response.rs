@@ -1,6 +1,7 @@
 //! Parses and interprets the AdmissionReview response of a webhook.
 //!
-//! Source: `apiserver/pkg/admission/plugin/webhook/{errors/statuserror.go,request/admissionreview.go}`, `client-go/rest/request.go`.
+//! Source:
+//! `apiserver/pkg/admission/plugin/webhook/{errors/statuserror.go,request/admissionreview.go}`, `client-go/rest/request.go`.
 
 use std::sync::Arc;
 
@@ -26,7 +27,11 @@ pub(super) fn interpret(hook: &Hook, result: CallResult) -> Result<Admitted, Box
     let response = match result {
         Ok(response) => response,
         Err(_) if hook.ignores_failures => return Ok(Admitted::default()),
-        Err(detail) => return Err(Box::new(Status::internal(&format!("failed calling webhook \"{name}\": {detail}")))),
+        Err(detail) => {
+            return Err(Box::new(Status::internal(&format!(
+                "failed calling webhook \"{name}\": {detail}"
+            ))));
+        }
     };
     if response["allowed"] != true {
         return Err(Box::new(denial_status(name, &response["status"])));
@@ -49,14 +54,20 @@ fn denial_status(name: &str, given: &Value) -> Status {
         ("", reason) => format!("{denied}: {reason}"),
         (message, _) => format!("{denied}: {message}"),
     };
-    let code = given["code"].as_u64().and_then(|code| u16::try_from(code).ok()).unwrap_or(0).max(400);
+    let code =
+        given["code"].as_u64().and_then(|code| u16::try_from(code).ok()).unwrap_or(0).max(400);
     Status::new(code, Reason::from_name(text("reason")), message)
 }
 
 /// Fails with 500 if the patch cannot be decoded or applied.
-pub(super) fn apply_patch(hook: &Hook, object: &Value, patch: &Value) -> Result<Value, Box<Status>> {
+pub(super) fn apply_patch(
+    hook: &Hook,
+    object: &Value,
+    patch: &Value,
+) -> Result<Value, Box<Status>> {
     let failed = |detail: String| Box::new(Status::internal(&detail));
-    let bytes: ByteString = serde_json::from_value(patch.clone()).map_err(|error| failed(error.to_string()))?;
+    let bytes: ByteString =
+        serde_json::from_value(patch.clone()).map_err(|error| failed(error.to_string()))?;
     let operations: Value = serde_json::from_slice(&bytes.0).map_err(|error| {
         let name = &hook.name.1;
         failed(format!("received invalid patch from admission webhook \"{name}\": {error}"))
@@ -71,11 +82,18 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
     match status {
         200..=206 => {}
         404 => return failed("the server could not find the requested resource".into()),
-        405 => return failed("the server does not allow this method on the requested resource".into()),
+        405 => {
+            return failed(
+                "the server does not allow this method on the requested resource".into(),
+            );
+        }
         503 => return failed("the server is currently unable to handle the request".into()),
         500..=599 => {
-            let quoted_body = serde_json::Value::from(String::from_utf8_lossy(body).trim()).to_string();
-            return failed(format!("an error on the server ({quoted_body}) has prevented the request from succeeding"));
+            let quoted_body =
+                serde_json::Value::from(String::from_utf8_lossy(body).trim()).to_string();
+            return failed(format!(
+                "an error on the server ({quoted_body}) has prevented the request from succeeding"
+            ));
         }
         other => {
             return failed(format!(
@@ -94,8 +112,10 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
         return Ok(review["status"].clone());
     }
     let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
-    let (version, kind) = (review["apiVersion"].as_str().unwrap_or("/"), review["kind"].as_str().unwrap_or_default());
-    let [sent_version, sent_kind] = ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
+    let (version, kind) =
+        (review["apiVersion"].as_str().unwrap_or("/"), review["kind"].as_str().unwrap_or_default());
+    let [sent_version, sent_kind] =
+        ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
     if (version, kind) != (sent_version, sent_kind) {
         return invalid(format!(
             "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, Kind={kind}"

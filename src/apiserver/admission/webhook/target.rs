@@ -1,7 +1,8 @@
 //! Resolves a webhook's `clientConfig`, a Service reference or a URL, to an address.
 //!
-//! Source: `apiserver/pkg/util/webhook/client.go`, `apiserver/pkg/util/proxy/proxy.go` (`ResolveEndpoint`: the API server picks an
-//! endpoint itself, as with `--enable-aggregator-routing`; there is no kube-proxy beside it).
+//! Source: `apiserver/pkg/util/webhook/client.go`, `apiserver/pkg/util/proxy/proxy.go`
+//! (`ResolveEndpoint`: the API server picks an endpoint itself, as with
+//! `--enable-aggregator-routing`; there is no kube-proxy beside it).
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -26,7 +27,11 @@ pub(super) struct Target {
     pub(super) to: Result<SocketAddr, String>,
 }
 
-pub(super) fn resolve(client: &WebhookClientConfig, store: &Store<Stored>, random: &mut Stream) -> Target {
+pub(super) fn resolve(
+    client: &WebhookClientConfig,
+    store: &Store<Stored>,
+    random: &mut Stream,
+) -> Target {
     if let Some(service) = &client.service {
         let path = service.path.clone().unwrap_or_default();
         let slash = if path.starts_with('/') { "" } else { "/" };
@@ -64,7 +69,10 @@ fn pick_endpoint(
     };
     let spec = service.spec.clone().unwrap_or_default();
     if spec.type_.as_deref() == Some("ExternalName") {
-        return Err(format!("dial tcp: lookup {}: no such host", spec.external_name.unwrap_or_default()));
+        return Err(format!(
+            "dial tcp: lookup {}: no such host",
+            spec.external_name.unwrap_or_default()
+        ));
     }
     let Some(service_port) = spec.ports.iter().flatten().find(|one| one.port == port) else {
         return Err(format!("no service port {port} found for service \"{name}\""));
@@ -75,13 +83,20 @@ fn pick_endpoint(
             continue;
         }
         let has_same_name = |port: &&podlab_model::discovery::EndpointPort| {
-            port.name.as_deref().unwrap_or_default() == service_port.name.as_deref().unwrap_or_default()
+            port.name.as_deref().unwrap_or_default()
+                == service_port.name.as_deref().unwrap_or_default()
         };
-        let Some(port) = slice.ports.iter().flatten().find(has_same_name).and_then(|port| port.port) else { continue };
+        let Some(port) =
+            slice.ports.iter().flatten().find(has_same_name).and_then(|port| port.port)
+        else {
+            continue;
+        };
         let Ok(port) = u16::try_from(port) else { continue };
         for endpoint in slice.endpoints.iter().flatten() {
-            if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false)) {
-                let addresses = endpoint.addresses.iter().filter_map(|address| address.parse::<IpAddr>().ok());
+            if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
+            {
+                let addresses =
+                    endpoint.addresses.iter().filter_map(|address| address.parse::<IpAddr>().ok());
                 found.extend(addresses.map(|ip| SocketAddr::new(ip, port)));
             }
         }

@@ -1,6 +1,7 @@
 //! The Node authoriser's graph: an index of Pods by node.
 //!
-//! Source: `plugin/pkg/auth/authorizer/node/graph.go`, which stores every edge; here a Pod's references are computed on demand.
+//! Source: `plugin/pkg/auth/authorizer/node/graph.go`, which stores every edge; here a Pod's
+//! references are computed on demand.
 
 use std::sync::Arc;
 
@@ -53,16 +54,28 @@ impl Graph {
         }
     }
 
-    pub(in crate::authorization) fn pod_keys<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Key> + use<'a> {
-        let mut keys: Vec<_> = self.pods.get(node).into_iter().flat_map(|keys| keys.iter()).collect();
+    pub(in crate::authorization) fn pod_keys<'a>(
+        &'a self,
+        node: &str,
+    ) -> impl Iterator<Item = &'a Key> + use<'a> {
+        let mut keys: Vec<_> =
+            self.pods.get(node).into_iter().flat_map(|keys| keys.iter()).collect();
         keys.sort_unstable();
-        // A server that starts reads the store, and may then be told of changes that it already has.
+        // A server that starts reads the store, and may then be told of changes that it already
+        // has.
         keys.dedup();
         keys.into_iter()
     }
 
     /// Whether a Pod on `node` is this object, refers to it, or refers to the claim of this volume.
-    pub(super) fn has_path(&self, node: &str, kind: Kind, namespace: &str, name: &str, store: &Store<Stored>) -> bool {
+    pub(super) fn has_path(
+        &self,
+        node: &str,
+        kind: Kind,
+        namespace: &str,
+        name: &str,
+        store: &Store<Stored>,
+    ) -> bool {
         let claim;
         let (kind, namespace, name) = match kind {
             Kind::PersistentVolume => {
@@ -73,10 +86,15 @@ impl Graph {
             _ => (kind, namespace, name),
         };
         let keys = self.pod_keys(node);
-        let mut pods = keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));
+        let mut pods =
+            keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));
         pods.any(|pod| {
             pod.metadata.namespace() == namespace
-                && if kind == Kind::Pod { pod.metadata.name() == name } else { references::refers_to(&pod, kind, name) }
+                && if kind == Kind::Pod {
+                    pod.metadata.name() == name
+                } else {
+                    references::refers_to(&pod, kind, name)
+                }
         })
     }
 }
@@ -87,7 +105,8 @@ fn bound_claim(volume: &str, store: &Store<Stored>) -> Option<(String, String)> 
     let volume = Stored::read_as::<podlab_model::core::PersistentVolume>(entry)?;
     let claim = volume.spec.as_ref()?.claim_ref.as_ref()?;
     let (namespace, name) = (claim.namespace.clone()?, claim.name.clone()?);
-    let entry = store.get(&storage_key::for_object(Kind::PersistentVolumeClaim, &namespace, &name))?;
+    let entry =
+        store.get(&storage_key::for_object(Kind::PersistentVolumeClaim, &namespace, &name))?;
     let claim = Stored::read_as::<PersistentVolumeClaim>(entry)?;
     let bound = claim.spec.as_ref()?.volume_name.as_deref()?;
     (bound == volume.metadata.name()).then_some((namespace, name))

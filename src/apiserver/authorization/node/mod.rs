@@ -1,6 +1,8 @@
-//! The Node authoriser: a kubelet may read the objects that its Pods refer to, and write its own objects.
+//! The Node authoriser: a kubelet may read the objects that its Pods refer to, and write its own
+//! objects.
 //!
-//! Source: `plugin/pkg/auth/authorizer/node/node_authorizer.go`, `pkg/auth/nodeidentifier/default.go`.
+//! Source:
+//! `plugin/pkg/auth/authorizer/node/node_authorizer.go`, `pkg/auth/nodeidentifier/default.go`.
 
 mod graph;
 mod references;
@@ -37,10 +39,19 @@ pub fn node_identity(user: &User) -> Option<&str> {
 }
 
 /// The decision and its reason.
-pub(super) fn decide(attributes: &Attributes<'_>, graph: &Graph, store: &Store<Stored>) -> (Decision, String) {
-    let Some(node) = node_identity(attributes.user) else { return (Decision::NoOpinion, String::new()) };
+pub(super) fn decide(
+    attributes: &Attributes<'_>,
+    graph: &Graph,
+    store: &Store<Stored>,
+) -> (Decision, String) {
+    let Some(node) = node_identity(attributes.user) else {
+        return (Decision::NoOpinion, String::new());
+    };
     if node.is_empty() {
-        return (Decision::NoOpinion, format!("unknown node for user \"{}\"", attributes.user.name));
+        return (
+            Decision::NoOpinion,
+            format!("unknown node for user \"{}\"", attributes.user.name),
+        );
     }
     let authorizer = NodeAuthorizer { node, graph, store };
     match authorizer.authorize(attributes) {
@@ -61,11 +72,17 @@ impl NodeAuthorizer<'_> {
         match (attrs.group, attrs.resource) {
             ("", "secrets") => self.authorize_read(Kind::Secret, attrs),
             ("", "configmaps") => self.authorize_read(Kind::ConfigMap, attrs),
-            ("", "persistentvolumeclaims") if attrs.subresource == "status" => self.authorize_status_update(attrs),
-            ("", "persistentvolumeclaims") => self.authorize_get(Kind::PersistentVolumeClaim, attrs),
+            ("", "persistentvolumeclaims") if attrs.subresource == "status" => {
+                self.authorize_status_update(attrs)
+            }
+            ("", "persistentvolumeclaims") => {
+                self.authorize_get(Kind::PersistentVolumeClaim, attrs)
+            }
             ("", "persistentvolumes") => self.authorize_get(Kind::PersistentVolume, attrs),
             ("resource.k8s.io", "resourceclaims") => self.authorize_get(Kind::ResourceClaim, attrs),
-            ("storage.k8s.io", "volumeattachments") => self.authorize_get(Kind::VolumeAttachment, attrs),
+            ("storage.k8s.io", "volumeattachments") => {
+                self.authorize_get(Kind::VolumeAttachment, attrs)
+            }
             ("", "serviceaccounts") => self.authorize_create_token(attrs),
             ("coordination.k8s.io", "leases") => self.authorize_lease(attrs),
             ("storage.k8s.io", "csinodes") => self.authorize_own_object(attrs, "CSINode"),
@@ -90,7 +107,8 @@ impl NodeAuthorizer<'_> {
         self.authorize_related(kind, attrs)
     }
 
-    /// Upstream's kubelet gets claims and volumes one by one; podlab's watches the single objects that its Pods refer to.
+    /// Upstream's kubelet gets claims and volumes one by one; podlab's watches the single objects
+    /// that its Pods refer to.
     fn authorize_get(&self, kind: Kind, attrs: &Attributes<'_>) -> CheckResult {
         let is_claim = matches!(kind, Kind::PersistentVolumeClaim | Kind::PersistentVolume);
         if attrs.verb != "get" && !(is_claim && matches!(attrs.verb, "list" | "watch")) {
@@ -124,10 +142,14 @@ impl NodeAuthorizer<'_> {
             return Err("can only get, create, update, patch, or delete a node lease".into());
         }
         if attrs.namespace != LEASE_NAMESPACE {
-            return Err(format!("can only access leases in the \"{LEASE_NAMESPACE}\" system namespace"));
+            return Err(format!(
+                "can only access leases in the \"{LEASE_NAMESPACE}\" system namespace"
+            ));
         }
         if attrs.verb != "create" && attrs.name != self.node {
-            return Err("can only access node lease with the same name as the requesting node".into());
+            return Err(
+                "can only access node lease with the same name as the requesting node".into()
+            );
         }
         ALLOWED
     }
@@ -140,7 +162,9 @@ impl NodeAuthorizer<'_> {
             return Err(format!("cannot authorize {kind} subresources"));
         }
         if attrs.verb != "create" && attrs.name != self.node {
-            return Err(format!("can only access {kind} with the same name as the requesting node"));
+            return Err(format!(
+                "can only access {kind} with the same name as the requesting node"
+            ));
         }
         ALLOWED
     }
@@ -152,7 +176,9 @@ impl NodeAuthorizer<'_> {
             ("", "get" | "list" | "watch") => match attrs.name {
                 name if name == node => ALLOWED,
                 "" => Err(format!("node '{node}' cannot read all nodes, only its own Node object")),
-                name => Err(format!("node '{node}' cannot read '{name}', only its own Node object")),
+                name => {
+                    Err(format!("node '{node}' cannot read '{name}', only its own Node object"))
+                }
             },
             _ => Err(String::new()),
         }
@@ -160,11 +186,17 @@ impl NodeAuthorizer<'_> {
 
     fn authorize_pod(&self, attrs: &Attributes<'_>) -> CheckResult {
         match (attrs.subresource, attrs.verb) {
-            ("", "create" | "delete") | ("status", "update" | "patch") | ("eviction", "create") => ALLOWED,
+            ("", "create" | "delete") | ("status", "update" | "patch") | ("eviction", "create") => {
+                ALLOWED
+            }
             ("", "get") => self.authorize_related(Kind::Pod, attrs),
             ("", "list" | "watch") if attrs.required_field("spec.nodeName") == self.node => ALLOWED,
-            ("", "list" | "watch") if !attrs.name.is_empty() => self.authorize_related(Kind::Pod, attrs),
-            ("", "list" | "watch") => Err("can only list/watch pods with spec.nodeName field selector".into()),
+            ("", "list" | "watch") if !attrs.name.is_empty() => {
+                self.authorize_related(Kind::Pod, attrs)
+            }
+            ("", "list" | "watch") => {
+                Err("can only list/watch pods with spec.nodeName field selector".into())
+            }
             _ => Err(String::new()),
         }
     }
@@ -179,7 +211,11 @@ impl NodeAuthorizer<'_> {
             _ => self.graph.has_path(self.node, kind, attrs.namespace, attrs.name, self.store),
         };
         let node = self.node;
-        if found { ALLOWED } else { Err(format!("no relationship found between node '{node}' and this object")) }
+        if found {
+            ALLOWED
+        } else {
+            Err(format!("no relationship found between node '{node}' and this object"))
+        }
     }
 
     fn owns_attachment(&self, name: &str) -> bool {
@@ -196,12 +232,16 @@ fn is_allowed_for_all_nodes(attrs: &Attributes<'_>) -> bool {
     }
     let reads = matches!(attrs.verb, "get" | "list" | "watch");
     match (attrs.group, attrs.resource) {
-        ("", "services") | ("storage.k8s.io", "csidrivers") | ("node.k8s.io", "runtimeclasses") => reads,
+        ("", "services") | ("storage.k8s.io", "csidrivers") | ("node.k8s.io", "runtimeclasses") => {
+            reads
+        }
         ("", "events") => matches!(attrs.verb, "create" | "update" | "patch"),
         ("", "endpoints") => attrs.verb == "get",
         ("certificates.k8s.io", "certificatesigningrequests") => reads || attrs.verb == "create",
         ("authentication.k8s.io", "tokenreviews") => attrs.verb == "create",
-        ("authorization.k8s.io", "subjectaccessreviews" | "localsubjectaccessreviews") => attrs.verb == "create",
+        ("authorization.k8s.io", "subjectaccessreviews" | "localsubjectaccessreviews") => {
+            attrs.verb == "create"
+        }
         ("resource.k8s.io", "resourceslices") => {
             attrs.verb == "create"
                 || (matches!(attrs.verb, "list" | "watch" | "deletecollection")

@@ -1,4 +1,5 @@
-//! The objects that a Pod refers to by name. Source: `pkg/api/v1/pod/util.go`, `VisitPodSecretNames`, `VisitPodConfigmapNames`.
+//! The objects that a Pod refers to by name. Source: `pkg/api/v1/pod/util.go`,
+//! `VisitPodSecretNames`, `VisitPodConfigmapNames`.
 
 use podlab_model::core::{Container, PodSpec, Volume, VolumeProjection};
 use podlab_model::{Kind, Meta, Pod};
@@ -8,7 +9,12 @@ const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 /// Whether a Pod names an object of its namespace.
 pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
-    if pod.metadata.common().annotations.as_ref().is_some_and(|annotations| annotations.contains_key(MIRROR_ANNOTATION))
+    if pod
+        .metadata
+        .common()
+        .annotations
+        .as_ref()
+        .is_some_and(|annotations| annotations.contains_key(MIRROR_ANNOTATION))
     {
         return false;
     }
@@ -20,8 +26,14 @@ pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
         Kind::PersistentVolumeClaim => uses_claim(spec, name, pod.metadata.name()),
         Kind::ResourceClaim => {
             let statuses = pod.status.resource_claim_statuses.iter().flatten();
-            let given = spec.resource_claims.iter().flatten().filter_map(|claim| claim.resource_claim_name.as_deref());
-            given.chain(statuses.filter_map(|one| one.resource_claim_name.as_deref())).any(|one| one == name)
+            let given = spec
+                .resource_claims
+                .iter()
+                .flatten()
+                .filter_map(|claim| claim.resource_claim_name.as_deref());
+            given
+                .chain(statuses.filter_map(|one| one.resource_claim_name.as_deref()))
+                .any(|one| one == name)
         }
         _ => false,
     }
@@ -36,7 +48,9 @@ fn volumes(spec: &PodSpec) -> impl Iterator<Item = &Volume> {
 }
 
 fn projections(spec: &PodSpec) -> impl Iterator<Item = &VolumeProjection> {
-    volumes(spec).filter_map(|volume| volume.projected.as_ref()).flat_map(|one| one.sources.iter().flatten())
+    volumes(spec)
+        .filter_map(|volume| volume.projected.as_ref())
+        .flat_map(|one| one.sources.iter().flatten())
 }
 
 fn secrets(spec: &PodSpec) -> impl Iterator<Item = &str> {
@@ -44,7 +58,8 @@ fn secrets(spec: &PodSpec) -> impl Iterator<Item = &str> {
     let env_from = containers(spec).flat_map(|container| container.env_from.iter().flatten());
     let env_from = env_from.filter_map(|one| Some(one.secret_ref.as_ref()?.name.as_str()));
     let env = containers(spec).flat_map(|container| container.env.iter().flatten());
-    let env = env.filter_map(|one| Some(one.value_from.as_ref()?.secret_key_ref.as_ref()?.name.as_str()));
+    let env =
+        env.filter_map(|one| Some(one.value_from.as_ref()?.secret_key_ref.as_ref()?.name.as_str()));
     let mounted = volumes(spec).filter_map(|volume| volume.secret.as_ref()?.secret_name.as_deref());
     let projected = projections(spec).filter_map(|one| Some(one.secret.as_ref()?.name.as_str()));
     let csi = volumes(spec).filter_map(|volume| {
@@ -58,15 +73,20 @@ fn config_maps(spec: &PodSpec) -> impl Iterator<Item = &str> {
     let env_from = containers(spec).flat_map(|container| container.env_from.iter().flatten());
     let env_from = env_from.filter_map(|one| Some(one.config_map_ref.as_ref()?.name.as_str()));
     let env = containers(spec).flat_map(|container| container.env.iter().flatten());
-    let env = env.filter_map(|one| Some(one.value_from.as_ref()?.config_map_key_ref.as_ref()?.name.as_str()));
-    let mounted = volumes(spec).filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
-    let projected = projections(spec).filter_map(|one| Some(one.config_map.as_ref()?.name.as_str()));
+    let env = env.filter_map(|one| {
+        Some(one.value_from.as_ref()?.config_map_key_ref.as_ref()?.name.as_str())
+    });
+    let mounted =
+        volumes(spec).filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
+    let projected =
+        projections(spec).filter_map(|one| Some(one.config_map.as_ref()?.name.as_str()));
     env_from.chain(env).chain(mounted).chain(projected)
 }
 
 fn uses_claim(spec: &PodSpec, name: &str, pod: &str) -> bool {
     volumes(spec).any(|volume| {
-        let named = volume.persistent_volume_claim.as_ref().is_some_and(|claim| claim.claim_name == name);
+        let named =
+            volume.persistent_volume_claim.as_ref().is_some_and(|claim| claim.claim_name == name);
         // The claim of a generic ephemeral volume is named `POD-VOLUME`.
         let rest = || name.strip_prefix(pod).and_then(|rest| rest.strip_prefix('-'));
         named || (volume.ephemeral.is_some() && rest() == Some(volume.name.as_str()))

@@ -22,10 +22,16 @@ fn a_kubelet_reads_what_the_pods_of_its_node_refer_to() {
     let pod = json!({"metadata": {"name": "web", "namespace": "default"}, "spec": {"nodeName": "node-1",
         "containers": [{"name": "c", "image": "nginx", "envFrom": [{"secretRef": {"name": "used"}}]}]}});
     server.create(Object::from_value(Kind::Pod, pod, &mut Vec::new()).unwrap());
-    let mut get = |node: &str, kind, name: &str| {
-        let user = Arc::new(User::new(&format!("system:node:{node}"), &["system:nodes", User::AUTHENTICATED]));
-        describe(server.call(Request::new(&user, &"kubelet".into(), Verb::Get, kind, "default").named(name)))
-    };
+    let mut get =
+        |node: &str, kind, name: &str| {
+            let user = Arc::new(User::new(
+                &format!("system:node:{node}"),
+                &["system:nodes", User::AUTHENTICATED],
+            ));
+            describe(server.call(
+                Request::new(&user, &"kubelet".into(), Verb::Get, kind, "default").named(name),
+            ))
+        };
     assert_eq!(get("node-1", Kind::Secret, "used"), "allowed");
     assert_eq!(get("node-1", Kind::Pod, "web"), "allowed");
     insta::assert_snapshot!(get("node-2", Kind::Secret, "used"), @r#"secrets "used" is forbidden: User "system:node:node-2" cannot get resource "secrets" in API group "" in the namespace "default": no relationship found between node 'node-2' and this object"#);

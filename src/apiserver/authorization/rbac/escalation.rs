@@ -1,8 +1,8 @@
-//! Privilege escalation prevention: roles and bindings may grant only permissions that their writer holds, unless the writer
-//! has the verb `escalate` or `bind`.
+//! Privilege escalation prevention: roles and bindings may grant only permissions that their writer
+//! holds, unless the writer has the verb `escalate` or `bind`.
 //!
-//! Source: `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`,
-//! `component-helpers/auth/rbac/validation/policy_comparator.go`.
+//! Source:
+//! `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`, `component-helpers/auth/rbac/validation/policy_comparator.go`.
 
 use std::collections::BTreeSet;
 
@@ -30,8 +30,7 @@ pub(crate) fn check(
     match object {
         Object::Role(role) => checker.check_role(object, role.rules.as_deref().unwrap_or_default()),
         Object::ClusterRole(role) => {
-            let aggregates =
-                |object: &Object| matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some());
+            let aggregates = |object: &Object| matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some());
             if aggregates(object) || old.is_some_and(aggregates) {
                 checker.check_aggregation(object)?;
             }
@@ -69,9 +68,17 @@ impl EscalationCheck<'_> {
             return Ok(());
         }
         let all = || Some(vec!["*".to_owned()]);
-        let everything =
-            PolicyRule { api_groups: all(), resources: all(), verbs: vec!["*".to_owned()], ..PolicyRule::default() };
-        let every_path = PolicyRule { non_resource_urls: all(), verbs: vec!["*".to_owned()], ..PolicyRule::default() };
+        let everything = PolicyRule {
+            api_groups: all(),
+            resources: all(),
+            verbs: vec!["*".to_owned()],
+            ..PolicyRule::default()
+        };
+        let every_path = PolicyRule {
+            non_resource_urls: all(),
+            verbs: vec!["*".to_owned()],
+            ..PolicyRule::default()
+        };
         self.confirm_no_escalation(&[everything, every_path]).map_err(|_| {
             let reason = "must have cluster-admin privileges to use an aggregationRule";
             Box::new(Status::forbidden(object.kind(), object.name(), reason))
@@ -136,7 +143,11 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
                 if names.is_empty() {
                     singles.push(base);
                 } else {
-                    singles.extend(names.iter().map(|name| PolicyRule { resource_names: one(name), ..base.clone() }));
+                    singles.extend(
+                        names
+                            .iter()
+                            .map(|name| PolicyRule { resource_names: one(name), ..base.clone() }),
+                    );
                 }
             }
         }
@@ -165,8 +176,8 @@ fn covers(held: &PolicyRule, single: &PolicyRule) -> bool {
     };
     let names = or_empty(&held.resource_names);
     let wanted_names = or_empty(&single.resource_names);
-    let names_match =
-        names.is_empty() || (!wanted_names.is_empty() && wanted_names.iter().all(|one| names.contains(one)));
+    let names_match = names.is_empty()
+        || (!wanted_names.is_empty() && wanted_names.iter().all(|one| names.contains(one)));
     within(&held.verbs, &single.verbs)
         && within(or_empty(&held.api_groups), or_empty(&single.api_groups))
         && resources(or_empty(&held.resources), or_empty(&single.resources))
@@ -216,7 +227,9 @@ fn compact_string(rule: &PolicyRule) -> String {
         ("ResourceNames", or_empty(&rule.resource_names)),
         ("Verbs", rule.verbs.as_slice()),
     ];
-    let quoted = |texts: &[String]| texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ");
+    let quoted = |texts: &[String]| {
+        texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ")
+    };
     let fields: Vec<String> = fields
         .iter()
         .filter(|(_, texts)| !texts.is_empty())

@@ -8,7 +8,9 @@ use crate::request::User;
 use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
-use podlab_model::rbac::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject};
+use podlab_model::rbac::{
+    ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
+};
 use podlab_model::{Kind, Meta, Resource};
 
 use super::rule;
@@ -57,7 +59,13 @@ impl Index {
         for_each_object(store, Kind::RoleBinding, |binding: &Arc<RoleBinding>| {
             let (name, namespace) = (binding.metadata.name(), binding.metadata.namespace());
             let text = format!("RoleBinding \"{name}/{namespace}\"");
-            index.add(Some(namespace.into()), text, &binding.role_ref, binding.subjects.as_deref(), store);
+            index.add(
+                Some(namespace.into()),
+                text,
+                &binding.role_ref,
+                binding.subjects.as_deref(),
+                store,
+            );
         });
         index
     }
@@ -107,11 +115,17 @@ impl Index {
         let mut errors = Vec::new();
         for position in self.binding_positions(attributes.user) {
             let binding = &self.bindings[position];
-            if binding.namespace.as_ref().is_some_and(|namespace| **namespace != *attributes.namespace) {
+            if binding
+                .namespace
+                .as_ref()
+                .is_some_and(|namespace| **namespace != *attributes.namespace)
+            {
                 continue;
             }
             match binding.rules() {
-                Some(rules) if rules.iter().any(|one| rule::allows(one, attributes)) => return Ok(position),
+                Some(rules) if rules.iter().any(|one| rule::allows(one, attributes)) => {
+                    return Ok(position);
+                }
                 Some(_) => {}
                 None => errors.push(binding.missing_role_error()),
             }
@@ -140,7 +154,8 @@ impl Index {
     fn binding_positions(&self, user: &User) -> Vec<usize> {
         let groups = user.groups.iter().map(|group| SubjectKey::Group(Arc::clone(group)));
         let keys = std::iter::once(SubjectKey::User(Arc::clone(&user.name))).chain(groups);
-        let mut positions: Vec<usize> = keys.filter_map(|key| self.by_subject.get(&key)).flatten().copied().collect();
+        let mut positions: Vec<usize> =
+            keys.filter_map(|key| self.by_subject.get(&key)).flatten().copied().collect();
         positions.sort_unstable();
         positions.dedup();
         positions
@@ -155,13 +170,24 @@ impl Index {
             None => false,
         };
         let subject = binding.subjects.iter().find(applies).map(|subject| {
-            let subject_namespace =
-                subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(binding_namespace);
-            let suffix = if subject.kind == "ServiceAccount" { format!("/{subject_namespace}") } else { String::new() };
+            let subject_namespace = subject
+                .namespace
+                .as_deref()
+                .filter(|own| !own.is_empty())
+                .unwrap_or(binding_namespace);
+            let suffix = if subject.kind == "ServiceAccount" {
+                format!("/{subject_namespace}")
+            } else {
+                String::new()
+            };
             format!("{} \"{}{suffix}\"", subject.kind, subject.name)
         });
         let RoleRef { kind, name, .. } = &binding.role;
-        format!("RBAC: allowed by {} of {kind} \"{name}\" to {}", binding.description, subject.unwrap_or_default())
+        format!(
+            "RBAC: allowed by {} of {kind} \"{name}\" to {}",
+            binding.description,
+            subject.unwrap_or_default()
+        )
     }
 }
 
@@ -183,7 +209,11 @@ impl ResolvedBinding {
 
 /// The rules of the role that a binding in `namespace` refers to; `None` if it does not exist.
 #[must_use]
-pub fn referenced_rules(role: &RoleRef, namespace: &str, store: &Store<Stored>) -> Option<Vec<PolicyRule>> {
+pub fn referenced_rules(
+    role: &RoleRef,
+    namespace: &str,
+    store: &Store<Stored>,
+) -> Option<Vec<PolicyRule>> {
     match resolve_role(role, namespace, store) {
         Rules::Role(role) => Some(role.rules.clone().unwrap_or_default()),
         Rules::ClusterRole(role) => Some(role.rules.clone().unwrap_or_default()),
@@ -219,7 +249,8 @@ fn subject_key(subject: &Subject, namespace: &str) -> Option<SubjectKey> {
         "User" => Some(SubjectKey::User(subject.name.as_str().into())),
         "Group" => Some(SubjectKey::Group(subject.name.as_str().into())),
         "ServiceAccount" => {
-            let own = subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(namespace);
+            let own =
+                subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(namespace);
             let name = format!("system:serviceaccount:{own}:{}", subject.name);
             (!own.is_empty()).then(|| SubjectKey::User(name.into()))
         }

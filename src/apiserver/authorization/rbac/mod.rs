@@ -17,7 +17,8 @@ use crate::storage_key;
 use podlab_model::Kind;
 
 pub const GROUP: &str = "rbac.authorization.k8s.io";
-const KINDS: [Kind; 4] = [Kind::Role, Kind::RoleBinding, Kind::ClusterRole, Kind::ClusterRoleBinding];
+const KINDS: [Kind; 4] =
+    [Kind::Role, Kind::RoleBinding, Kind::ClusterRole, Kind::ClusterRoleBinding];
 
 /// Whether a key of etcd is that of a role or a binding.
 #[must_use]

@@ -11,10 +11,14 @@ pub fn allows(rule: &PolicyRule, attributes: &Attributes<'_>) -> bool {
         return false;
     }
     if !attributes.is_resource() {
-        return or_empty(&rule.non_resource_urls).iter().any(|url| covers_url(url, attributes.path));
+        return or_empty(&rule.non_resource_urls)
+            .iter()
+            .any(|url| covers_url(url, attributes.path));
     }
     contains_or_wildcard(or_empty(&rule.api_groups), attributes.group)
-        && or_empty(&rule.resources).iter().any(|one| covers_resource(one, attributes.resource, attributes.subresource))
+        && or_empty(&rule.resources)
+            .iter()
+            .any(|one| covers_resource(one, attributes.resource, attributes.subresource))
         && names_match(or_empty(&rule.resource_names), attributes.name)
 }
 
@@ -38,12 +42,16 @@ fn covers_resource(pattern: &str, resource: &str, subresource: &str) -> bool {
     }
     match pattern.split_once('/') {
         None => subresource.is_empty() && pattern == resource,
-        Some((one, part)) => !subresource.is_empty() && part == subresource && (one == "*" || one == resource),
+        Some((one, part)) => {
+            !subresource.is_empty() && part == subresource && (one == "*" || one == resource)
+        }
     }
 }
 
 /// Whether `/healthz`, `/api/*` or `*` covers a path.
 #[must_use]
 pub fn covers_url(pattern: &str, path: &str) -> bool {
-    pattern == "*" || pattern == path || pattern.strip_suffix('*').is_some_and(|prefix| path.starts_with(prefix))
+    pattern == "*"
+        || pattern == path
+        || pattern.strip_suffix('*').is_some_and(|prefix| path.starts_with(prefix))
 }

@@ -26,7 +26,14 @@ fn server() -> Standalone {
     server
 }
 
-fn send_as(server: &mut Standalone, user: &str, verb: Verb, kind: Kind, namespace: &str, name: &str) -> Outcome {
+fn send_as(
+    server: &mut Standalone,
+    user: &str,
+    verb: Verb,
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+) -> Outcome {
     let user = Arc::new(User::new(user, &[User::AUTHENTICATED]));
     server.call(Request::new(&user, &"kubectl".into(), verb, kind, namespace).named(name))
 }
@@ -38,8 +45,9 @@ fn describe(outcome: Outcome) -> String {
 #[test]
 fn role_applies_only_in_the_bound_namespace() {
     let mut server = server();
-    let mut list =
-        |user: &str, kind, namespace: &str| describe(send_as(&mut server, user, Verb::List, kind, namespace, ""));
+    let mut list = |user: &str, kind, namespace: &str| {
+        describe(send_as(&mut server, user, Verb::List, kind, namespace, ""))
+    };
     assert_eq!(list("bob", Kind::Pod, "default"), "allowed");
     assert_eq!(list("system:serviceaccount:default:robot", Kind::Pod, "default"), "allowed");
     insta::assert_snapshot!(list("bob", Kind::Pod, "kube-system"), @r#"pods is forbidden: User "bob" cannot list resource "pods" in API group "" in the namespace "kube-system""#);
@@ -53,9 +61,15 @@ fn role_applies_only_in_the_bound_namespace() {
 fn binding_changes_take_effect_immediately() {
     let mut server = server();
     let admin = |verb, name: &str| Standalone::request(verb, Kind::RoleBinding, "default", name);
-    assert_eq!(describe(send_as(&mut server, "bob", Verb::List, Kind::Pod, "default", "")), "allowed");
+    assert_eq!(
+        describe(send_as(&mut server, "bob", Verb::List, Kind::Pod, "default", "")),
+        "allowed"
+    );
     server.call(admin(Verb::Delete, "bob")).unwrap();
-    assert_ne!(describe(send_as(&mut server, "bob", Verb::List, Kind::Pod, "default", "")), "allowed");
+    assert_ne!(
+        describe(send_as(&mut server, "bob", Verb::List, Kind::Pod, "default", "")),
+        "allowed"
+    );
 }
 
 #[test]
@@ -79,7 +93,10 @@ fn privilege_escalation_is_rejected() {
         "subjects": [{"kind": "User", "name": "bob"}]})));
     let mut write = |rule: Value| {
         let user = Arc::new(User::new("bob", &[User::AUTHENTICATED]));
-        let role = object(Kind::Role, json!({"metadata": {"name": "mine", "namespace": "default"}, "rules": [rule]}));
+        let role = object(
+            Kind::Role,
+            json!({"metadata": {"name": "mine", "namespace": "default"}, "rules": [rule]}),
+        );
         let request = Request::new(&user, &"kubectl".into(), Verb::Create, Kind::Role, "default");
         describe(server.call(request.body(Body::Object(role))))
     };
@@ -88,7 +105,10 @@ fn privilege_escalation_is_rejected() {
     {APIGroups:[""], Resources:["pods"], Verbs:["delete"]}
     {APIGroups:[""], Resources:["secrets"], Verbs:["get" "delete"]}
     "#);
-    assert_eq!(write(json!({"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]})), "allowed");
+    assert_eq!(
+        write(json!({"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]})),
+        "allowed"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Aggregated discovery: one response for the core group and one for all named groups. Clients prefer it since v1.27.
+//! Aggregated discovery: one response for the core group and one for all named groups. Clients
+//! prefer it since v1.27.
 
 use serde_json::{Map, Value, json};
 
@@ -13,7 +14,10 @@ pub const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=API
 pub fn is_aggregated(accept: &str) -> bool {
     accept.split(',').any(|wanted| {
         let has = |word: &str| wanted.split(';').any(|part| part.trim() == word);
-        has("application/json") && has("g=apidiscovery.k8s.io") && has("v=v2") && has("as=APIGroupDiscoveryList")
+        has("application/json")
+            && has("g=apidiscovery.k8s.io")
+            && has("v=v2")
+            && has("as=APIGroupDiscoveryList")
     })
 }
 
@@ -49,7 +53,10 @@ fn resource(resource: &Resource) -> Value {
     let mut entry = Map::new();
     entry.insert("resource".into(), resource.plural.clone().into());
     entry.insert("responseKind".into(), kind(&resource.group, &resource.version, &resource.kind));
-    entry.insert("scope".into(), if resource.is_namespaced { "Namespaced" } else { "Cluster" }.into());
+    entry.insert(
+        "scope".into(),
+        if resource.is_namespaced { "Namespaced" } else { "Cluster" }.into(),
+    );
     entry.insert("singularResource".into(), resource.singular.clone().into());
     entry.insert("verbs".into(), resource.verbs.clone().into());
     if !resource.short_names.is_empty() {

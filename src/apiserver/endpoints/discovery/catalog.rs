@@ -8,8 +8,8 @@ use super::resource::Resource;
 
 /// Group priorities; higher ones are listed first. Other groups get [`CUSTOM_PRIORITY`].
 ///
-/// Source: `pkg/controlplane/apiserver/aggregator.go`, `pkg/controlplane/instance.go` and, for the first,
-/// `kube-aggregator/pkg/apiserver/apiserver.go`.
+/// Source: `pkg/controlplane/apiserver/aggregator.go`, `pkg/controlplane/instance.go` and, for the
+/// first, `kube-aggregator/pkg/apiserver/apiserver.go`.
 const PRIORITY: [(&str, u32); 21] = [
     ("apiregistration.k8s.io", 20_000),
     ("apps", 17_800),
@@ -35,7 +35,8 @@ const PRIORITY: [(&str, u32); 21] = [
     ("metrics.k8s.io", 100),
 ];
 
-/// The priority of groups of custom resources. Source: `pkg/controlplane/controller/crdregistration`.
+/// The priority of groups of custom resources. Source:
+/// `pkg/controlplane/controller/crdregistration`.
 const CUSTOM_PRIORITY: u32 = 1000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,13 +68,18 @@ impl Catalog {
     }
 
     fn from_resources(resources: impl Iterator<Item = Resource>) -> Self {
-        let mut groups: BTreeMap<String, BTreeMap<Reverse<VersionRank>, Vec<Resource>>> = BTreeMap::new();
+        let mut groups: BTreeMap<String, BTreeMap<Reverse<VersionRank>, Vec<Resource>>> =
+            BTreeMap::new();
         for resource in resources {
             let versions = groups.entry(resource.group.clone()).or_default();
-            versions.entry(Reverse(VersionRank::parse(&resource.version))).or_default().push(resource);
+            versions
+                .entry(Reverse(VersionRank::parse(&resource.version)))
+                .or_default()
+                .push(resource);
         }
         let core = groups.remove("").map(|versions| Group::new(String::new(), versions));
-        let mut named: Vec<_> = groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
+        let mut named: Vec<_> =
+            groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
         // The sort is stable: equal groups stay in alphabetical order.
         named.sort_by_key(|group| Reverse(priority(&group.name)));
         Self { core: core.unwrap_or(Group { name: String::new(), versions: Vec::new() }), named }
@@ -82,7 +88,11 @@ impl Catalog {
     /// A group by its name; the empty name is the core group.
     #[must_use]
     pub fn group(&self, name: &str) -> Option<&Group> {
-        if name.is_empty() { Some(&self.core) } else { self.named.iter().find(|group| group.name == name) }
+        if name.is_empty() {
+            Some(&self.core)
+        } else {
+            self.named.iter().find(|group| group.name == name)
+        }
     }
 
     /// The resources of a group and version.
@@ -96,7 +106,10 @@ impl Catalog {
     pub fn versions(&self) -> impl Iterator<Item = (&Group, &str, &[Resource])> {
         let groups = std::iter::once(&self.core).chain(&self.named);
         groups.flat_map(|group| {
-            group.versions.iter().map(move |(version, resources)| (group, version.as_str(), resources.as_slice()))
+            group
+                .versions
+                .iter()
+                .map(move |(version, resources)| (group, version.as_str(), resources.as_slice()))
         })
     }
 }
@@ -105,7 +118,10 @@ impl Group {
     fn new(name: String, versions: BTreeMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
         let sorted = versions.into_values().map(|mut resources| {
             resources.sort_by(|one, other| one.plural.cmp(&other.plural));
-            (resources.first().map(|resource| resource.version.clone()).unwrap_or_default(), resources)
+            (
+                resources.first().map(|resource| resource.version.clone()).unwrap_or_default(),
+                resources,
+            )
         });
         Self { name, versions: sorted.collect() }
     }
@@ -118,7 +134,10 @@ impl Group {
 }
 
 fn priority(group: &str) -> u32 {
-    PRIORITY.iter().find(|(name, _)| *name == group).map_or(CUSTOM_PRIORITY, |(_, priority)| *priority)
+    PRIORITY
+        .iter()
+        .find(|(name, _)| *name == group)
+        .map_or(CUSTOM_PRIORITY, |(_, priority)| *priority)
 }
 
 /// The sort key of a version. In ascending order: `foo`, `v1alpha1`, `v1beta1`, `v1`, `v2`.
@@ -129,7 +148,8 @@ struct VersionRank {
     maturity: u8,
     major: u32,
     minor: u32,
-    /// Reversed so that non-standard names are alphabetical when ranks are sorted in descending order.
+    /// Reversed so that non-standard names are alphabetical when ranks are sorted in descending
+    /// order.
     name: Reverse<String>,
 }
 

@@ -1,4 +1,5 @@
-//! Legacy (unaggregated) discovery: one response for the group list, and one for each group version.
+//! Legacy (unaggregated) discovery: one response for the group list, and one for each group
+//! version.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -22,7 +23,8 @@ pub fn versions(catalog: &Catalog, address: &str) -> Value {
 /// `/apis`: the named groups.
 #[must_use]
 pub fn groups(catalog: &Catalog) -> Value {
-    let groups: Vec<_> = catalog.named.iter().map(|group| Value::Object(group_body(group))).collect();
+    let groups: Vec<_> =
+        catalog.named.iter().map(|group| Value::Object(group_body(group))).collect();
     json!({"kind": "APIGroupList", "apiVersion": "v1", "groups": groups})
 }
 
@@ -30,13 +32,15 @@ pub fn groups(catalog: &Catalog) -> Value {
 #[must_use]
 pub fn group(catalog: &Catalog, name: &str) -> Option<Value> {
     let found = catalog.named.iter().find(|group| group.name == name)?;
-    let mut object = Map::from_iter([("kind".into(), "APIGroup".into()), ("apiVersion".into(), "v1".into())]);
+    let mut object =
+        Map::from_iter([("kind".into(), "APIGroup".into()), ("apiVersion".into(), "v1".into())]);
     object.extend(group_body(found));
     Some(Value::Object(object))
 }
 
 fn group_body(group: &Group) -> Map<String, Value> {
-    let named = |version: &String| json!({"groupVersion": group.api_version(version), "version": version});
+    let named =
+        |version: &String| json!({"groupVersion": group.api_version(version), "version": version});
     let versions: Vec<_> = group.versions.iter().map(|(version, _)| named(version)).collect();
     let preferred = versions.first().cloned().unwrap_or_default();
     Map::from_iter([
@@ -46,14 +50,17 @@ fn group_body(group: &Group) -> Map<String, Value> {
     ])
 }
 
-/// `/api/v1` and `/apis/apps/v1`: the resources of a group and version; `None` when there is no such version.
+/// `/api/v1` and `/apis/apps/v1`: the resources of a group and version; `None` when there is no
+/// such version.
 #[must_use]
 pub fn resources(catalog: &Catalog, group: &str, version: &str) -> Option<Value> {
     let resources = catalog.resources(group, version)?;
     let api_version = catalog.group(group)?.api_version(version);
     let mut listed: Vec<_> = resources
         .iter()
-        .flat_map(|resource| resource.paths().map(move |(path, part)| (path.clone(), entry(resource, path, part))))
+        .flat_map(|resource| {
+            resource.paths().map(move |(path, part)| (path.clone(), entry(resource, path, part)))
+        })
         .collect();
     // By path, as the real server registers them: `pods`, `pods/log`, `podtemplates`.
     listed.sort_by(|one, other| one.0.cmp(&other.0));
@@ -74,7 +81,10 @@ pub fn resources(catalog: &Catalog, group: &str, version: &str) -> Option<Value>
 fn entry(resource: &Resource, path: String, part: Option<&SubresourceInfo>) -> Value {
     let mut entry = Map::new();
     entry.insert("name".into(), path.into());
-    entry.insert("singularName".into(), if part.is_none() { resource.singular.clone() } else { String::new() }.into());
+    entry.insert(
+        "singularName".into(),
+        if part.is_none() { resource.singular.clone() } else { String::new() }.into(),
+    );
     entry.insert("namespaced".into(), resource.is_namespaced.into());
     let Some(part) = part else {
         entry.insert("kind".into(), resource.kind.clone().into());

@@ -1,7 +1,8 @@
 //! API discovery of groups, versions and resources, in the legacy and the aggregated format.
 //!
-//! Everything is computed from a [`Catalog`], which is the table of kinds in the order of a real server; custom resources
-//! are added to it. The functions are pure: the server adds headers and compression.
+//! Everything is computed from a [`Catalog`], which is the table of kinds in the order of a real
+//! server; custom resources are added to it. The functions are pure: the server adds headers and
+//! compression.
 
 mod aggregated;
 mod catalog;

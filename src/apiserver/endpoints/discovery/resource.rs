@@ -5,10 +5,12 @@ use std::iter;
 use podlab_model::{Kind, KindInfo, Scope, metrics};
 
 /// The verbs of a resource that is stored. Source: `kubectl api-resources -o wide` of v1.36.
-const STORED_VERBS: &[&str] = &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
+const STORED_VERBS: &[&str] =
+    &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 /// The same verbs in the order in which the CRD handler lists them. Source:
 /// `apiextensions-apiserver/pkg/apiserver/customresource_discovery_controller.go`.
-const CUSTOM_VERBS: &[&str] = &["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
+const CUSTOM_VERBS: &[&str] =
+    &["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
 /// Namespaces do not support `deletecollection`.
 const NAMESPACE_VERBS: &[&str] = &["create", "delete", "get", "list", "patch", "update", "watch"];
 /// Metrics are read-only.
@@ -28,9 +30,30 @@ const VIRTUAL_RESOURCES: [VirtualResourceRow; 8] = [
     ("", "componentstatuses", "ComponentStatus", false, &["get", "list"], Some("cs")),
     ("authentication.k8s.io", "selfsubjectreviews", "SelfSubjectReview", false, CREATE, None),
     ("authentication.k8s.io", "tokenreviews", "TokenReview", false, CREATE, None),
-    ("authorization.k8s.io", "localsubjectaccessreviews", "LocalSubjectAccessReview", true, CREATE, None),
-    ("authorization.k8s.io", "selfsubjectaccessreviews", "SelfSubjectAccessReview", false, CREATE, None),
-    ("authorization.k8s.io", "selfsubjectrulesreviews", "SelfSubjectRulesReview", false, CREATE, None),
+    (
+        "authorization.k8s.io",
+        "localsubjectaccessreviews",
+        "LocalSubjectAccessReview",
+        true,
+        CREATE,
+        None,
+    ),
+    (
+        "authorization.k8s.io",
+        "selfsubjectaccessreviews",
+        "SelfSubjectAccessReview",
+        false,
+        CREATE,
+        None,
+    ),
+    (
+        "authorization.k8s.io",
+        "selfsubjectrulesreviews",
+        "SelfSubjectRulesReview",
+        false,
+        CREATE,
+        None,
+    ),
     ("authorization.k8s.io", "subjectaccessreviews", "SubjectAccessReview", false, CREATE, None),
 ];
 
@@ -106,14 +129,20 @@ impl Resource {
     pub fn from_kinds(kinds: &[Kind]) -> Vec<Self> {
         let infos = kinds.iter().map(|kind| kind.info());
         let all = infos.map(|info| Self::from_kind_info(info, info.group, info.version));
-        let custom =
-            all.map(|one| if one.group == metrics::GROUP { one } else { Self { verbs: CUSTOM_VERBS.to_vec(), ..one } });
+        let custom = all.map(|one| {
+            if one.group == metrics::GROUP {
+                one
+            } else {
+                Self { verbs: CUSTOM_VERBS.to_vec(), ..one }
+            }
+        });
         custom.collect()
     }
 
     fn from_kind_info(info: &'static KindInfo, group: &str, version: &str) -> Self {
         let owned = |list: &[&str]| list.iter().map(|one| (*one).to_owned()).collect();
-        let mut subresources: Vec<_> = info.subresources.iter().map(|name| SubresourceInfo::named(name)).collect();
+        let mut subresources: Vec<_> =
+            info.subresources.iter().map(|name| SubresourceInfo::named(name)).collect();
         subresources.sort_by_key(|subresource| subresource.name);
         Self {
             group: group.to_owned(),
@@ -155,7 +184,13 @@ impl Resource {
 
     /// A custom resource that is stored in its served version, without subresources.
     #[must_use]
-    pub fn custom(group: &str, version: &str, kind: &str, plural: &str, is_namespaced: bool) -> Self {
+    pub fn custom(
+        group: &str,
+        version: &str,
+        kind: &str,
+        plural: &str,
+        is_namespaced: bool,
+    ) -> Self {
         Self {
             group: group.to_owned(),
             version: version.to_owned(),
@@ -174,15 +209,18 @@ impl Resource {
     /// `v1` or `apps/v1`.
     #[must_use]
     pub fn api_version(&self) -> String {
-        if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
+        if self.group.is_empty() {
+            self.version.clone()
+        } else {
+            format!("{}/{}", self.group, self.version)
+        }
     }
 
     /// The paths of the resource and its subresources: `pods`, `pods/log`.
     pub fn paths(&self) -> impl Iterator<Item = (String, Option<&SubresourceInfo>)> {
-        let subresources = self
-            .subresources
-            .iter()
-            .map(|subresource| (format!("{}/{}", self.plural, subresource.name), Some(subresource)));
+        let subresources = self.subresources.iter().map(|subresource| {
+            (format!("{}/{}", self.plural, subresource.name), Some(subresource))
+        });
         iter::once((self.plural.clone(), None)).chain(subresources)
     }
 }

@@ -14,7 +14,13 @@ fn groups_stand_in_the_order_of_a_real_server() {
     let names = names(&groups["groups"], "name");
     assert_eq!(
         names[..5],
-        ["apiregistration.k8s.io", "apps", "events.k8s.io", "authentication.k8s.io", "authorization.k8s.io"]
+        [
+            "apiregistration.k8s.io",
+            "apps",
+            "events.k8s.io",
+            "authentication.k8s.io",
+            "authorization.k8s.io"
+        ]
     );
     assert_eq!(names.last().unwrap(), "resource.k8s.io");
 }
@@ -25,7 +31,10 @@ fn the_stable_version_with_the_highest_number_is_preferred() {
     let catalog = Catalog::with_custom(["v3beta1", "v10alpha2", "early"].map(custom));
     let group = group(&catalog, "autoscaling").unwrap();
     assert_eq!(names(&group["versions"], "version"), ["v2", "v1", "v3beta1", "v10alpha2", "early"]);
-    assert_eq!(group["preferredVersion"], json!({"groupVersion": "autoscaling/v2", "version": "v2"}));
+    assert_eq!(
+        group["preferredVersion"],
+        json!({"groupVersion": "autoscaling/v2", "version": "v2"})
+    );
 }
 
 #[test]
@@ -62,7 +71,9 @@ fn the_aggregated_form_holds_the_same_resources() {
 
 #[test]
 fn clients_say_whether_they_know_the_aggregated_form() {
-    assert!(is_aggregated("application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"));
+    assert!(is_aggregated(
+        "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"
+    ));
     assert!(!is_aggregated(
         "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json"
     ));
@@ -73,7 +84,11 @@ fn clients_say_whether_they_know_the_aggregated_form() {
 fn the_version_names_what_is_simulated() {
     assert!(GIT_VERSION.starts_with(podlab_model::KUBERNETES_VERSION));
     assert!(
-        version(podlab_model::version::Version::CURRENT).starts_with("{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n")
+        version(podlab_model::version::Version::CURRENT)
+            .starts_with("{\n  \"major\": \"1\",\n  \"minor\": \"36\",\n")
     );
-    assert!(version(podlab_model::version::Version::CURRENT).ends_with("\"platform\": \"linux/amd64\"\n}"));
+    assert!(
+        version(podlab_model::version::Version::CURRENT)
+            .ends_with("\"platform\": \"linux/amd64\"\n}")
+    );
 }

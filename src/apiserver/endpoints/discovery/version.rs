@@ -5,12 +5,14 @@ use podlab_model::version::Version;
 /// The simulated Kubernetes version with a podlab suffix.
 pub const GIT_VERSION: &str = "v1.36.2-podlab";
 
-/// The response body (`apimachinery/pkg/version.Info`), indented and without a trailing newline, as the real server writes it.
+/// The response body (`apimachinery/pkg/version.Info`), indented and without a trailing newline, as
+/// the real server writes it.
 ///
 /// **Simplified:** the commit and build date are fixed placeholders.
 #[must_use]
 pub fn version(release: Version) -> String {
-    let (major, minor, previous) = ("1", &*release.minor.to_string(), (release.minor - 1).to_string());
+    let (major, minor, previous) =
+        ("1", &*release.minor.to_string(), (release.minor - 1).to_string());
     let git_version = format!("{release}-podlab");
     let fields = [
         ("major", major),

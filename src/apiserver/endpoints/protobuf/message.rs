@@ -1,7 +1,7 @@
 //! Table-driven decoding of a protobuf message to a JSON object.
 //!
-//! Go encodes every non-pointer field in protobuf, even if zero, while `omitempty` drops the zeros from JSON; this decoder
-//! drops them too. A zero behind a pointer (`replicas: 0`) stays.
+//! Go encodes every non-pointer field in protobuf, even if zero, while `omitempty` drops the zeros
+//! from JSON; this decoder drops them too. A zero behind a pointer (`replicas: 0`) stays.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -44,9 +44,16 @@ struct Context<'f> {
 
 impl Context<'_> {
     /// Decodes an inlined struct into the enclosing object.
-    fn inline(self, field: &Field, payload: Payload<'_>, object: &mut Map<String, Value>) -> Result<(), DecodeError> {
+    fn inline(
+        self,
+        field: &Field,
+        payload: Payload<'_>,
+        object: &mut Map<String, Value>,
+    ) -> Result<(), DecodeError> {
         match (field.type_, payload) {
-            (Type::Message(id), Payload::Bytes(bytes)) => read(self.fields, id, bytes, self.depth, object),
+            (Type::Message(id), Payload::Bytes(bytes)) => {
+                read(self.fields, id, bytes, self.depth, object)
+            }
             (_, other) => Err(other.unexpected("inline")),
         }
     }
@@ -61,7 +68,9 @@ impl Context<'_> {
         match field.cardinality {
             Cardinality::Single => {
                 let value = self.value(field.type_, name, payload)?;
-                if value.is_null() || (is_zero(&value) && !field.is_pointer && !field.is_always_serialized) {
+                if value.is_null()
+                    || (is_zero(&value) && !field.is_pointer && !field.is_always_serialized)
+                {
                     object.remove(name);
                 } else {
                     object.insert(name.into(), value);
@@ -92,7 +101,9 @@ impl Context<'_> {
         payload: Payload<'_>,
         list: &mut Vec<Value>,
     ) -> Result<(), DecodeError> {
-        if let (Type::Bool | Type::Int | Type::Long | Type::Double, Payload::Bytes(bytes)) = (type_, payload) {
+        if let (Type::Bool | Type::Int | Type::Long | Type::Double, Payload::Bytes(bytes)) =
+            (type_, payload)
+        {
             let mut packed = Reader::new(bytes);
             while !packed.is_done() {
                 let payload = match type_ {
@@ -108,7 +119,12 @@ impl Context<'_> {
     }
 
     /// An entry of a map: a message of a key and a value.
-    fn entry(self, type_: Type, name: &'static str, payload: Payload<'_>) -> Result<(String, Value), DecodeError> {
+    fn entry(
+        self,
+        type_: Type,
+        name: &'static str,
+        payload: Payload<'_>,
+    ) -> Result<(String, Value), DecodeError> {
         let Payload::Bytes(bytes) = payload else { return Err(payload.unexpected(name)) };
         let (mut key, mut value) = (String::new(), None);
         let mut reader = Reader::new(bytes);
@@ -124,7 +140,12 @@ impl Context<'_> {
         Ok((key, value))
     }
 
-    fn value(self, type_: Type, name: &'static str, payload: Payload<'_>) -> Result<Value, DecodeError> {
+    fn value(
+        self,
+        type_: Type,
+        name: &'static str,
+        payload: Payload<'_>,
+    ) -> Result<Value, DecodeError> {
         Ok(match (type_, payload) {
             (Type::Text, Payload::Bytes(bytes)) => Value::String(reader::text(bytes)),
             (Type::Bytes, Payload::Bytes(bytes)) => Value::String(BASE64_STANDARD.encode(bytes)),
@@ -134,7 +155,8 @@ impl Context<'_> {
             (Type::Long, Payload::Varint(bits)) => Value::from(bits.cast_signed()),
             (Type::Double, Payload::Fixed64(bits)) => {
                 let number = f64::from_bits(bits);
-                let unsupported = || DecodeError::Json(format!("json: unsupported value: {number}"));
+                let unsupported =
+                    || DecodeError::Json(format!("json: unsupported value: {number}"));
                 Value::Number(Number::from_f64(number).ok_or_else(unsupported)?)
             }
             (Type::Message(id), Payload::Bytes(bytes)) => self.message(id, bytes)?,

@@ -1,9 +1,12 @@
-//! Decoding of protobuf request bodies to JSON. `kubectl create deployment` and Go's typed clients send only protobuf.
+//! Decoding of protobuf request bodies to JSON. `kubectl create deployment` and Go's typed clients
+//! send only protobuf.
 //!
-//! A body is `k8s\0` followed by a `runtime.Unknown` envelope. The result is the JSON that Go would write for the same object,
-//! so that both encodings store the same object. Responses are never protobuf.
+//! A body is `k8s\0` followed by a `runtime.Unknown` envelope. The result is the JSON that Go would
+//! write for the same object, so that both encodings store the same object. Responses are never
+//! protobuf.
 //!
-//! Source: `apimachinery/pkg/runtime/serializer/protobuf/protobuf.go`, `apimachinery/pkg/runtime/types.go`.
+//! Source:
+//! `apimachinery/pkg/runtime/serializer/protobuf/protobuf.go`, `apimachinery/pkg/runtime/types.go`.
 
 mod error;
 mod message;
@@ -51,8 +54,10 @@ fn decode_at(body: &[u8], depth: usize) -> Result<Value, DecodeError> {
         return special::json(envelope.raw);
     }
     let fields = Fields::get();
-    let unknown =
-        || DecodeError::UnknownKind { api_version: envelope.api_version.clone(), kind: envelope.kind.clone() };
+    let unknown = || DecodeError::UnknownKind {
+        api_version: envelope.api_version.clone(),
+        kind: envelope.kind.clone(),
+    };
     let id = fields.message_for_kind(&envelope.api_version, &envelope.kind).ok_or_else(unknown)?;
     let mut object = Map::new();
     object.insert("kind".into(), Value::String(envelope.kind.clone()));

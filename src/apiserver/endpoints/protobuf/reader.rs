@@ -55,7 +55,9 @@ impl<'b> Reader<'b> {
         let tag = self.varint()?;
         let (number, wire_type) = (tag >> 3, tag & 7);
         let illegal = DecodeError::IllegalTag { number, wire_type };
-        let Some(short) = u32::try_from(number).ok().filter(|number| *number > 0) else { return Err(illegal) };
+        let Some(short) = u32::try_from(number).ok().filter(|number| *number > 0) else {
+            return Err(illegal);
+        };
         let payload = match wire_type {
             0 => Payload::Varint(self.varint()?),
             1 => Payload::Fixed64(u64::from_le_bytes(self.array()?)),

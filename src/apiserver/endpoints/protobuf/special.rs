@@ -1,7 +1,7 @@
 //! Decoding of protobuf types with a custom JSON form: times, quantities, raw JSON and unions.
 //!
-//! Sources: `apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go`, `pkg/util/intstr`, `pkg/api/resource`,
-//! `apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go`.
+//! Sources:
+//! `apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go`, `pkg/util/intstr`, `pkg/api/resource`, `apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go`.
 
 use jiff::Timestamp;
 use serde_json::{Map, Value};
@@ -13,7 +13,12 @@ use super::message;
 use super::reader::{self, Payload, Reader};
 
 /// The value of a special type; `None` when the type is an ordinary message.
-pub(super) fn read(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -> Option<Result<Value, DecodeError>> {
+pub(super) fn read(
+    fields: &Fields,
+    id: MessageId,
+    bytes: &[u8],
+    depth: usize,
+) -> Option<Result<Value, DecodeError>> {
     Some(match id.1 {
         "Time" | "Timestamp" => time(bytes, false),
         "MicroTime" => time(bytes, true),
@@ -21,7 +26,9 @@ pub(super) fn read(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -
         "IntOrString" => int_or_string(bytes),
         "FieldsV1" | "JSON" => raw(bytes).and_then(json),
         "RawExtension" => raw(bytes).and_then(|raw| extension(raw, depth)),
-        "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrStringArray" => schema_or_list(fields, id, bytes, depth),
+        "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrStringArray" => {
+            schema_or_list(fields, id, bytes, depth)
+        }
         "JSONSchemaPropsOrBool" => schema_or_bool(fields, id, bytes, depth),
         _ if fields.message(id).is_some_and(|message| message.is_string_list) => string_list(bytes),
         _ => return None,
@@ -67,11 +74,16 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     }
     let micros = if has_micros { nanos.rem_euclid(1_000_000_000) / 1000 } else { 0 };
     let time = Timestamp::from_second(seconds).map_err(|_| DecodeError::Year)?;
-    let calendar = jiff::fmt::strtime::format("%Y-%m-%dT%H:%M:%S", time).map_err(|_| DecodeError::Year)?;
+    let calendar =
+        jiff::fmt::strtime::format("%Y-%m-%dT%H:%M:%S", time).map_err(|_| DecodeError::Year)?;
     if calendar.starts_with('-') {
         return Err(DecodeError::Year);
     }
-    Ok(Value::String(if has_micros { format!("{calendar}.{micros:06}Z") } else { format!("{calendar}Z") }))
+    Ok(Value::String(if has_micros {
+        format!("{calendar}.{micros:06}Z")
+    } else {
+        format!("{calendar}Z")
+    }))
 }
 
 fn quantity(bytes: &[u8]) -> Result<Value, DecodeError> {
@@ -131,21 +143,33 @@ fn string_list(bytes: &[u8]) -> Result<Value, DecodeError> {
     Ok(Value::Array(list))
 }
 
-fn schema(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -> Result<Value, DecodeError> {
+fn schema(
+    fields: &Fields,
+    id: MessageId,
+    bytes: &[u8],
+    depth: usize,
+) -> Result<Value, DecodeError> {
     let mut object = Map::new();
     message::read(fields, (id.0, "JSONSchemaProps"), bytes, depth, &mut object)?;
     Ok(Value::Object(object))
 }
 
 /// One schema, or a list of schemas or of names.
-fn schema_or_list(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -> Result<Value, DecodeError> {
+fn schema_or_list(
+    fields: &Fields,
+    id: MessageId,
+    bytes: &[u8],
+    depth: usize,
+) -> Result<Value, DecodeError> {
     let (mut single, mut list) = (Value::Null, Vec::new());
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         let bytes = expect_bytes(payload, "Schema")?;
         match field {
             1 => single = schema(fields, id, bytes, depth)?,
-            2 if id.1 == "JSONSchemaPropsOrStringArray" => list.push(Value::String(reader::text(bytes))),
+            2 if id.1 == "JSONSchemaPropsOrStringArray" => {
+                list.push(Value::String(reader::text(bytes)))
+            }
             2 => list.push(schema(fields, id, bytes, depth)?),
             _ => {}
         }
@@ -154,7 +178,12 @@ fn schema_or_list(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) ->
 }
 
 /// One schema, or whether anything is allowed.
-fn schema_or_bool(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -> Result<Value, DecodeError> {
+fn schema_or_bool(
+    fields: &Fields,
+    id: MessageId,
+    bytes: &[u8],
+    depth: usize,
+) -> Result<Value, DecodeError> {
     let (mut allows, mut single) = (false, None);
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {

@@ -1,5 +1,5 @@
-//! Tests of protobuf decoding: bodies recorded from kubectl 1.33, compared with the output of the same command under
-//! `--dry-run=client -o json` (without nulls), and malformed bodies.
+//! Tests of protobuf decoding: bodies recorded from kubectl 1.33, compared with the output of the
+//! same command under `--dry-run=client -o json` (without nulls), and malformed bodies.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -94,22 +94,29 @@ fn schemas_of_custom_resources_keep_their_unions() {
     let default = field(8, &field(1, b"{\"a\":[1]}"));
     let schema = [items, or_bool, default, field(3, b"#/x")].concat();
     let version = [field(1, b"v1"), field(4, &field(1, &schema))].concat();
-    let read =
-        decode(&body("apiextensions.k8s.io/v1", "CustomResourceDefinition", &field(2, &field(7, &version)))).unwrap();
+    let read = decode(&body(
+        "apiextensions.k8s.io/v1",
+        "CustomResourceDefinition",
+        &field(2, &field(7, &version)),
+    ))
+    .unwrap();
     let schema = &read["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
-    let expected =
-        json!({"items": {"type": "string"}, "additionalProperties": true, "default": {"a": [1]}, "$ref": "#/x"});
+    let expected = json!({"items": {"type": "string"}, "additionalProperties": true, "default": {"a": [1]}, "$ref": "#/x"});
     assert_eq!(*schema, expected);
 }
 
 #[test]
 fn invalid_bodies_give_go_errors() {
     let text = |body: &[u8]| decode(body).unwrap_err().to_string();
-    let prefix = "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
+    let prefix =
+        "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
     assert_eq!(text(b"{}"), prefix);
     assert_eq!(text(b"k8s\0\x0a\xff"), "unexpected EOF");
     assert_eq!(text(b"k8s\0"), "Object 'Kind' is missing in 'unknown'");
-    assert_eq!(text(&body("v1", "Pod", &number(1, 1))), "proto: wrong wireType = 0 for field metadata");
+    assert_eq!(
+        text(&body("v1", "Pod", &number(1, 1))),
+        "proto: wrong wireType = 0 for field metadata"
+    );
     assert!(matches!(decode(&body("v1", "Gizmo", &[])), Err(DecodeError::UnknownKind { .. })));
 }
 

@@ -1,8 +1,8 @@
-//! CustomResourceDefinitions. Source: `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`,
-//! `pkg/controller/{status,establish}`.
+//! CustomResourceDefinitions. Source:
+//! `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`, `pkg/controller/{status,establish}`.
 //!
-//! Simplified: a CRD is accepted and established in the write that creates it; upstream, two controllers do so asynchronously.
-//! Name conflicts are rejected in that write too.
+//! Simplified: a CRD is accepted and established in the write that creates it; upstream, two
+//! controllers do so asynchronously. Name conflicts are rejected in that write too.
 
 mod validation;
 
@@ -29,33 +29,45 @@ impl Strategy for CustomResourceDefinition {
         if is_unset(&names.list_kind) && !names.kind.is_empty() {
             names.list_kind = Some(format!("{}List", names.kind));
         }
-        let conversion = self
-            .spec
-            .conversion
-            .get_or_insert_with(|| CustomResourceConversion { strategy: "None".into(), webhook: None });
+        let conversion = self.spec.conversion.get_or_insert_with(|| CustomResourceConversion {
+            strategy: "None".into(),
+            webhook: None,
+        });
         conversion.webhook.take_if(|webhook| *webhook == Default::default());
-        if let Some(service) =
-            conversion.webhook.as_mut().and_then(|webhook| webhook.client_config.as_mut()?.service.as_mut())
+        if let Some(service) = conversion
+            .webhook
+            .as_mut()
+            .and_then(|webhook| webhook.client_config.as_mut()?.service.as_mut())
         {
             service.port.get_or_insert(DEFAULT_SERVICE_PORT);
         }
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {
-        let condition = |type_: &str, reason: &str, message: &str| CustomResourceDefinitionCondition {
-            type_: type_.into(),
-            status: "True".into(),
-            reason: Some(reason.into()),
-            message: Some(message.into()),
-            last_transition_time: Some(time::time(now)),
-            ..CustomResourceDefinitionCondition::default()
-        };
-        let stored = self.spec.versions.iter().find(|version| version.storage).map(|version| version.name.clone());
+        let condition =
+            |type_: &str, reason: &str, message: &str| CustomResourceDefinitionCondition {
+                type_: type_.into(),
+                status: "True".into(),
+                reason: Some(reason.into()),
+                message: Some(message.into()),
+                last_transition_time: Some(time::time(now)),
+                ..CustomResourceDefinitionCondition::default()
+            };
+        let stored = self
+            .spec
+            .versions
+            .iter()
+            .find(|version| version.storage)
+            .map(|version| version.name.clone());
         self.status = Some(CustomResourceDefinitionStatus {
             accepted_names: Some(self.spec.names.clone()),
             conditions: Some(vec![
                 condition("NamesAccepted", "NoConflicts", "no conflicts found"),
-                condition("Established", "InitialNamesAccepted", "the initial names have been accepted"),
+                condition(
+                    "Established",
+                    "InitialNamesAccepted",
+                    "the initial names have been accepted",
+                ),
             ]),
             stored_versions: Some(stored.into_iter().collect()),
             ..CustomResourceDefinitionStatus::default()

@@ -1,8 +1,9 @@
 //! Validation of CustomResourceDefinitions, in upstream's order.
 //!
-//! Source: `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`. The
-//! internal type moves fields that all versions share to the top level, so their errors have paths such as
-//! `spec.validation.openAPIV3Schema`.
+//! Source:
+//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`.
+//! The internal type moves fields that all versions share to the top level, so their errors have
+//! paths such as `spec.validation.openAPIV3Schema`.
 
 use std::collections::BTreeSet;
 
@@ -10,8 +11,9 @@ use crate::field_errors::Errors;
 use crate::registry::internal_form;
 use crate::registry::pod_spec::validate_one_of;
 use podlab_model::apiextensions::{
-    CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionSpec,
-    CustomResourceDefinitionVersion, CustomResourceValidation, JSONSchemaProps,
+    CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition,
+    CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceValidation,
+    JSONSchemaProps,
 };
 use podlab_model::custom_schema::{self, child_path, items};
 use podlab_model::{Meta, names};
@@ -55,7 +57,12 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
 fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Errors) {
     const CLIENT: &str = "spec.conversion.webhookClientConfig";
     const VERSIONS: &str = "spec.conversion.conversionReviewVersions";
-    validate_one_of(Some(&conversion.strategy), &["None", "Webhook"], "spec.conversion.strategy", errors);
+    validate_one_of(
+        Some(&conversion.strategy),
+        &["None", "Webhook"],
+        "spec.conversion.strategy",
+        errors,
+    );
     let webhook = conversion.webhook.clone().unwrap_or_default();
     let versions = webhook.conversion_review_versions;
     if conversion.strategy != "Webhook" {
@@ -82,9 +89,17 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
 /// Source: `ValidateCustomResourceDefinitionStoredVersions`.
 fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut Errors) {
     const FIELD: &str = "status.storedVersions";
-    let stored = definition.status.as_ref().and_then(|status| status.stored_versions.as_deref()).unwrap_or_default();
+    let stored = definition
+        .status
+        .as_ref()
+        .and_then(|status| status.stored_versions.as_deref())
+        .unwrap_or_default();
     if stored.is_empty() {
-        return errors.invalid(FIELD, serde_json::Value::Null, "must have at least one stored version");
+        return errors.invalid(
+            FIELD,
+            serde_json::Value::Null,
+            "must have at least one stored version",
+        );
     }
     let mut left: Vec<(usize, &String)> = stored.iter().enumerate().collect();
     for version in &definition.spec.versions {
@@ -132,11 +147,19 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
     );
     for (index, version) in spec.versions.iter().enumerate() {
         let field = format!("spec.versions[{index}]");
-        errors.all_invalid(format_args!("{field}.name"), &version.name, names::dns1035_label(&version.name));
+        errors.all_invalid(
+            format_args!("{field}.name"),
+            &version.name,
+            names::dns1035_label(&version.name),
+        );
         if version.schema.as_ref().is_none_or(|schema| schema.open_api_v3_schema.is_none()) {
             errors.required(format_args!("{field}.schema.openAPIV3Schema"), "");
         } else if has_schema {
-            validate_schema(version.schema.as_ref(), &format!("{field}.schema.openAPIV3Schema"), errors);
+            validate_schema(
+                version.schema.as_ref(),
+                &format!("{field}.schema.openAPIV3Schema"),
+                errors,
+            );
         }
         let is_shared = all_versions_share(spec, |version| &version.selectable_fields);
         validate_selectable_fields(version, if is_shared { "spec" } else { &field }, errors);
@@ -172,8 +195,10 @@ fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
         version.subresources.take_if(|_| is_shared[1]);
         version.additional_printer_columns.take_if(|_| is_shared[2]);
     }
-    let all: Vec<_> =
-        versions.iter().map(|version| internal_form::to_json("CustomResourceDefinitionVersion", version)).collect();
+    let all: Vec<_> = versions
+        .iter()
+        .map(|version| internal_form::to_json("CustomResourceDefinitionVersion", version))
+        .collect();
     format!("[{}]", all.join(","))
 }
 
@@ -194,7 +219,11 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
         errors.all_invalid("spec.names.kind", &names.kind, messages);
     }
     for (index, short) in names.short_names.iter().flatten().enumerate() {
-        errors.all_invalid(format_args!("spec.names.shortNames[{index}]"), short, names::dns1035_label(short));
+        errors.all_invalid(
+            format_args!("spec.names.shortNames[{index}]"),
+            short,
+            names::dns1035_label(short),
+        );
     }
     if names.list_kind.as_deref() == Some(names.kind.as_str()) {
         let detail = "kind and listKind may not be the same";
@@ -202,7 +231,11 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     }
 }
 
-fn validate_columns(columns: Option<&[CustomResourceColumnDefinition]>, field: &str, errors: &mut Errors) {
+fn validate_columns(
+    columns: Option<&[CustomResourceColumnDefinition]>,
+    field: &str,
+    errors: &mut Errors,
+) {
     for (index, column) in columns.unwrap_or_default().iter().enumerate() {
         let field = format!("{field}.additionalPrinterColumns[{index}]");
         if column.name.is_empty() {
@@ -217,32 +250,50 @@ fn validate_columns(columns: Option<&[CustomResourceColumnDefinition]>, field: &
         match column.json_path.as_str() {
             "" => errors.required(format_args!("{field}.JSONPath"), ""),
             path if path.starts_with('.') => {}
-            path => {
-                errors.invalid(format_args!("{field}.JSONPath"), path, "must be a simple json path starting with .")
-            }
+            path => errors.invalid(
+                format_args!("{field}.JSONPath"),
+                path,
+                "must be a simple json path starting with .",
+            ),
         }
     }
 }
 
-fn validate_selectable_fields(version: &CustomResourceDefinitionVersion, field: &str, errors: &mut Errors) {
+fn validate_selectable_fields(
+    version: &CustomResourceDefinitionVersion,
+    field: &str,
+    errors: &mut Errors,
+) {
     const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum string fields and strings \
                               with formats are allowed.";
-    let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref()) else { return };
+    let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref())
+    else {
+        return;
+    };
     let mut seen = BTreeSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
-        let (at, path) = (format!("{field}.selectableFields[{index}].jsonPath"), one.json_path.as_str());
-        let schema = path.strip_prefix('.').and_then(|steps| steps.split('.').try_fold(root, custom_schema::field));
+        let (at, path) =
+            (format!("{field}.selectableFields[{index}].jsonPath"), one.json_path.as_str());
+        let schema = path
+            .strip_prefix('.')
+            .and_then(|steps| steps.split('.').try_fold(root, custom_schema::field));
         match schema.map(|schema| schema.type_.as_deref()) {
             None if path.is_empty() => errors.required(at, ""),
             None => errors.invalid(at, path, "is an invalid path: does not refer to a valid field"),
-            _ if path.starts_with(".metadata.") => errors.invalid(at, path, "must not point to fields in metadata"),
+            _ if path.starts_with(".metadata.") => {
+                errors.invalid(at, path, "must not point to fields in metadata")
+            }
             _ if !seen.insert(path) => errors.duplicate(at, path),
             Some(Some("string" | "boolean" | "integer")) => {}
             Some(_) => errors.invalid(at, path, NOT_SCALAR),
         }
     }
     if seen.len() as i64 > SELECTABLE_FIELDS_MAX {
-        errors.too_many(format_args!("{field}.selectableFields"), seen.len() as i64, SELECTABLE_FIELDS_MAX);
+        errors.too_many(
+            format_args!("{field}.selectableFields"),
+            seen.len() as i64,
+            SELECTABLE_FIELDS_MAX,
+        );
     }
 }
 
@@ -253,7 +304,11 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
     validate_patterns(schema, field, errors);
     if schema.type_.as_deref() != Some("object") {
         let detail = "must be object at the root";
-        errors.invalid(format_args!("{field}.type"), schema.type_.clone().unwrap_or_default(), detail);
+        errors.invalid(
+            format_args!("{field}.type"),
+            schema.type_.clone().unwrap_or_default(),
+            detail,
+        );
     }
     validate_structure(schema, field, errors);
 }
@@ -264,7 +319,9 @@ fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
     {
         let error = error.to_string();
         let reason = error.lines().next_back().unwrap_or_default().trim_start_matches("error: ");
-        let detail = format!("must be a valid regular expression, but isn't: error parsing regexp: {reason}");
+        let detail = format!(
+            "must be a valid regular expression, but isn't: error parsing regexp: {reason}"
+        );
         errors.invalid(format_args!("{field}.pattern"), pattern.as_str(), detail);
     }
     for_each_subschema(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
@@ -272,10 +329,13 @@ fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
 
 /// Every field must have a type. Source: `validateStructuralInvariants`.
 fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
-    let allows_untyped =
-        schema.x_kubernetes_preserve_unknown_fields == Some(true) || schema.x_kubernetes_int_or_string == Some(true);
+    let allows_untyped = schema.x_kubernetes_preserve_unknown_fields == Some(true)
+        || schema.x_kubernetes_int_or_string == Some(true);
     if schema.type_.as_ref().is_none_or(String::is_empty) && !allows_untyped {
-        errors.required(format_args!("{field}.type"), "must not be empty for specified object fields");
+        errors.required(
+            format_args!("{field}.type"),
+            "must not be empty for specified object fields",
+        );
     }
     if schema.type_.as_deref() == Some("array") && schema.items.is_none() {
         errors.required(format_args!("{field}.items"), "must be specified");
@@ -284,7 +344,11 @@ fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors
 }
 
 /// Visits the schemas of the fields and of the items.
-fn for_each_subschema(schema: &JSONSchemaProps, field: &str, visit: &mut dyn FnMut(&JSONSchemaProps, &str)) {
+fn for_each_subschema(
+    schema: &JSONSchemaProps,
+    field: &str,
+    visit: &mut dyn FnMut(&JSONSchemaProps, &str),
+) {
     for (name, inner) in schema.properties.iter().flatten() {
         visit(inner, &format!("{field}.properties[{name}]"));
     }

@@ -1,11 +1,12 @@
-//! Validation of node affinity and Pod (anti-)affinity. Source: `validateAffinity`, `ValidateNodeSelector`.
+//! Validation of node affinity and Pod (anti-)affinity. Source: `validateAffinity`,
+//! `ValidateNodeSelector`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::label_selector;
 use podlab_model::core::{
-    Affinity, NodeAffinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodAffinityTerm,
-    WeightedPodAffinityTerm,
+    Affinity, NodeAffinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm,
+    PodAffinityTerm, WeightedPodAffinityTerm,
 };
 use podlab_model::names;
 
@@ -40,7 +41,8 @@ fn validate_node_affinity(affinity: &NodeAffinity, field: Path<'_>, errors: &mut
         validate_node_selector(selector, field.child(REQUIRED), errors);
     }
     let field = field.child(PREFERRED);
-    for (index, weighted) in affinity.preferred_during_scheduling_ignored_during_execution.iter().flatten().enumerate()
+    for (index, weighted) in
+        affinity.preferred_during_scheduling_ignored_during_execution.iter().flatten().enumerate()
     {
         validate_weight(weighted.weight, field.index(index), errors);
         validate_term(&weighted.preference, false, field.index(index).child("preference"), errors);
@@ -48,7 +50,11 @@ fn validate_node_affinity(affinity: &NodeAffinity, field: Path<'_>, errors: &mut
 }
 
 /// Used for Pods and PersistentVolumes.
-pub(in crate::registry) fn validate_node_selector(selector: &NodeSelector, field: Path<'_>, errors: &mut Errors) {
+pub(in crate::registry) fn validate_node_selector(
+    selector: &NodeSelector,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let field = field.child("nodeSelectorTerms");
     if selector.node_selector_terms.is_empty() {
         errors.required(field, "must have at least one node selector term");
@@ -76,18 +82,29 @@ fn validate_term(term: &NodeSelectorTerm, is_required: bool, field: Path<'_>, er
     }
 }
 
-fn validate_expression(requirement: &NodeSelectorRequirement, is_required: bool, field: Path<'_>, errors: &mut Errors) {
+fn validate_expression(
+    requirement: &NodeSelectorRequirement,
+    is_required: bool,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let values = requirement.values.as_deref().unwrap_or_default();
     match requirement.operator.as_str() {
         "In" | "NotIn" if values.is_empty() => {
-            errors.required(field.child("values"), "must be specified when `operator` is 'In' or 'NotIn'");
+            errors.required(
+                field.child("values"),
+                "must be specified when `operator` is 'In' or 'NotIn'",
+            );
         }
         "Exists" | "DoesNotExist" if !values.is_empty() => {
             let detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
             errors.forbidden(field.child("values"), detail);
         }
         "Gt" | "Lt" if values.len() != 1 => {
-            errors.required(field.child("values"), "must be specified single value when `operator` is 'Lt' or 'Gt'");
+            errors.required(
+                field.child("values"),
+                "must be specified single value when `operator` is 'Lt' or 'Gt'",
+            );
         }
         "In" | "NotIn" | "Exists" | "DoesNotExist" | "Gt" | "Lt" => {}
         other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
@@ -98,21 +115,34 @@ fn validate_expression(requirement: &NodeSelectorRequirement, is_required: bool,
     }
 }
 
-fn validate_match_field(requirement: &NodeSelectorRequirement, field: Path<'_>, errors: &mut Errors) {
+fn validate_match_field(
+    requirement: &NodeSelectorRequirement,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let values = requirement.values.as_deref().unwrap_or_default();
     match requirement.operator.as_str() {
         "In" | "NotIn" if values.len() != 1 => {
-            let detail = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector";
+            let detail =
+                "must be only one value when `operator` is 'In' or 'NotIn' for node field selector";
             errors.required(field.child("values"), detail);
         }
         "In" | "NotIn" => {}
         other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
     }
     if requirement.key != "metadata.name" {
-        return errors.invalid(field.child("key"), requirement.key.as_str(), "not a valid field selector key");
+        return errors.invalid(
+            field.child("key"),
+            requirement.key.as_str(),
+            "not a valid field selector key",
+        );
     }
     for (index, value) in values.iter().enumerate() {
-        errors.all_invalid(field.child("values").index(index), value, names::dns1123_subdomain(value));
+        errors.all_invalid(
+            field.child("values").index(index),
+            value,
+            names::dns1123_subdomain(value),
+        );
     }
 }
 
@@ -129,20 +159,33 @@ fn validate_pod_affinity(
     let terms = field.child(PREFERRED);
     for (index, weighted) in preferred.unwrap_or_default().iter().enumerate() {
         validate_weight(weighted.weight, terms.index(index), errors);
-        validate_pod_term(&weighted.pod_affinity_term, terms.index(index).child("podAffinityTerm"), errors);
+        validate_pod_term(
+            &weighted.pod_affinity_term,
+            terms.index(index).child("podAffinityTerm"),
+            errors,
+        );
     }
 }
 
 fn validate_pod_term(term: &PodAffinityTerm, field: Path<'_>, errors: &mut Errors) {
     label_selector::validate(term.label_selector.as_ref(), field.child("labelSelector"), errors);
-    label_selector::validate(term.namespace_selector.as_ref(), field.child("namespaceSelector"), errors);
+    label_selector::validate(
+        term.namespace_selector.as_ref(),
+        field.child("namespaceSelector"),
+        errors,
+    );
     for name in term.namespaces.iter().flatten() {
         errors.all_invalid(field.child("namespace"), name, names::dns1123_label(name));
     }
-    let [matching, mismatching] = [&term.match_label_keys, &term.mismatch_label_keys].map(Option::as_deref);
+    let [matching, mismatching] =
+        [&term.match_label_keys, &term.mismatch_label_keys].map(Option::as_deref);
     label_keys::validate(term.label_selector.as_ref(), matching, mismatching, field, errors);
     if term.topology_key.is_empty() {
         errors.required(field.child("topologyKey"), "can not be empty");
     }
-    errors.all_invalid(field.child("topologyKey"), &term.topology_key, names::label_key(&term.topology_key));
+    errors.all_invalid(
+        field.child("topologyKey"),
+        &term.topology_key,
+        names::label_key(&term.topology_key),
+    );
 }

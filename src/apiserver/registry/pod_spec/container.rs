@@ -1,6 +1,7 @@
 //! Validation of containers and init containers.
 //!
-//! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`, `validateContainerOnlyForPod`.
+//! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`,
+//! `validateContainerOnlyForPod`.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +11,21 @@ use crate::registry::{probe, resources, volume};
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 
-use super::{RESTART_POLICIES, environment, security_context, validate_one_of, validate_port_number};
+use super::{
+    RESTART_POLICIES, environment, security_context, validate_one_of, validate_port_number,
+};
 
 const PULL_POLICIES: [&str; 3] = ["Always", "IfNotPresent", "Never"];
 const MESSAGE_POLICIES: [&str; 2] = ["File", "FallbackToLogsOnError"];
 const PROTOCOLS: [&str; 3] = ["SCTP", "TCP", "UDP"];
 const SIDECAR_ONLY: &str = "may not be set for init containers without restartPolicy=Always";
 
-pub(super) fn validate_all(spec: &PodSpec, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
+pub(super) fn validate_all(
+    spec: &PodSpec,
+    field: Path<'_>,
+    volumes: &BTreeSet<&str>,
+    errors: &mut Errors,
+) {
     let containers = field.child("containers");
     if spec.containers.is_empty() {
         errors.required(containers, "");
@@ -53,7 +61,11 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
     if container.name.is_empty() {
         errors.required(field.child("name"), "");
     } else {
-        errors.all_invalid(field.child("name"), &container.name, names::dns1123_label(&container.name));
+        errors.all_invalid(
+            field.child("name"),
+            &container.name,
+            names::dns1123_label(&container.name),
+        );
     }
     if container.image.as_ref().is_none_or(String::is_empty) {
         errors.required(field.child("image"), "");
@@ -63,12 +75,22 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
     validate_ports(container, field.child("ports"), errors);
     environment::validate(container, field, errors);
     volume::validate_mounts(container, field.child("volumeMounts"), volumes, errors);
-    validate_one_of(container.image_pull_policy.as_deref(), &PULL_POLICIES, field.child("imagePullPolicy"), errors);
+    validate_one_of(
+        container.image_pull_policy.as_deref(),
+        &PULL_POLICIES,
+        field.child("imagePullPolicy"),
+        errors,
+    );
     resources::validate(container.resources.as_ref(), field.child("resources"), errors);
     if let Some(context) = &container.security_context {
         security_context::validate_container(context, field.child("securityContext"), errors);
     }
-    validate_one_of(container.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
+    validate_one_of(
+        container.restart_policy.as_deref(),
+        &RESTART_POLICIES,
+        field.child("restartPolicy"),
+        errors,
+    );
 }
 
 /// For init containers that are not sidecars.
@@ -105,7 +127,9 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
         }
         match port.protocol.as_deref().unwrap_or_default() {
             "" => errors.required(field.child("protocol"), ""),
-            protocol => validate_one_of(Some(protocol), &PROTOCOLS, field.child("protocol"), errors),
+            protocol => {
+                validate_one_of(Some(protocol), &PROTOCOLS, field.child("protocol"), errors)
+            }
         }
     }
 }
@@ -119,7 +143,10 @@ fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors:
             let text = |value: &Option<String>| value.clone().unwrap_or_default();
             let place = format!("{}/{}/{number}", text(&port.protocol), text(&port.host_ip));
             if !seen.insert(place.clone()) {
-                errors.duplicate(field.index(index).child("ports").index(port_index).child("hostPort"), place);
+                errors.duplicate(
+                    field.index(index).child("ports").index(port_index).child("hostPort"),
+                    place,
+                );
             }
         }
     }
@@ -127,7 +154,12 @@ fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors:
 
 /// With `hostNetwork`, `hostPort` must equal `containerPort`. A template may leave it unset.
 /// Source: `validatePodHostNetworkDeps`.
-pub(super) fn validate_host_ports(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &mut Errors) {
+pub(super) fn validate_host_ports(
+    spec: &PodSpec,
+    field: Path<'_>,
+    is_pod: bool,
+    errors: &mut Errors,
+) {
     if spec.host_network != Some(true) {
         return;
     }
@@ -149,7 +181,9 @@ pub(super) fn validate_host_ports(spec: &PodSpec, field: Path<'_>, is_pod: bool,
 pub(in crate::registry) fn validate_pod_only(spec: &PodSpec, errors: &mut Errors) {
     let field = Path::new("spec");
     let inits = spec.init_containers.as_deref().unwrap_or_default();
-    for (name, containers) in [("containers", spec.containers.as_slice()), ("initContainers", inits)] {
+    for (name, containers) in
+        [("containers", spec.containers.as_slice()), ("initContainers", inits)]
+    {
         let field = field.child(name);
         for (index, container) in containers.iter().enumerate() {
             let image = container.image.as_deref().unwrap_or_default();

@@ -14,7 +14,8 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
     set_if_empty(&mut spec.scheduler_name, "default-scheduler");
     spec.termination_grace_period_seconds.get_or_insert(30);
     spec.security_context.get_or_insert_default();
-    // `serviceAccount` is an alias of `serviceAccountName` (`conversion.go`, `Convert_core_PodSpec_To_v1_PodSpec`).
+    // `serviceAccount` is an alias of `serviceAccountName` (`conversion.go`,
+    // `Convert_core_PodSpec_To_v1_PodSpec`).
     if spec.service_account_name.as_ref().is_none_or(String::is_empty) {
         spec.service_account_name.clone_from(&spec.service_account);
     }
@@ -30,7 +31,11 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
 
 fn default_container(container: &mut Container, host_network: bool) {
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
-        let policy = if is_latest(container.image.as_deref().unwrap_or_default()) { "Always" } else { "IfNotPresent" };
+        let policy = if is_latest(container.image.as_deref().unwrap_or_default()) {
+            "Always"
+        } else {
+            "IfNotPresent"
+        };
         container.image_pull_policy = Some(policy.into());
     }
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());

@@ -1,11 +1,13 @@
-//! Validation of `dnsConfig` and `hostAliases`. Source: `validatePodDNSConfig`, `ValidateHostAliases`.
+//! Validation of `dnsConfig` and `hostAliases`. Source: `validatePodDNSConfig`,
+//! `ValidateHostAliases`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
 
-/// Limits of the libc resolver. Source: `MaxDNSNameservers`, `MaxDNSSearchPaths`, `MaxDNSSearchListChars`.
+/// Limits of the libc resolver. Source: `MaxDNSNameservers`, `MaxDNSSearchPaths`,
+/// `MaxDNSSearchListChars`.
 const NAMESERVERS_MAX: usize = 3;
 const SEARCHES_MAX: usize = 32;
 const SEARCHES_LENGTH_MAX: usize = 2048;
@@ -21,10 +23,15 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     let servers = config.nameservers.as_deref().unwrap_or_default();
     let list = field.child("nameservers");
     if is_none && servers.is_empty() {
-        return errors.required(list, "must provide at least one DNS nameserver when `dnsPolicy` is None");
+        return errors
+            .required(list, "must provide at least one DNS nameserver when `dnsPolicy` is None");
     }
     if servers.len() > NAMESERVERS_MAX {
-        errors.invalid(list, servers, format!("must not have more than {NAMESERVERS_MAX} nameservers"));
+        errors.invalid(
+            list,
+            servers,
+            format!("must not have more than {NAMESERVERS_MAX} nameservers"),
+        );
     }
     for (index, server) in servers.iter().enumerate() {
         errors.all_invalid(list.index(index), server, names::ip(server));
@@ -32,21 +39,34 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     let searches = config.searches.as_deref().unwrap_or_default();
     let list = field.child("searches");
     if searches.len() > SEARCHES_MAX {
-        errors.invalid(list, searches, format!("must not have more than {SEARCHES_MAX} search paths"));
+        errors.invalid(
+            list,
+            searches,
+            format!("must not have more than {SEARCHES_MAX} search paths"),
+        );
     }
     if searches.join(" ").len() > SEARCHES_LENGTH_MAX {
-        let detail =
-            format!("must not have more than {SEARCHES_LENGTH_MAX} characters (including spaces) in the search list");
+        let detail = format!(
+            "must not have more than {SEARCHES_LENGTH_MAX} characters (including spaces) in the search list"
+        );
         errors.invalid(list, searches, detail);
     }
     for (index, search) in searches.iter().enumerate().filter(|(_, search)| *search != ".") {
         let search = search.strip_suffix('.').unwrap_or(search);
         // Since v1.34 a name may have underscores here.
-        errors.all_invalid(list.index(index), search, names::dns1123_subdomain(&search.replace('_', "a")));
+        errors.all_invalid(
+            list.index(index),
+            search,
+            names::dns1123_subdomain(&search.replace('_', "a")),
+        );
     }
     let list = field.child("options");
-    for (index, _) in
-        config.options.iter().flatten().enumerate().filter(|(_, one)| one.name.as_ref().is_none_or(String::is_empty))
+    for (index, _) in config
+        .options
+        .iter()
+        .flatten()
+        .enumerate()
+        .filter(|(_, one)| one.name.as_ref().is_none_or(String::is_empty))
     {
         errors.required(list.index(index), "must not be empty");
     }

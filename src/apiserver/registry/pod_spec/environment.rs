@@ -37,7 +37,11 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
         if variable.name.is_empty() {
             errors.required(field.child("name"), "");
         } else {
-            errors.all_invalid(field.child("name"), &variable.name, names::env_var_name(&variable.name));
+            errors.all_invalid(
+                field.child("name"),
+                &variable.name,
+                names::env_var_name(&variable.name),
+            );
         }
         if let Some(source) = &variable.value_from {
             let has_value = variable.value.as_ref().is_some_and(|value| !value.is_empty());
@@ -57,7 +61,11 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
         for (part, name) in given.iter().filter_map(|(part, name)| Some((part, (*name)?))) {
             match name.as_str() {
                 "" => errors.required(field.child(part).child("name"), ""),
-                name => errors.all_invalid(field.child(part).child("name"), name, names::dns1123_subdomain(name)),
+                name => errors.all_invalid(
+                    field.child(part).child("name"),
+                    name,
+                    names::dns1123_subdomain(name),
+                ),
             }
         }
         match given.iter().filter(|(_, name)| name.is_some()).count() {
@@ -87,11 +95,15 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
             key => errors.all_invalid(field.child("key"), key, names::config_map_key(key)),
         }
     }
-    let others = [source.field_ref.is_some(), source.resource_field_ref.is_some(), source.file_key_ref.is_some()];
-    let count = others.iter().filter(|given| **given).count() + keys.iter().filter(|(_, pair)| pair.is_some()).count();
+    let others = [
+        source.field_ref.is_some(),
+        source.resource_field_ref.is_some(),
+        source.file_key_ref.is_some(),
+    ];
+    let count = others.iter().filter(|given| **given).count()
+        + keys.iter().filter(|(_, pair)| pair.is_some()).count();
     if count == 0 {
-        let detail =
-            "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`";
+        let detail = "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`";
         errors.invalid(field, "", detail);
     } else if has_value {
         errors.invalid(field, "", "may not be specified when `value` is not empty");
@@ -113,10 +125,14 @@ pub(in crate::registry) fn validate_field_ref(
     }
     let subscript = path.strip_suffix("']").and_then(|path| path.split_once("['"));
     match subscript {
-        Some(("metadata.annotations", key)) => errors.all_invalid(field, key, names::label_key(&key.to_lowercase())),
+        Some(("metadata.annotations", key)) => {
+            errors.all_invalid(field, key, names::label_key(&key.to_lowercase()))
+        }
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
         Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
-        None if is_downward_api_field(path) => validate_one_of(Some(path), allowed, field.child("fieldPath"), errors),
+        None if is_downward_api_field(path) => {
+            validate_one_of(Some(path), allowed, field.child("fieldPath"), errors)
+        }
         None => {
             let detail = format!("error converting fieldPath: field label not supported: {path}");
             errors.invalid(field.child("fieldPath"), path, detail);
@@ -126,8 +142,11 @@ pub(in crate::registry) fn validate_field_ref(
 
 /// Source: `ConvertDownwardAPIFieldLabel`.
 fn is_downward_api_field(path: &str) -> bool {
-    const OTHERS: [&str; 4] = ["metadata.annotations", "metadata.labels", "spec.restartPolicy", "status.phase"];
-    FIELDS.contains(&path) || OTHERS.contains(&path) || matches!(path, "spec.schedulerName" | "spec.hostNetwork")
+    const OTHERS: [&str; 4] =
+        ["metadata.annotations", "metadata.labels", "spec.restartPolicy", "status.phase"];
+    FIELDS.contains(&path)
+        || OTHERS.contains(&path)
+        || matches!(path, "spec.schedulerName" | "spec.hostNetwork")
 }
 
 /// Source: `validateContainerResourceFieldSelector`.
@@ -138,7 +157,8 @@ pub(in crate::registry) fn validate_resource_field_ref(
     errors: &mut Errors,
 ) {
     let resource = selector.resource.as_str();
-    let is_huge = resource.starts_with("requests.hugepages-") || resource.starts_with("limits.hugepages-");
+    let is_huge =
+        resource.starts_with("requests.hugepages-") || resource.starts_with("limits.hugepages-");
     if is_volume && selector.container_name.as_ref().is_none_or(String::is_empty) {
         errors.required(field.child("containerName"), "");
     } else if resource.is_empty() {

@@ -15,12 +15,27 @@ pub(in crate::registry) fn fill_in(pod: &mut Pod) {
     let labels = pod.metadata.label_map();
     let mut spreads = pod.spec.topology_spread_constraints.clone();
     for spread in spreads.iter_mut().flatten() {
-        add_requirements(spread.label_selector.as_mut(), spread.match_label_keys.as_deref(), "In", labels);
+        add_requirements(
+            spread.label_selector.as_mut(),
+            spread.match_label_keys.as_deref(),
+            "In",
+            labels,
+        );
     }
     let mut affinity = pod.spec.affinity.clone();
     for term in affinity.iter_mut().flat_map(terms) {
-        add_requirements(term.label_selector.as_mut(), term.match_label_keys.as_deref(), "In", labels);
-        add_requirements(term.label_selector.as_mut(), term.mismatch_label_keys.as_deref(), "NotIn", labels);
+        add_requirements(
+            term.label_selector.as_mut(),
+            term.match_label_keys.as_deref(),
+            "In",
+            labels,
+        );
+        add_requirements(
+            term.label_selector.as_mut(),
+            term.mismatch_label_keys.as_deref(),
+            "NotIn",
+            labels,
+        );
     }
     // Pods of one template share their spec; copy it only on a change.
     if spreads != pod.spec.topology_spread_constraints || affinity != pod.spec.affinity {
@@ -44,7 +59,8 @@ fn terms(affinity: &mut Affinity) -> impl Iterator<Item = &mut PodAffinityTerm> 
         )
     });
     affinity_terms.chain(anti_affinity_terms).flat_map(|(preferred, required)| {
-        let preferred = preferred.iter_mut().flatten().map(|weighted| &mut weighted.pod_affinity_term);
+        let preferred =
+            preferred.iter_mut().flatten().map(|weighted| &mut weighted.pod_affinity_term);
         preferred.chain(required.iter_mut().flatten())
     })
 }
@@ -76,7 +92,10 @@ pub(super) fn validate(
     let [matching, mismatching] = [matching, mismatching].map(Option::unwrap_or_default);
     for (part, keys) in [("matchLabelKeys", matching), ("mismatchLabelKeys", mismatching)] {
         if !keys.is_empty() && selector.is_none() {
-            errors.forbidden(field.child(part), "must not be specified when labelSelector is not set");
+            errors.forbidden(
+                field.child(part),
+                "must not be specified when labelSelector is not set",
+            );
             continue;
         }
         for (index, key) in keys.iter().enumerate() {
@@ -84,14 +103,21 @@ pub(super) fn validate(
         }
     }
     // `fill_in` adds one expression per key, so a second one came from the user.
-    let mut seen: BTreeSet<&str> =
-        selector.iter().flat_map(|it| it.match_labels.iter().flatten()).map(|(key, _)| &**key).collect();
+    let mut seen: BTreeSet<&str> = selector
+        .iter()
+        .flat_map(|it| it.match_labels.iter().flatten())
+        .map(|(key, _)| &**key)
+        .collect();
     for expression in selector.iter().flat_map(|it| it.match_expressions.iter().flatten()) {
         let key = expression.key.as_str();
         if !seen.insert(key)
             && let Some(index) = matching.iter().rposition(|one| one == key)
         {
-            errors.invalid(field.index(index), key, "exists in both matchLabelKeys and labelSelector");
+            errors.invalid(
+                field.index(index),
+                key,
+                "exists in both matchLabelKeys and labelSelector",
+            );
         }
     }
     for (index, key) in matching.iter().enumerate().filter(|(_, key)| mismatching.contains(key)) {

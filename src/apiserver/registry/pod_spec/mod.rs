@@ -1,6 +1,8 @@
-//! Defaulting and validation of the `PodSpec` of Pods and templates. Errors are reported in upstream's order.
+//! Defaulting and validation of the `PodSpec` of Pods and templates. Errors are reported in
+//! upstream's order.
 //!
-//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows, AppArmor and resources of the whole Pod.
+//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows,
+//! AppArmor and resources of the whole Pod.
 
 mod affinity;
 mod container;
@@ -28,10 +30,19 @@ const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
 const DNS_POLICIES: [&str; 4] = ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"];
 
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &mut Errors) {
-    let volumes = volume::validate_all(spec.volumes.as_deref().unwrap_or_default(), field.child("volumes"), errors);
+    let volumes = volume::validate_all(
+        spec.volumes.as_deref().unwrap_or_default(),
+        field.child("volumes"),
+        errors,
+    );
     container::validate_all(spec, field, &volumes, errors);
     container::validate_host_ports(spec, field, is_pod, errors);
-    validate_one_of(spec.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
+    validate_one_of(
+        spec.restart_policy.as_deref(),
+        &RESTART_POLICIES,
+        field.child("restartPolicy"),
+        errors,
+    );
     validate_one_of(spec.dns_policy.as_deref(), &DNS_POLICIES, field.child("dnsPolicy"), errors);
     if let Some(selector) = &spec.node_selector {
         super::metadata::validate_labels(field.child("nodeSelector"), selector, errors);
@@ -44,24 +55,38 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     validate_gates(spec, field, errors);
     topology_spread::validate(spec, field.child("topologySpreadConstraints"), errors);
     validate_names(spec, field, errors);
-    toleration::validate(spec.tolerations.as_deref().unwrap_or_default(), field.child("tolerations"), errors);
+    toleration::validate(
+        spec.tolerations.as_deref().unwrap_or_default(),
+        field.child("tolerations"),
+        errors,
+    );
     dns::validate_host_aliases(spec, field.child("hostAliases"), errors);
-    for (name, value) in
-        [("priorityClassName", &spec.priority_class_name), ("runtimeClassName", &spec.runtime_class_name)]
-    {
+    for (name, value) in [
+        ("priorityClassName", &spec.priority_class_name),
+        ("runtimeClassName", &spec.runtime_class_name),
+    ] {
         if let Some(value) = value.as_deref().filter(|value| !value.is_empty()) {
             errors.all_invalid(field.child(name), value, names::dns1123_subdomain(value));
         }
     }
     let policies = ["PreemptLowerPriority", "Never"];
-    validate_one_of(spec.preemption_policy.as_deref(), &policies, field.child("preemptionPolicy"), errors);
+    validate_one_of(
+        spec.preemption_policy.as_deref(),
+        &policies,
+        field.child("preemptionPolicy"),
+        errors,
+    );
 }
 
 fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let (readiness, scheduling) = (field.child("readinessGates"), field.child("schedulingGates"));
     for (index, gate) in spec.readiness_gates.iter().flatten().enumerate() {
         let type_ = &gate.condition_type;
-        errors.all_invalid(readiness.index(index).child("conditionType"), type_, names::label_key(type_));
+        errors.all_invalid(
+            readiness.index(index).child("conditionType"),
+            type_,
+            names::label_key(type_),
+        );
     }
     let gates = spec.scheduling_gates.as_deref().unwrap_or_default();
     for (index, gate) in gates.iter().enumerate() {
@@ -74,7 +99,9 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 
 /// Validates `serviceAccountName`, `nodeName`, `activeDeadlineSeconds`, `hostname` and `subdomain`.
 fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
-    for (name, value) in [("serviceAccountName", &spec.service_account_name), ("nodeName", &spec.node_name)] {
+    for (name, value) in
+        [("serviceAccountName", &spec.service_account_name), ("nodeName", &spec.node_name)]
+    {
         if let Some(value) = value.as_deref().filter(|value| !value.is_empty()) {
             errors.all_invalid(field.child(name), value, names::dns1123_subdomain(value));
         }

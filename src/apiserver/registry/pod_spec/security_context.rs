@@ -1,4 +1,5 @@
-//! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`, `ValidateSecurityContext`.
+//! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`,
+//! `ValidateSecurityContext`.
 
 use std::collections::BTreeSet;
 
@@ -12,13 +13,16 @@ use super::validate_one_of;
 const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
 /// Source: `SysctlMaxLength`, `SysctlContainSlashFmt`.
 const SYSCTL_LENGTH_MAX: usize = 253;
-const SYSCTL_PATTERN: &str = r"^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
+const SYSCTL_PATTERN: &str =
+    r"^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
 
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(context) = &spec.security_context else { return };
-    for (name, id) in
-        [("fsGroup", context.fs_group), ("runAsUser", context.run_as_user), ("runAsGroup", context.run_as_group)]
-    {
+    for (name, id) in [
+        ("fsGroup", context.fs_group),
+        ("runAsUser", context.run_as_user),
+        ("runAsGroup", context.run_as_group),
+    ] {
         validate_id(id, field.child(name), errors);
     }
     let groups = field.child("supplementalGroups");
@@ -29,9 +33,18 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         let detail = "ShareProcessNamespace and HostPID cannot both be enabled";
         errors.invalid(field.child("shareProcessNamespace"), true, detail);
     }
-    validate_sysctls(context.sysctls.as_deref().unwrap_or_default(), field.child("sysctls"), errors);
+    validate_sysctls(
+        context.sysctls.as_deref().unwrap_or_default(),
+        field.child("sysctls"),
+        errors,
+    );
     let changes = ["Always", "OnRootMismatch"];
-    validate_one_of(context.fs_group_change_policy.as_deref(), &changes, field.child("fsGroupChangePolicy"), errors);
+    validate_one_of(
+        context.fs_group_change_policy.as_deref(),
+        &changes,
+        field.child("fsGroupChangePolicy"),
+        errors,
+    );
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     let policies = ["Merge", "Strict"];
     validate_one_of(
@@ -45,7 +58,12 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
     validate_id(context.run_as_user, field.child("runAsUser"), errors);
     validate_id(context.run_as_group, field.child("runAsGroup"), errors);
-    validate_one_of(context.proc_mount.as_deref(), &["Default", "Unmasked"], field.child("procMount"), errors);
+    validate_one_of(
+        context.proc_mount.as_deref(),
+        &["Default", "Unmasked"],
+        field.child("procMount"),
+        errors,
+    );
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     if context.allow_privilege_escalation != Some(false) {
         return;
@@ -55,9 +73,11 @@ pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, err
         let detail = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true";
         errors.invalid(field, reported.clone(), detail);
     }
-    let added = context.capabilities.as_ref().and_then(|all| all.add.as_deref()).unwrap_or_default();
+    let added =
+        context.capabilities.as_ref().and_then(|all| all.add.as_deref()).unwrap_or_default();
     if added.iter().any(|one| one == "CAP_SYS_ADMIN") {
-        let detail = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
+        let detail =
+            "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
         errors.invalid(field, reported, detail);
     }
 }
@@ -75,7 +95,9 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
         if name.is_empty() {
             errors.required(item.child("name"), "");
         } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_segment) {
-            let detail = format!("must have at most {SYSCTL_LENGTH_MAX} characters and match regex {SYSCTL_PATTERN}");
+            let detail = format!(
+                "must have at most {SYSCTL_LENGTH_MAX} characters and match regex {SYSCTL_PATTERN}"
+            );
             errors.invalid(item.child("name"), name, detail);
         } else if !seen.insert(name) {
             errors.duplicate(item.child("name"), name);

@@ -9,7 +9,11 @@ use super::validate_one_of;
 
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-pub(in crate::registry) fn validate(tolerations: &[Toleration], field: Path<'_>, errors: &mut Errors) {
+pub(in crate::registry) fn validate(
+    tolerations: &[Toleration],
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     for (index, toleration) in tolerations.iter().enumerate() {
         let field = field.index(index);
         let text = |value: &'_ Option<String>| value.clone().unwrap_or_default();
@@ -33,9 +37,11 @@ pub(in crate::registry) fn validate(tolerations: &[Toleration], field: Path<'_>,
                 }
             }
             "Exists" if value.is_empty() => {}
-            "Exists" => {
-                errors.invalid(field.child("operator"), value, "value must be empty when `operator` is 'Exists'")
-            }
+            "Exists" => errors.invalid(
+                field.child("operator"),
+                value,
+                "value must be empty when `operator` is 'Exists'",
+            ),
             other => errors.unsupported(field.child("operator"), other, &["Equal", "Exists"]),
         }
         if !effect.is_empty() {

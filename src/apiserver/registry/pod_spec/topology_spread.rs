@@ -23,7 +23,9 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         }
         let action = constraint.when_unsatisfiable.as_str();
         validate_one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
-        let kind = |one: &TopologySpreadConstraint| (one.topology_key.clone(), one.when_unsatisfiable.clone());
+        let kind = |one: &TopologySpreadConstraint| {
+            (one.topology_key.clone(), one.when_unsatisfiable.clone())
+        };
         if constraints[index + 1..].iter().any(|other| kind(other) == kind(constraint)) {
             let pair = format!("{{{}, {action}}}", constraint.topology_key);
             errors.duplicate(field.child("{topologyKey, whenUnsatisfiable}"), pair);
@@ -33,7 +35,9 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
                 errors.invalid(field.child("minDomains"), domains, NOT_POSITIVE);
             }
             if action != "DoNotSchedule" {
-                let detail = format!("can only use minDomains if whenUnsatisfiable=DoNotSchedule, not {action}");
+                let detail = format!(
+                    "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not {action}"
+                );
                 errors.invalid(field.child("minDomains"), domains, detail);
             }
         }
@@ -43,9 +47,18 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             field.child("nodeAffinityPolicy"),
             errors,
         );
-        validate_one_of(constraint.node_taints_policy.as_deref(), &POLICIES, field.child("nodeTaintsPolicy"), errors);
+        validate_one_of(
+            constraint.node_taints_policy.as_deref(),
+            &POLICIES,
+            field.child("nodeTaintsPolicy"),
+            errors,
+        );
         let selector = constraint.label_selector.as_ref();
         label_keys::validate(selector, constraint.match_label_keys.as_deref(), None, field, errors);
-        label_selector::validate(constraint.label_selector.as_ref(), field.child("labelSelector"), errors);
+        label_selector::validate(
+            constraint.label_selector.as_ref(),
+            field.child("labelSelector"),
+            errors,
+        );
     }
 }

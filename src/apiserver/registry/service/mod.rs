@@ -1,6 +1,7 @@
 //! Services. Addresses and node ports are handed out by [`allocation`](crate::allocation).
 //!
-//! Source: `pkg/registry/core/service/strategy.go`, `pkg/apis/core/v1/defaults.go`, `validation.ValidateService`.
+//! Source: `pkg/registry/core/service/strategy.go`, `pkg/apis/core/v1/defaults.go`,
+//! `validation.ValidateService`.
 
 mod update;
 mod validation;
@@ -34,7 +35,8 @@ impl ServiceSpecExt for ServiceSpec {
 
     fn needs_node_ports(&self) -> bool {
         self.kind() == "NodePort"
-            || (self.kind() == "LoadBalancer" && self.allocate_load_balancer_node_ports != Some(false))
+            || (self.kind() == "LoadBalancer"
+                && self.allocate_load_balancer_node_ports != Some(false))
     }
 
     fn may_have_node_ports(&self) -> bool {
@@ -64,7 +66,11 @@ impl Strategy for Service {
         spec.session_affinity.get_or_insert_with(|| "None".into());
         if spec.session_affinity.as_deref() == Some("ClientIP") {
             let config = spec.session_affinity_config.get_or_insert_default();
-            config.client_ip.get_or_insert_default().timeout_seconds.get_or_insert(DEFAULT_AFFINITY_SECONDS);
+            config
+                .client_ip
+                .get_or_insert_default()
+                .timeout_seconds
+                .get_or_insert(DEFAULT_AFFINITY_SECONDS);
         } else if spec.session_affinity.as_deref() == Some("None") {
             spec.session_affinity_config = None;
         }
@@ -72,7 +78,9 @@ impl Strategy for Service {
             port.protocol.get_or_insert_with(|| "TCP".into());
             let number = port.port;
             let target = port.target_port.get_or_insert(IntOrString::Int(number));
-            if matches!(target, IntOrString::Int(0)) || matches!(target, IntOrString::String(name) if name.is_empty()) {
+            if matches!(target, IntOrString::Int(0))
+                || matches!(target, IntOrString::String(name) if name.is_empty())
+            {
                 *target = IntOrString::Int(number);
             }
         }
@@ -84,7 +92,10 @@ impl Strategy for Service {
         }
         if spec.kind() == "LoadBalancer" {
             spec.allocate_load_balancer_node_ports.get_or_insert(true);
-            let ingress = self.status.as_mut().and_then(|status| status.load_balancer.as_mut()?.ingress.as_mut());
+            let ingress = self
+                .status
+                .as_mut()
+                .and_then(|status| status.load_balancer.as_mut()?.ingress.as_mut());
             for one in ingress.into_iter().flatten().filter(|one| one.ip.is_some()) {
                 one.ip_mode.get_or_insert_with(|| "VIP".into());
             }
@@ -92,8 +103,10 @@ impl Strategy for Service {
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status =
-            Some(ServiceStatus { load_balancer: Some(LoadBalancerStatus::default()), ..ServiceStatus::default() });
+        self.status = Some(ServiceStatus {
+            load_balancer: Some(LoadBalancerStatus::default()),
+            ..ServiceStatus::default()
+        });
         default_families(self.spec.get_or_insert_default());
     }
 
@@ -123,7 +136,8 @@ impl Strategy for Service {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
         let before = old.cluster_ips.as_deref().unwrap_or_default();
         let now = new.cluster_ips.as_deref().unwrap_or_default();
-        let is_immutable = old.kind() != "ExternalName" && new.kind() != "ExternalName" && !before.is_empty();
+        let is_immutable =
+            old.kind() != "ExternalName" && new.kind() != "ExternalName" && !before.is_empty();
         if is_immutable && now.first() != before.first() {
             errors.invalid("spec.clusterIPs[0]", serde_json::json!(now), "may not change once set");
         }
@@ -144,12 +158,17 @@ fn default_families(spec: &mut ServiceSpec) {
     if let Some(address) = spec.cluster_ip.clone().filter(|address| !address.is_empty()) {
         spec.cluster_ips.get_or_insert_with(|| vec![address]);
     }
-    // Manually managed endpoints can be of either family, so a headless Service without a selector defaults to dual-stack.
-    let is_headless_without_selector =
-        spec.cluster_ip.as_deref() == Some("None") && spec.selector.as_ref().is_none_or(|one| one.is_empty());
+    // Manually managed endpoints can be of either family, so a headless Service without a selector
+    // defaults to dual-stack.
+    let is_headless_without_selector = spec.cluster_ip.as_deref() == Some("None")
+        && spec.selector.as_ref().is_none_or(|one| one.is_empty());
     if spec.kind() != "ExternalName" {
         let policy = spec.ip_family_policy.get_or_insert_with(|| {
-            if is_headless_without_selector { "RequireDualStack".into() } else { "SingleStack".into() }
+            if is_headless_without_selector {
+                "RequireDualStack".into()
+            } else {
+                "SingleStack".into()
+            }
         });
         let has_both = is_headless_without_selector && policy != "SingleStack";
         let families = spec.ip_families.get_or_insert_with(|| vec!["IPv4".into()]);
@@ -162,5 +181,6 @@ fn default_families(spec: &mut ServiceSpec) {
 /// Source: `pkg/api/v1/service`, `ExternallyAccessible`.
 fn is_externally_accessible(spec: &ServiceSpec) -> bool {
     matches!(spec.kind(), "NodePort" | "LoadBalancer")
-        || (spec.kind() == "ClusterIP" && spec.external_ips.as_ref().is_some_and(|addresses| !addresses.is_empty()))
+        || (spec.kind() == "ClusterIP"
+            && spec.external_ips.as_ref().is_some_and(|addresses| !addresses.is_empty()))
 }

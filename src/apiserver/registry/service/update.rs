@@ -6,7 +6,8 @@ use podlab_model::core::{ServicePort, ServiceSpec};
 
 use super::{ServiceSpecExt, is_externally_accessible};
 
-/// Clears the fields that only the old type uses, unless the client changed them. Source: `dropTypeDependentFields`.
+/// Clears the fields that only the old type uses, unless the client changed them. Source:
+/// `dropTypeDependentFields`.
 pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpec) {
     if old.kind() != "ExternalName" && new.kind() == "ExternalName" {
         if new.cluster_ip == old.cluster_ip && new.cluster_ips == old.cluster_ips {
@@ -14,10 +15,12 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
         }
         new.ip_families.take_if(|families| old.ip_families.as_ref() == Some(families));
         new.ip_family_policy.take_if(|policy| old.ip_family_policy.as_ref() == Some(policy));
-        new.internal_traffic_policy.take_if(|policy| old.internal_traffic_policy.as_ref() == Some(policy));
+        new.internal_traffic_policy
+            .take_if(|policy| old.internal_traffic_policy.as_ref() == Some(policy));
     }
     if old.may_have_node_ports() && !new.may_have_node_ports() {
-        let before: BTreeSet<_> = old.ports.iter().flatten().filter_map(|port| port.node_port).collect();
+        let before: BTreeSet<_> =
+            old.ports.iter().flatten().filter_map(|port| port.node_port).collect();
         for port in new.ports.iter_mut().flatten() {
             if port.node_port.is_some_and(|number| before.contains(&number)) {
                 port.node_port = None;
@@ -30,7 +33,9 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
     {
         new.external_traffic_policy = None;
     }
-    if old.needs_health_check() && !new.needs_health_check() && new.health_check_node_port == old.health_check_node_port
+    if old.needs_health_check()
+        && !new.needs_health_check()
+        && new.health_check_node_port == old.health_check_node_port
     {
         new.health_check_node_port = None;
     }
@@ -42,7 +47,8 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
     }
 }
 
-/// Keeps allocated cluster IPs and node ports that the client omits. Source: `patchAllocatedValues`.
+/// Keeps allocated cluster IPs and node ports that the client omits. Source:
+/// `patchAllocatedValues`.
 pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
     if new.kind() != "ExternalName" && old.kind() != "ExternalName" {
         if new.cluster_ip.as_ref().is_none_or(String::is_empty) {
@@ -52,13 +58,18 @@ pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
             new.cluster_ips.clone_from(&old.cluster_ips);
         }
     }
-    if new.needs_health_check() && old.needs_health_check() && new.health_check_node_port.unwrap_or(0) == 0 {
+    if new.needs_health_check()
+        && old.needs_health_check()
+        && new.health_check_node_port.unwrap_or(0) == 0
+    {
         new.health_check_node_port = old.health_check_node_port;
     }
     if new.needs_node_ports() && old.needs_node_ports() {
         for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
-            let same_port = |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
-            port.node_port = old.ports.iter().flatten().find(same_port).and_then(|one| one.node_port);
+            let same_port =
+                |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
+            port.node_port =
+                old.ports.iter().flatten().find(same_port).and_then(|one| one.node_port);
         }
     }
 }

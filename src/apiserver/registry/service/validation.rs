@@ -20,7 +20,8 @@ use super::{ServiceSpecExt, is_externally_accessible};
 const ONLY_BALANCER: &str = "may only be used when `type` is 'LoadBalancer'";
 
 pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
-    // Upstream allocates IPs before it validates, so these errors hide all others. Source: `initIPFamilyFields`.
+    // Upstream allocates IPs before it validates, so these errors hide all others. Source:
+    // `initIPFamilyFields`.
     let mut family_errors = Errors::default();
     validate_ip_families(spec, &mut family_errors);
     if !family_errors.is_empty() {
@@ -28,7 +29,10 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
         return;
     }
     let ports = spec.ports.as_deref().unwrap_or_default();
-    if ports.is_empty() && spec.cluster_ip.as_deref() != Some("None") && spec.kind() != "ExternalName" {
+    if ports.is_empty()
+        && spec.cluster_ip.as_deref() != Some("None")
+        && spec.kind() != "ExternalName"
+    {
         errors.required("spec.ports", "");
     }
     validate_type(spec, errors);
@@ -36,12 +40,22 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     if let Some(selector) = &spec.selector {
         metadata::validate_labels("spec.selector", selector, errors);
     }
-    validate_one_of(spec.session_affinity.as_deref(), &["ClientIP", "None"], "spec.sessionAffinity", errors);
+    validate_one_of(
+        spec.session_affinity.as_deref(),
+        &["ClientIP", "None"],
+        "spec.sessionAffinity",
+        errors,
+    );
     validate_affinity(spec, errors);
     for (index, ip) in spec.external_ips.iter().flatten().enumerate() {
         errors.all_invalid(format_args!("spec.externalIPs[{index}]"), ip, names::endpoint_ip(ip));
     }
-    validate_one_of(Some(spec.kind()), &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"], "spec.type", errors);
+    validate_one_of(
+        Some(spec.kind()),
+        &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"],
+        "spec.type",
+        errors,
+    );
     validate_node_ports(spec, errors);
     validate_unique_ports(ports, errors);
     validate_load_balancer(spec, errors);
@@ -89,9 +103,16 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
             }
         }
         validate_port_number(port.port, field.child("port"), errors);
-        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
+        validate_one_of(
+            port.protocol.as_deref(),
+            &["SCTP", "TCP", "UDP"],
+            field.child("protocol"),
+            errors,
+        );
         match &port.target_port {
-            Some(IntOrString::Int(number)) => validate_port_number(*number, field.child("targetPort"), errors),
+            Some(IntOrString::Int(number)) => {
+                validate_port_number(*number, field.child("targetPort"), errors)
+            }
             Some(IntOrString::String(name)) => {
                 errors.all_invalid(field.child("targetPort"), name, names::port_name(name));
             }
@@ -107,14 +128,19 @@ fn validate_affinity(spec: &ServiceSpec, errors: &mut Errors) {
     let config = spec.session_affinity_config.as_ref();
     match spec.session_affinity.as_deref() {
         Some("ClientIP") => {
-            let seconds = config.and_then(|config| config.client_ip.as_ref()?.timeout_seconds).unwrap_or_default();
+            let seconds = config
+                .and_then(|config| config.client_ip.as_ref()?.timeout_seconds)
+                .unwrap_or_default();
             if !(1..=86_400).contains(&seconds) {
                 let field = "spec.sessionAffinityConfig.clientIP.timeoutSeconds";
                 errors.invalid(field, seconds, "must be greater than 0 and less than 86400");
             }
         }
         Some("None") if config.is_some() => {
-            errors.forbidden("spec.sessionAffinityConfig", "must not be set when session affinity is None");
+            errors.forbidden(
+                "spec.sessionAffinityConfig",
+                "must not be set when session affinity is None",
+            );
         }
         _ => {}
     }
@@ -158,7 +184,11 @@ fn validate_unique_ports(ports: &[ServicePort], errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     for (index, port) in ports.iter().enumerate() {
         if !seen.insert((port.port, port.protocol.as_deref())) {
-            let key = ServicePort { port: port.port, protocol: port.protocol.clone(), ..ServicePort::default() };
+            let key = ServicePort {
+                port: port.port,
+                protocol: port.protocol.clone(),
+                ..ServicePort::default()
+            };
             errors.duplicate_preformatted(
                 format_args!("spec.ports[{index}]"),
                 &internal_form::to_json("ServicePort", &key),
@@ -174,7 +204,11 @@ fn validate_load_balancer(spec: &ServiceSpec, errors: &mut Errors) {
         errors.forbidden("spec.LoadBalancerSourceRanges", ONLY_BALANCER);
     }
     for (index, range) in ranges.iter().enumerate() {
-        errors.all_invalid(format_args!("spec.LoadBalancerSourceRanges[{index}]"), range, names::cidr(range));
+        errors.all_invalid(
+            format_args!("spec.LoadBalancerSourceRanges[{index}]"),
+            range,
+            names::cidr(range),
+        );
     }
     if spec.allocate_load_balancer_node_ports.is_some() && !is_balancer {
         errors.forbidden("spec.allocateLoadBalancerNodePorts", ONLY_BALANCER);
@@ -197,10 +231,21 @@ fn validate_traffic_policies(spec: &ServiceSpec, errors: &mut Errors) {
         policy => validate_one_of(policy, &policies, "spec.externalTrafficPolicy", errors),
     }
     if spec.health_check_node_port.is_some_and(|port| port != 0) && !spec.needs_health_check() {
-        let detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
+        let detail =
+            "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
         errors.invalid("spec.healthCheckNodePort", json!(spec.health_check_node_port), detail);
     }
-    validate_one_of(spec.internal_traffic_policy.as_deref(), &policies, "spec.internalTrafficPolicy", errors);
+    validate_one_of(
+        spec.internal_traffic_policy.as_deref(),
+        &policies,
+        "spec.internalTrafficPolicy",
+        errors,
+    );
     let distributions = ["PreferClose", "PreferSameZone", "PreferSameNode"];
-    validate_one_of(spec.traffic_distribution.as_deref(), &distributions, "spec.trafficDistribution", errors);
+    validate_one_of(
+        spec.traffic_distribution.as_deref(),
+        &distributions,
+        "spec.trafficDistribution",
+        errors,
+    );
 }

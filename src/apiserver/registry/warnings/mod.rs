@@ -1,7 +1,8 @@
 //! API warnings for objects that are accepted.
 //!
-//! Source: the `WarningsOnCreate` and `WarningsOnUpdate` of `pkg/registry/*/strategy.go`. **Not modelled:** warnings about
-//! non-canonical IP addresses, most deprecated volume types, and overlapping paths in volumes.
+//! Source: the `WarningsOnCreate` and `WarningsOnUpdate` of `pkg/registry/*/strategy.go`. **Not
+//! modelled:** warnings about non-canonical IP addresses, most deprecated volume types, and
+//! overlapping paths in volumes.
 
 mod pod;
 
@@ -28,7 +29,8 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
         _ if is_unchanged => {}
         _ => {
             if let Some((path, template)) = pod_template(object) {
-                static NO_METADATA: std::sync::LazyLock<ObjectMeta> = std::sync::LazyLock::new(ObjectMeta::default);
+                static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
+                    std::sync::LazyLock::new(ObjectMeta::default);
                 let meta = template.metadata.as_ref().unwrap_or(&NO_METADATA);
                 if let Some(spec) = &template.spec {
                     pod::collect(path, meta, spec, &mut warnings);
@@ -49,7 +51,9 @@ fn pod_template(object: &Object) -> Option<(&'static str, &PodTemplateSpec)> {
         Object::DaemonSet(one) => (PATH, &one.spec.as_ref()?.template),
         Object::StatefulSet(one) => (PATH, &one.spec.as_ref()?.template),
         Object::Job(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::CronJob(one) => ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template),
+        Object::CronJob(one) => {
+            ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template)
+        }
         Object::PodTemplate(one) => ("template", one.template.as_ref()?),
         _ => return None,
     })
@@ -90,10 +94,14 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
             (affinity != "None", "spec.SessionAffinity"),
         ];
         let ignored = ignored.iter().filter(|(is_set, _)| *is_set);
-        warnings.extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
+        warnings
+            .extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
     }
     if has_external_ips && !is_headless && !is_external {
-        warnings.push("spec.externalIPs is deprecated and may no longer be implemented in some clusters".into());
+        warnings.push(
+            "spec.externalIPs is deprecated and may no longer be implemented in some clusters"
+                .into(),
+        );
     }
     if is_external && has_external_ips {
         warnings.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
@@ -102,13 +110,17 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
         warnings.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
     }
     if spec.traffic_distribution.as_deref() == Some("PreferClose") {
-        warnings.push("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"".into());
+        warnings.push(
+            "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\""
+                .into(),
+        );
     }
 }
 
 /// Source: `pkg/api/persistentvolume/util.go`.
 fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
-    let policy = volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
+    let policy =
+        volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     if policy == Some("Recycle") {
         warnings.push(
             "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is \
@@ -121,7 +133,9 @@ fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
 fn warn_ingress(meta: &ObjectMeta, warnings: &mut Vec<String>) {
     const CLASS: &str = "kubernetes.io/ingress.class";
     if meta.annotation(CLASS).is_some() {
-        warnings.push(format!("annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"));
+        warnings.push(format!(
+            "annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"
+        ));
     }
 }
 

@@ -4,7 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use podlab_model::core::{Container, ContainerPort, EnvVar, NodeSelectorTerm, PodAffinityTerm, PodSpec};
+use podlab_model::core::{
+    Container, ContainerPort, EnvVar, NodeSelectorTerm, PodAffinityTerm, PodSpec,
+};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::quantity::Quantity;
 
@@ -16,8 +18,14 @@ const DEPRECATED_NODE_LABELS: [(&str, &str); 5] = [
         "failure-domain.beta.kubernetes.io/region",
         "deprecated since v1.17; use \"topology.kubernetes.io/region\" instead",
     ),
-    ("failure-domain.beta.kubernetes.io/zone", "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead"),
-    ("beta.kubernetes.io/instance-type", "deprecated since v1.17; use \"node.kubernetes.io/instance-type\" instead"),
+    (
+        "failure-domain.beta.kubernetes.io/zone",
+        "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead",
+    ),
+    (
+        "beta.kubernetes.io/instance-type",
+        "deprecated since v1.17; use \"node.kubernetes.io/instance-type\" instead",
+    ),
 ];
 /// Annotations that became fields. Source: `deprecatedAnnotations`.
 const DEPRECATED_ANNOTATIONS: [(&str, &str); 3] = [
@@ -25,8 +33,14 @@ const DEPRECATED_ANNOTATIONS: [(&str, &str); 3] = [
         "scheduler.alpha.kubernetes.io/critical-pod",
         "non-functional in v1.16+; use the \"priorityClassName\" field instead",
     ),
-    ("security.alpha.kubernetes.io/sysctls", "non-functional in v1.11+; use the \"sysctls\" field instead"),
-    ("security.alpha.kubernetes.io/unsafe-sysctls", "non-functional in v1.11+; use the \"sysctls\" field instead"),
+    (
+        "security.alpha.kubernetes.io/sysctls",
+        "non-functional in v1.11+; use the \"sysctls\" field instead",
+    ),
+    (
+        "security.alpha.kubernetes.io/unsafe-sysctls",
+        "non-functional in v1.11+; use the \"sysctls\" field instead",
+    ),
 ];
 const NO_SELECTOR: &str = "a null labelSelector results in matching no pod";
 
@@ -58,17 +72,21 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
     let secrets = || spec.image_pull_secrets.iter().flatten().map(|secret| secret.name.as_str());
     warn_duplicates(
         secrets(),
-        |index, name| format!("{spec_path}.imagePullSecrets[{index}].name: duplicate name \"{name}\""),
+        |index, name| {
+            format!("{spec_path}.imagePullSecrets[{index}].name: duplicate name \"{name}\"")
+        },
         warnings,
     );
     for (index, _) in secrets().enumerate().filter(|(_, name)| name.is_empty()) {
-        warnings.push(format!("{spec_path}.imagePullSecrets[{index}].name: invalid empty name \"\""));
+        warnings
+            .push(format!("{spec_path}.imagePullSecrets[{index}].name: invalid empty name \"\""));
     }
     let init = spec.init_containers.iter().flatten().enumerate();
     let init = init.map(|(index, one)| (format!("{spec_path}.initContainers[{index}]"), one));
     let plain = spec.containers.iter().enumerate();
-    let containers: Vec<_> =
-        init.chain(plain.map(|(index, one)| (format!("{spec_path}.containers[{index}]"), one))).collect();
+    let containers: Vec<_> = init
+        .chain(plain.map(|(index, one)| (format!("{spec_path}.containers[{index}]"), one)))
+        .collect();
     for (path, container) in &containers {
         warn_fractional_bytes(path, container, warnings);
         warn_shadowed_env(path, container.env.as_deref().unwrap_or_default(), warnings);
@@ -76,29 +94,36 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
     warn_ports(&containers, warnings);
     if spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 0) {
         let path = format!("{spec_path}.terminationGracePeriodSeconds");
-        warnings.push(format!("{path}: must be >= 0; negative values are invalid and will be treated as 1"));
+        warnings.push(format!(
+            "{path}: must be >= 0; negative values are invalid and will be treated as 1"
+        ));
     }
     warn_affinity(&spec_path, spec, warnings);
 }
 
 fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
     for key in spec.node_selector.iter().flatten().map(|(key, _)| key) {
-        warnings
-            .extend(node_label_deprecation(key).map(|message| format!("{spec_path}.nodeSelector[{key}]: {message}")));
+        warnings.extend(
+            node_label_deprecation(key)
+                .map(|message| format!("{spec_path}.nodeSelector[{key}]: {message}")),
+        );
     }
     let mut term = |path: String, term: &NodeSelectorTerm| {
         for (index, one) in term.match_expressions.iter().flatten().enumerate() {
-            let warning = |message| format!("{path}.matchExpressions[{index}].key: {} is {message}", one.key);
+            let warning =
+                |message| format!("{path}.matchExpressions[{index}].key: {} is {message}", one.key);
             warnings.extend(node_label_deprecation(&one.key).map(warning));
         }
     };
     let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
-    let required = affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
+    let required =
+        affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
     for (index, one) in required.iter().flat_map(|one| &one.node_selector_terms).enumerate() {
         let path = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
         term(format!("{spec_path}.{path}[{index}]"), one);
     }
-    let preferred = affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref());
+    let preferred =
+        affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref());
     for (index, one) in preferred.into_iter().flatten().enumerate() {
         let path = "affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution";
         term(format!("{spec_path}.{path}[{index}].preference"), &one.preference);
@@ -106,7 +131,10 @@ fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>)
     for (index, one) in spec.topology_spread_constraints.iter().flatten().enumerate() {
         let path = format!("{spec_path}.topologySpreadConstraints[{index}]");
         let key = &one.topology_key;
-        warnings.extend(node_label_deprecation(key).map(|message| format!("{path}.topologyKey: {key} is {message}")));
+        warnings.extend(
+            node_label_deprecation(key)
+                .map(|message| format!("{path}.topologyKey: {key} is {message}")),
+        );
         if one.label_selector.is_none() {
             warnings.push(format!("{path}.labelSelector: {NO_SELECTOR}"));
         }
@@ -131,10 +159,14 @@ fn warn_fractional_bytes(path: &str, container: &Container, warnings: &mut Vec<S
     let Some(resources) = &container.resources else { return };
     for resource in ["memory", "ephemeral-storage"] {
         for (field, amounts) in [("limits", &resources.limits), ("requests", &resources.requests)] {
-            let amount = amounts.as_ref().and_then(|amounts| Quantity::parse(&amounts.get(resource)?.0).ok());
+            let amount = amounts
+                .as_ref()
+                .and_then(|amounts| Quantity::parse(&amounts.get(resource)?.0).ok());
             if let Some(amount) = amount.filter(|amount| amount.milli_value() % 1000 != 0) {
                 let path = format!("{path}.resources.{field}[{resource}]");
-                warnings.push(format!("{path}: fractional byte value \"{amount}\" is invalid, must be an integer"));
+                warnings.push(format!(
+                    "{path}: fractional byte value \"{amount}\" is invalid, must be an integer"
+                ));
             }
         }
     }
@@ -161,24 +193,31 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
         return;
     }
     let listed = || {
-        let ports_of = |(path, container): &'_ (String, &Container)| -> Vec<(String, ContainerPort)> {
-            let ports = container.ports.iter().flatten().cloned().enumerate();
-            ports.map(|(index, port)| (format!("{path}.ports[{index}]"), port)).collect()
-        };
+        let ports_of =
+            |(path, container): &'_ (String, &Container)| -> Vec<(String, ContainerPort)> {
+                let ports = container.ports.iter().flatten().cloned().enumerate();
+                ports.map(|(index, port)| (format!("{path}.ports[{index}]"), port)).collect()
+            };
         containers.iter().flat_map(ports_of).collect::<Vec<_>>()
     };
     let mut seen: BTreeMap<(i32, String), Vec<(String, ContainerPort)>> = BTreeMap::new();
     for (path, port) in listed() {
-        let others = seen.entry((port.container_port, port.protocol.clone().unwrap_or_default())).or_default();
+        let others = seen
+            .entry((port.container_port, port.protocol.clone().unwrap_or_default()))
+            .or_default();
         for (other_path, other) in others.iter() {
-            let host = |port: &ContainerPort| (port.host_ip.clone().unwrap_or_default(), port.host_port.unwrap_or(0));
+            let host = |port: &ContainerPort| {
+                (port.host_ip.clone().unwrap_or_default(), port.host_port.unwrap_or(0))
+            };
             let (mine, theirs) = (host(&port), host(other));
             if mine == theirs {
                 warnings.push(format!("{path}: duplicate port definition with {other_path}"));
             } else if mine.1 == 0 || theirs.1 == 0 {
                 warnings.push(format!("{path}: overlapping port definition with {other_path}"));
             } else if mine.1 == theirs.1 && mine.0.is_empty() != theirs.0.is_empty() {
-                warnings.push(format!("{path}: dangerously ambiguous port definition with {other_path}"));
+                warnings.push(format!(
+                    "{path}: dangerously ambiguous port definition with {other_path}"
+                ));
             }
         }
         others.push((path, port));
@@ -206,11 +245,19 @@ fn warn_affinity(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
     const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
     let affinity_terms = affinity.pod_affinity.as_ref().map(|one| {
         let required = one.required_during_scheduling_ignored_during_execution.as_deref();
-        ("podAffinity", required, one.preferred_during_scheduling_ignored_during_execution.as_deref())
+        (
+            "podAffinity",
+            required,
+            one.preferred_during_scheduling_ignored_during_execution.as_deref(),
+        )
     });
     let anti_affinity_terms = affinity.pod_anti_affinity.as_ref().map(|one| {
         let required = one.required_during_scheduling_ignored_during_execution.as_deref();
-        ("podAntiAffinity", required, one.preferred_during_scheduling_ignored_during_execution.as_deref())
+        (
+            "podAntiAffinity",
+            required,
+            one.preferred_during_scheduling_ignored_during_execution.as_deref(),
+        )
     });
     for (which, required, preferred) in affinity_terms.into_iter().chain(anti_affinity_terms) {
         for (index, term) in required.unwrap_or_default().iter().enumerate() {
@@ -227,7 +274,10 @@ fn warn_affinity(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
 
 fn removed_volume_type(volume: &podlab_model::core::Volume) -> Option<&'static str> {
     let types = [
-        (volume.git_repo.is_some(), "gitRepo: deprecated in v1.11, and disabled by default in v1.33+"),
+        (
+            volume.git_repo.is_some(),
+            "gitRepo: deprecated in v1.11, and disabled by default in v1.33+",
+        ),
         (
             volume.photon_persistent_disk.is_some(),
             "photonPersistentDisk: deprecated in v1.11, non-functional in v1.16+",

@@ -19,12 +19,12 @@ fn pods_are_warned_about_what_is_odd_but_allowed() {
             "ports": [{"containerPort": 80, "protocol": "TCP"}, {"containerPort": 80, "protocol": "TCP"}],
             "resources": {"limits": {"memory": "100m"}}}]}))
     .unwrap();
-    let warnings: Vec<_> = for_object(&Object::from(pod), None).iter().map(ToString::to_string).collect();
+    let warnings: Vec<_> =
+        for_object(&Object::from(pod), None).iter().map(ToString::to_string).collect();
     assert_eq!(warnings.len(), 5);
-    assert!(
-        warnings[0]
-            .starts_with("metadata.name: this is used in the Pod's hostname, which can result in surprising behavior")
-    );
+    assert!(warnings[0].starts_with(
+        "metadata.name: this is used in the Pod's hostname, which can result in surprising behavior"
+    ));
     assert_eq!(
         warnings[1],
         "spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use \"kubernetes.io/os\" instead"
@@ -37,7 +37,10 @@ fn pods_are_warned_about_what_is_odd_but_allowed() {
         warnings[3],
         "spec.containers[0].env[1]: hides previous definition of \"A\", which may be dropped when using apply"
     );
-    assert_eq!(warnings[4], "spec.containers[0].ports[1]: duplicate port definition with spec.containers[0].ports[0]");
+    assert_eq!(
+        warnings[4],
+        "spec.containers[0].ports[1]: duplicate port definition with spec.containers[0].ports[0]"
+    );
 }
 
 #[test]

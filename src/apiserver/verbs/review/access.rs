@@ -15,7 +15,10 @@ use super::ReviewCtx;
 
 const ONE_OF: &str = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
 
-pub(super) fn review_self(review: &mut SelfSubjectAccessReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_self(
+    review: &mut SelfSubjectAccessReview,
+    ctx: &ReviewCtx<'_>,
+) -> Result<(), Box<Status>> {
     let spec = &review.spec;
     let action = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
     let mut errors = Errors::default();
@@ -40,18 +43,33 @@ pub(super) fn review_subject(
     }
     into_result(errors, kind)?;
     let texts = |texts: &Vec<String>| texts.iter().map(|text| Arc::from(text.as_str())).collect();
-    let extra = spec.extra.iter().flatten().map(|(key, values)| (key.as_str().into(), texts(values))).collect();
+    let extra = spec
+        .extra
+        .iter()
+        .flatten()
+        .map(|(key, values)| (key.as_str().into(), texts(values)))
+        .collect();
     let groups = spec.groups.as_ref().map(texts).unwrap_or_default();
-    let user = User { name: name.into(), groups, uid: spec.uid.as_deref().unwrap_or_default().into(), extra };
+    let user = User {
+        name: name.into(),
+        groups,
+        uid: spec.uid.as_deref().unwrap_or_default().into(),
+        extra,
+    };
     Ok(evaluate(&user, action, ctx))
 }
 
 /// Like `review_subject`, restricted to the request's namespace.
-pub(super) fn review_local(review: &mut LocalSubjectAccessReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_local(
+    review: &mut LocalSubjectAccessReview,
+    ctx: &ReviewCtx<'_>,
+) -> Result<(), Box<Status>> {
     let namespace = &ctx.request.namespace;
-    let given = review.spec.resource_attributes.as_ref().and_then(|attrs| attrs.namespace.as_deref());
+    let given =
+        review.spec.resource_attributes.as_ref().and_then(|attrs| attrs.namespace.as_deref());
     if given != Some(namespace) {
-        let message = format!("spec.resourceAttributes.namespace must match namespace: {namespace}");
+        let message =
+            format!("spec.resourceAttributes.namespace must match namespace: {namespace}");
         return Err(Box::new(Status::bad_request(message)));
     }
     review.status = Some(review_subject(&review.spec, "LocalSubjectAccessReview", ctx)?);
@@ -101,7 +119,8 @@ fn evaluate(user: &User, action: Action<'_>, ctx: &ReviewCtx<'_>) -> SubjectAcce
 }
 
 fn resource_attributes<'a>(user: &'a User, attrs: &'a ResourceAttributes) -> Attributes<'a> {
-    let fields = attrs.field_selector.as_ref().map_or("", |selector| or_empty(&selector.raw_selector));
+    let fields =
+        attrs.field_selector.as_ref().map_or("", |selector| or_empty(&selector.raw_selector));
     Attributes {
         subresource: or_empty(&attrs.subresource),
         namespace: or_empty(&attrs.namespace),

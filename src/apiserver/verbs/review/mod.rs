@@ -32,7 +32,10 @@ pub(crate) struct ReviewCtx<'a> {
 ///
 /// # Errors
 /// 400 or 422 for an invalid review, 405 for any verb but create.
-pub(crate) fn handle(ctx: &ReviewCtx<'_>, warnings: &mut Vec<Arc<str>>) -> Result<Payload, Box<Status>> {
+pub(crate) fn handle(
+    ctx: &ReviewCtx<'_>,
+    warnings: &mut Vec<Arc<str>>,
+) -> Result<Payload, Box<Status>> {
     if ctx.request.verb != Verb::Create {
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
@@ -46,7 +49,9 @@ pub(crate) fn handle(ctx: &ReviewCtx<'_>, warnings: &mut Vec<Arc<str>>) -> Resul
             let review = Arc::make_mut(review);
             review.status = Some(access::review_subject(&review.spec, "SubjectAccessReview", ctx)?);
         }
-        Object::LocalSubjectAccessReview(review) => access::review_local(Arc::make_mut(review), ctx)?,
+        Object::LocalSubjectAccessReview(review) => {
+            access::review_local(Arc::make_mut(review), ctx)?
+        }
         Object::SelfSubjectRulesReview(review) => rules::review_self(Arc::make_mut(review), ctx)?,
         _ => {}
     }

@@ -2,11 +2,16 @@
 
 use crate::authorization::node;
 use crate::status::Status;
-use podlab_model::authorization::{NonResourceRule, ResourceRule, SelfSubjectRulesReview, SubjectRulesReviewStatus};
+use podlab_model::authorization::{
+    NonResourceRule, ResourceRule, SelfSubjectRulesReview, SubjectRulesReviewStatus,
+};
 
 use super::ReviewCtx;
 
-pub(super) fn review_self(review: &mut SelfSubjectRulesReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_self(
+    review: &mut SelfSubjectRulesReview,
+    ctx: &ReviewCtx<'_>,
+) -> Result<(), Box<Status>> {
     let namespace = review.spec.namespace.as_deref().unwrap_or_default();
     if namespace.is_empty() {
         return Err(Box::new(Status::bad_request("no namespace on request")));
@@ -16,8 +21,12 @@ pub(super) fn review_self(review: &mut SelfSubjectRulesReview, ctx: &ReviewCtx<'
     if ctx.authorizer.allows_all() {
         let all = || Some(vec!["*".to_owned()]);
         let verbs = vec!["*".to_owned()];
-        let rule =
-            ResourceRule { api_groups: all(), resources: all(), verbs: verbs.clone(), ..ResourceRule::default() };
+        let rule = ResourceRule {
+            api_groups: all(),
+            resources: all(),
+            verbs: verbs.clone(),
+            ..ResourceRule::default()
+        };
         status.resource_rules.push(rule);
         status.non_resource_rules.push(NonResourceRule { non_resource_urls: all(), verbs });
     }
@@ -48,7 +57,9 @@ pub(super) fn review_self(review: &mut SelfSubjectRulesReview, ctx: &ReviewCtx<'
         }
         if rule.non_resource_urls.as_ref().is_some_and(|urls| !urls.is_empty()) {
             let non_resource_urls = rule.non_resource_urls.clone();
-            status.non_resource_rules.push(NonResourceRule { verbs: rule.verbs.clone(), non_resource_urls });
+            status
+                .non_resource_rules
+                .push(NonResourceRule { verbs: rule.verbs.clone(), non_resource_urls });
         }
     }
     status.evaluation_error = Some(errors.join(", ")).filter(|text| !text.is_empty());

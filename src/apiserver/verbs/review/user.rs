@@ -15,9 +15,14 @@ pub(super) fn review_self(review: &mut SelfSubjectReview, ctx: &ReviewCtx<'_>) {
     review.status = Some(SelfSubjectReviewStatus { user_info: Some(user_info(&ctx.request.user)) });
 }
 
-pub(super) fn review_token(review: &mut TokenReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_token(
+    review: &mut TokenReview,
+    ctx: &ReviewCtx<'_>,
+) -> Result<(), Box<Status>> {
     if review.spec.token.is_empty() {
-        return Err(Box::new(Status::bad_request("token is required for TokenReview in authentication")));
+        return Err(Box::new(Status::bad_request(
+            "token is required for TokenReview in authentication",
+        )));
     }
     let wanted = review.spec.audiences.clone().filter(|audiences| !audiences.is_empty());
     let wanted = wanted.unwrap_or_else(|| vec![ISSUER.to_owned()]);

@@ -10,15 +10,25 @@ use crate::pki::{unix_seconds, x509};
 
 pub(super) fn check_expiration(node: &ClusterNode, now: SimTime) -> String {
     let row = |name: &str, file: &str, rest: &str| {
-        let Some(certificate) = node.read_certificate(file) else { return format!("!MISSING! {name}\t\t\t\n") };
+        let Some(certificate) = node.read_certificate(file) else {
+            return format!("!MISSING! {name}\t\t\t\n");
+        };
         let left = u64::try_from(certificate.valid.1 - unix_seconds(now) - 1);
-        let left =
-            left.map_or_else(|_| "<invalid>".to_owned(), |left| short_human_duration(SimDuration::from_secs(left)));
-        format!("{name}\t{}\t{left}\t{rest}\n", x509::timestamp(certificate.valid.1).strftime("%b %d, %Y %H:%M UTC"))
+        let left = left.map_or_else(
+            |_| "<invalid>".to_owned(),
+            |left| short_human_duration(SimDuration::from_secs(left)),
+        );
+        format!(
+            "{name}\t{}\t{left}\t{rest}\n",
+            x509::timestamp(certificate.valid.1).strftime("%b %d, %Y %H:%M UTC")
+        )
     };
-    let leaves: String =
-        LEAVES.iter().map(|leaf| row(leaf.name, leaf.file, &format!("{}\tno", leaf.authority.name))).collect();
-    let authorities: String = AUTHORITIES.iter().map(|authority| row(authority.name, authority.file, "no")).collect();
+    let leaves: String = LEAVES
+        .iter()
+        .map(|leaf| row(leaf.name, leaf.file, &format!("{}\tno", leaf.authority.name)))
+        .collect();
+    let authorities: String =
+        AUTHORITIES.iter().map(|authority| row(authority.name, authority.file, "no")).collect();
     table(&format!(
         "CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED\n{leaves}\n\
          CERTIFICATE AUTHORITY\tEXPIRES\tRESIDUAL TIME\tEXTERNALLY MANAGED\n{authorities}"
@@ -48,10 +58,18 @@ pub(super) fn renew(node: &mut ClusterNode, name: &str, now: SimTime) -> Result<
     if text.is_empty() { Err(format!("invalid subcommand {name:?}")) } else { Ok(text) }
 }
 
-pub(super) fn user_kubeconfig(node: &ClusterNode, options: &Options<'_>, now: SimTime) -> Result<String, String> {
+pub(super) fn user_kubeconfig(
+    node: &ClusterNode,
+    options: &Options<'_>,
+    now: SimTime,
+) -> Result<String, String> {
     let name = options.client_name.ok_or("required flag(s) \"client-name\" not set")?;
     check_authority(node, CA)?;
-    let subject: Vec<String> =
-        options.groups.iter().map(|group| format!("O={group}")).chain([format!("CN={name}")]).collect();
+    let subject: Vec<String> = options
+        .groups
+        .iter()
+        .map(|group| format!("O={group}"))
+        .chain([format!("CN={name}")])
+        .collect();
     Ok(files::embed(&CA.issue(&subject.join(", "), unix_seconds(now))))
 }

@@ -35,7 +35,8 @@ impl<'a> Options<'a> {
     fn parse(args: &[&'a str]) -> Option<Self> {
         let (mut options, mut args) = (Self::default(), args.iter().copied());
         while let Some(arg) = args.next() {
-            let (name, value) = arg.split_once('=').map_or((arg, None), |(name, value)| (name, Some(value)));
+            let (name, value) =
+                arg.split_once('=').map_or((arg, None), |(name, value)| (name, Some(value)));
             let is_on = value != Some("false");
             match name {
                 "-y" | "--yes" => options.is_confirmed = is_on,
@@ -43,7 +44,9 @@ impl<'a> Options<'a> {
                 "--certificate-renewal" => options.keeps_certificates = !is_on,
                 "--client-name" => options.client_name = value.or_else(|| args.next()),
                 "--org" => options.groups.push(value.or_else(|| args.next())?),
-                "-o" | "--output" if value.or_else(|| args.next()) == Some("short") => options.is_short = true,
+                "-o" | "--output" if value.or_else(|| args.next()) == Some("short") => {
+                    options.is_short = true
+                }
                 _ if arg.starts_with('-') => return None,
                 _ => options.words.push(arg),
             }
@@ -66,19 +69,26 @@ impl Cluster {
                 "kubeadm version: &version.Info{{Major:\"1\", Minor:\"{}\", GitVersion:\"{own}\"}}\n",
                 own.minor
             ))),
-            ["certs", "check-expiration"] => Ok(HostReply::done(certs::check_expiration(&self.nodes[node], self.now))),
-            ["certs", "renew", name] => certs::renew(&mut self.nodes[node], name, self.now).map(HostReply::done),
+            ["certs", "check-expiration"] => {
+                Ok(HostReply::done(certs::check_expiration(&self.nodes[node], self.now)))
+            }
+            ["certs", "renew", name] => {
+                certs::renew(&mut self.nodes[node], name, self.now).map(HostReply::done)
+            }
             ["kubeconfig", "user"] => {
                 certs::user_kubeconfig(&self.nodes[node], &options, self.now).map(HostReply::done)
             }
             ["upgrade", "plan"] => self.plan_upgrade(node, own, own).map(HostReply::done),
-            ["upgrade", "plan", target] => {
-                target.parse().and_then(|target| self.plan_upgrade(node, own, target)).map(HostReply::done)
+            ["upgrade", "plan", target] => target
+                .parse()
+                .and_then(|target| self.plan_upgrade(node, own, target))
+                .map(HostReply::done),
+            ["upgrade", "apply"] => {
+                Err("missing one or more required arguments. Required arguments: [version]".into())
             }
-            ["upgrade", "apply"] => Err("missing one or more required arguments. Required arguments: [version]".into()),
-            ["upgrade", "apply", target] => {
-                target.parse().and_then(|target| self.apply_upgrade(node, own, target, &options, call))
-            }
+            ["upgrade", "apply", target] => target
+                .parse()
+                .and_then(|target| self.apply_upgrade(node, own, target, &options, call)),
             ["upgrade", "node"] => self.upgrade_node(node, &options, call),
             _ => return only_modelled(USAGE),
         };

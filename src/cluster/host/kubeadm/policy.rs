@@ -14,9 +14,11 @@ pub(super) struct Upgrade {
 impl Upgrade {
     pub(super) fn check(&self, is_forced: bool) -> Result<(), String> {
         let (errors, kind, advice) = match (self.fatal_errors(), self.skippable_errors()) {
-            (errors, _) if !errors.is_empty() => {
-                (errors, "fatal errors", "Please fix the misalignments highlighted above and try upgrading again")
-            }
+            (errors, _) if !errors.is_empty() => (
+                errors,
+                "fatal errors",
+                "Please fix the misalignments highlighted above and try upgrading again",
+            ),
             (_, errors) if !errors.is_empty() && !is_forced => {
                 (errors, "errors", "Can be bypassed if you pass the --force flag")
             }
@@ -31,7 +33,8 @@ impl Upgrade {
     fn fatal_errors(&self) -> Vec<String> {
         let (Self { cluster, target, kubeadm, .. }, mut errors) = (self, Vec::new());
         if target.minor.abs_diff(cluster.minor) > 1 {
-            let (verb, height) = if target > cluster { ("upgrade", "high") } else { ("downgrade", "low") };
+            let (verb, height) =
+                if target > cluster { ("upgrade", "high") } else { ("downgrade", "low") };
             errors.push(format!("Specified version to {verb} to \"{target}\" is too {height}; kubeadm can {verb} only 1 minor version at a time"));
         }
         if target.minor > kubeadm.minor {
@@ -55,8 +58,11 @@ impl Upgrade {
                 kubeadm.minor
             ));
         }
-        let old: Vec<String> =
-            kubelets.iter().filter(|it| it.minor + KUBELET_SKEW_MAX < target.minor).map(Version::to_string).collect();
+        let old: Vec<String> = kubelets
+            .iter()
+            .filter(|it| it.minor + KUBELET_SKEW_MAX < target.minor)
+            .map(Version::to_string)
+            .collect();
         if !old.is_empty() {
             errors.push(format!(
                 "There are kubelets in this cluster that are too old that have these versions [{}]",

@@ -1,6 +1,8 @@
-//! `kubeadm upgrade plan`, `apply` and `node`: replaces the static Pods of one machine, one after another.
+//! `kubeadm upgrade plan`, `apply` and `node`: replaces the static Pods of one machine, one after
+//! another.
 //!
-//! **Not modelled.** New versions of etcd, CoreDNS and kube-proxy, the health check Job, and the rollback after a failure.
+//! **Not modelled.** New versions of etcd, CoreDNS and kube-proxy, the health check Job, and the
+//! rollback after a failure.
 
 use podlab_engine::SimDuration;
 use podlab_machine::data::host::{HostCall, HostReply};
@@ -18,8 +20,7 @@ use crate::state::Cluster;
 
 /// `timeouts.upgradeManifests` of kubeadm's `UpgradeConfiguration`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(300);
-const NO_KUBECONFIG: &str =
-    "couldn't create a Kubernetes client from file \"/etc/kubernetes/admin.conf\": failed to load admin kubeconfig";
+const NO_KUBECONFIG: &str = "couldn't create a Kubernetes client from file \"/etc/kubernetes/admin.conf\": failed to load admin kubeconfig";
 
 fn go_on(stage: u32, text: String) -> HostReply {
     HostReply { next_stage: Some(stage), ..HostReply::done(text) }
@@ -34,10 +35,14 @@ impl Cluster {
     fn check_api(&self) -> Result<(), String> {
         let error = match self.control_plane.nodes.position(|host| host.is_server_running()) {
             None => Some("dial tcp balancer:6443: connect: connection refused".to_owned()),
-            Some(_) if !self.etcd_summary().has_quorum() => Some("etcdserver: request timed out".to_owned()),
+            Some(_) if !self.etcd_summary().has_quorum() => {
+                Some("etcdserver: request timed out".to_owned())
+            }
             Some(server) => self.serving_error(server),
         };
-        error.map_or(Ok(()), |error| Err(format!("[upgrade/config] FATAL: failed to get config map: {error}")))
+        error.map_or(Ok(()), |error| {
+            Err(format!("[upgrade/config] FATAL: failed to get config map: {error}"))
+        })
     }
 
     fn preflight(&self, node: NodeIndex, kubeadm: Version) -> Result<String, String> {
@@ -47,8 +52,10 @@ impl Cluster {
             return Err("[upgrade/config] FATAL: failed to get config map: Unauthorized".into());
         }
         let nodes = self.all::<Node>();
-        let not_ready = nodes.iter().filter(|node| !is_ready(node)).map(|node| node.metadata.name());
-        let not_ready: Vec<&str> = not_ready.filter(|name| self.find_control_plane_node(name).is_ok()).collect();
+        let not_ready =
+            nodes.iter().filter(|node| !is_ready(node)).map(|node| node.metadata.name());
+        let not_ready: Vec<&str> =
+            not_ready.filter(|name| self.find_control_plane_node(name).is_ok()).collect();
         if !not_ready.is_empty() {
             return Err(format!(
                 "[preflight] Some fatal errors occurred:\n\t[ERROR ControlPlaneNodesReady]: there are NotReady control-planes \
@@ -63,15 +70,27 @@ impl Cluster {
     }
 
     fn oldest_server(&self) -> Version {
-        self.control_plane.nodes.iter().map(|host| host.server_version()).min().expect("a cluster has a control plane")
+        self.control_plane
+            .nodes
+            .iter()
+            .map(|host| host.server_version())
+            .min()
+            .expect("a cluster has a control plane")
     }
 
-    pub(super) fn plan_upgrade(&self, node: NodeIndex, kubeadm: Version, target: Version) -> Result<String, String> {
-        let head = self.preflight(node, kubeadm)? + &format!("[upgrade/versions] Target version: {target}\n");
+    pub(super) fn plan_upgrade(
+        &self,
+        node: NodeIndex,
+        kubeadm: Version,
+        target: Version,
+    ) -> Result<String, String> {
+        let head = self.preflight(node, kubeadm)?
+            + &format!("[upgrade/versions] Target version: {target}\n");
         if target <= self.oldest_server() {
             return Ok(head);
         }
-        let [mut kubelets, mut components] = ["COMPONENT\tNODE\tCURRENT\tTARGET\n"; 2].map(str::to_owned);
+        let [mut kubelets, mut components] =
+            ["COMPONENT\tNODE\tCURRENT\tTARGET\n"; 2].map(str::to_owned);
         for node in self.nodes.iter().filter(|node| node.config.version != target) {
             kubelets += &format!("kubelet\t{}\t{}\t{target}\n", node.name, node.config.version);
         }
@@ -109,7 +128,8 @@ impl Cluster {
         if call.stage == 0 {
             let text = self.preflight(node, kubeadm)?;
             let kubelets = self.nodes.iter().map(|node| node.config.version).collect();
-            Upgrade { cluster: self.oldest_server(), target, kubeadm, kubelets }.check(options.is_forced)?;
+            Upgrade { cluster: self.oldest_server(), target, kubeadm, kubelets }
+                .check(options.is_forced)?;
             if !options.is_confirmed && !options.is_forced {
                 return Err("podlab's kubeadm cannot ask whether to proceed; add --yes".into());
             }
@@ -135,7 +155,9 @@ impl Cluster {
             self.check_api()?;
         }
         let reply = match self.control_plane_of(node) {
-            Some(_) if call.stage == 0 => Some(go_on(1, self.renew_for_upgrade(node, options)?.to_owned())),
+            Some(_) if call.stage == 0 => {
+                Some(go_on(1, self.renew_for_upgrade(node, options)?.to_owned()))
+            }
             Some(host) => self.upgrade_static_pod(node, host, self.control_plane.version, call)?,
             None => None,
         };
@@ -143,7 +165,11 @@ impl Cluster {
         Ok(reply.unwrap_or_else(|| HostReply::done(done)))
     }
 
-    fn renew_for_upgrade(&mut self, node: NodeIndex, options: &Options<'_>) -> Result<&'static str, String> {
+    fn renew_for_upgrade(
+        &mut self,
+        node: NodeIndex,
+        options: &Options<'_>,
+    ) -> Result<&'static str, String> {
         if options.keeps_certificates {
             return Ok("");
         }
@@ -151,7 +177,8 @@ impl Cluster {
         Ok("[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\n")
     }
 
-    /// Stage n writes the manifest of component n and repeats until that runs. `None` after the last.
+    /// Stage n writes the manifest of component n and repeats until that runs. `None` after the
+    /// last.
     fn upgrade_static_pod(
         &mut self,
         node: NodeIndex,
@@ -173,11 +200,19 @@ impl Cluster {
                 self.nodes[node].name
             ));
         }
-        static_pods::install(&static_pods::manifest(component, target, &self.spec), &mut self.nodes[node].machine);
+        static_pods::install(
+            &static_pods::manifest(component, target, &self.spec),
+            &mut self.nodes[node].machine,
+        );
         Ok(Some(go_on(call.stage, String::new())))
     }
 
-    fn runs_version(&self, component: ComponentName, host: ControlPlaneIndex, version: Version) -> bool {
+    fn runs_version(
+        &self,
+        component: ComponentName,
+        host: ControlPlaneIndex,
+        version: Version,
+    ) -> bool {
         self.control_plane[host].static_pods.versions[&component] == version
             && self.is_process_up(component, host)
             && self.container_of(component, host).is_some()

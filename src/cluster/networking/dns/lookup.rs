@@ -1,4 +1,5 @@
-//! Follows a DNS query through a chain of forwarding servers. Has no side effects: the caller records the result afterwards.
+//! Follows a DNS query through a chain of forwarding servers. Has no side effects: the caller
+//! records the result afterwards.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -60,7 +61,11 @@ enum Destination {
 
 impl NameServers for Lookup<'_> {
     fn send_query(&mut self, server: IpAddr, query: &Query) -> QueryResult {
-        let destination = if self.depth < MAX_FORWARD_DEPTH { self.route(server, query) } else { Destination::Dropped };
+        let destination = if self.depth < MAX_FORWARD_DEPTH {
+            self.route(server, query)
+        } else {
+            Destination::Dropped
+        };
         self.query_at(destination, query)
     }
 
@@ -92,15 +97,24 @@ impl<'a> Lookup<'a> {
         let (addon_index, reply) = match destination {
             Destination::Dropped => return QueryResult::NoResponse,
             Destination::Refused => return QueryResult::Refused,
-            Destination::BuiltIn => (None, Reply { outcome: cluster.built_in_response(query), ..default_reply() }),
+            Destination::BuiltIn => {
+                (None, Reply { outcome: cluster.built_in_response(query), ..default_reply() })
+            }
             Destination::External(outcome) => (None, Reply { outcome, ..default_reply() }),
             Destination::Addon(index) => {
-                let Some(name_server) = cluster.name_server(index) else { return QueryResult::NoResponse };
+                let Some(name_server) = cluster.name_server(index) else {
+                    return QueryResult::NoResponse;
+                };
                 self.elapsed += name_server.core.usage.queue_delay(cluster.now);
                 let query = Query { from: self.sender.ip, ..query.clone() };
-                let previous_sender = std::mem::replace(&mut self.sender, cluster.addon_sender(index));
+                let previous_sender =
+                    std::mem::replace(&mut self.sender, cluster.addon_sender(index));
                 self.depth += 1;
-                let reply = cluster.record_source(index, name_server, &query.name).resolve(&query, cluster.now, self);
+                let reply = cluster.record_source(index, name_server, &query.name).resolve(
+                    &query,
+                    cluster.now,
+                    self,
+                );
                 self.depth -= 1;
                 self.sender = previous_sender;
                 (Some(index), reply)
@@ -108,13 +122,19 @@ impl<'a> Lookup<'a> {
         };
         self.elapsed += round_trip;
         let result = QueryResult::Response(reply.outcome.clone());
-        self.exchanges.push(Exchange { addon_index, query: Query { from: self.sender.ip, ..query.clone() }, reply });
+        self.exchanges.push(Exchange {
+            addon_index,
+            query: Query { from: self.sender.ip, ..query.clone() },
+            reply,
+        });
         result
     }
 
     fn route(&mut self, server: IpAddr, query: &Query) -> Destination {
         let cluster = self.cluster;
-        if let Some(destination) = cluster.node_local_cache(self.sender.node.as_deref().unwrap_or_default(), server) {
+        if let Some(destination) =
+            cluster.node_local_cache(self.sender.node.as_deref().unwrap_or_default(), server)
+        {
             return destination;
         }
         if cluster.networking.has_built_in_dns(server) {
@@ -125,7 +145,9 @@ impl<'a> Lookup<'a> {
             };
         }
         let to = SocketAddr::new(server, PORT);
-        if let Some(outcome) = cluster.networking.dns.external.resolve(server, &query.name, query.record) {
+        if let Some(outcome) =
+            cluster.networking.dns.external.resolve(server, &query.name, query.record)
+        {
             let allowed = cluster.networking.is_egress_allowed(self.sender.ip, to);
             return if allowed { Destination::External(outcome) } else { Destination::Dropped };
         }
@@ -138,7 +160,9 @@ impl<'a> Lookup<'a> {
         match path.end {
             PathEnd::Arrives(node_index, to) => match cluster.name_server_at(node_index, to) {
                 Some(index) => Destination::Addon(index),
-                None if cluster.nodes.find_sandbox(node_index, to).is_some() => Destination::Refused,
+                None if cluster.nodes.find_sandbox(node_index, to).is_some() => {
+                    Destination::Refused
+                }
                 None => Destination::Dropped,
             },
             PathEnd::Refused => Destination::Refused,
@@ -159,20 +183,35 @@ fn default_reply() -> Reply {
 impl Networking {
     fn is_egress_allowed(&self, from: Option<IpAddr>, to: SocketAddr) -> bool {
         let (Some(policies), Some(from)) = (self.fabric.policies(), from) else { return true };
-        policies.verdict(&Flow { from, snat_source: from, to, protocol: "UDP", is_from_own_node: false }).is_ok()
+        policies
+            .verdict(&Flow {
+                from,
+                snat_source: from,
+                to,
+                protocol: "UDP",
+                is_from_own_node: false,
+            })
+            .is_ok()
     }
 }
 
 impl Cluster {
     /// Queries a name server, without side effects.
-    pub(crate) fn dns_lookup(&self, sender: &Sender, server: IpAddr, name: &str, record: RecordType) -> LookupReport {
+    pub(crate) fn dns_lookup(
+        &self,
+        sender: &Sender,
+        server: IpAddr,
+        name: &str,
+        record: RecordType,
+    ) -> LookupReport {
         let query = Query { name: name.to_ascii_lowercase(), record, from: sender.ip };
         let mut lookup = Lookup::new(self, sender);
         let result = lookup.send_query(server, &query);
         lookup.finish(result)
     }
 
-    /// Queries a given server directly, for a second query from the same socket, which the kernel routes to the same server.
+    /// Queries a given server directly, for a second query from the same socket, which the kernel
+    /// routes to the same server.
     pub(super) fn dns_lookup_at(
         &self,
         sender: &Sender,
@@ -188,20 +227,23 @@ impl Cluster {
 
     /// The node and name of the Pod that responded, if a Pod did.
     pub(crate) fn responding_pod(&self, lookup: &LookupReport) -> Option<(Arc<str>, String)> {
-        let (node_index, container) = self.networking.addons.location(lookup.exchanges.last()?.addon_index?);
+        let (node_index, container) =
+            self.networking.addons.location(lookup.exchanges.last()?.addon_index?);
         let machine = &self.nodes[node_index].machine;
         let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox))?;
         Some((Arc::clone(&self.nodes[node_index].name), format!("pod/{}", sandbox.config.name)))
     }
 
-    /// The node-local DNS cache that binds this address. A killed cache leaves its address and rules behind, so queries are
-    /// refused until it restarts.
+    /// The node-local DNS cache that binds this address. A killed cache leaves its address and
+    /// rules behind, so queries are refused until it restarts.
     fn node_local_cache(&self, node: &str, server: IpAddr) -> Option<Destination> {
         let node_index = self.nodes.find(node)?;
-        let binds = |(_, location, name_server): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
-            location.0 == node_index && name_server.binds.contains(&server)
-        };
-        let (index, (_, container), _) = self.networking.addons.name_servers().filter(binds).last()?;
+        let binds =
+            |(_, location, name_server): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
+                location.0 == node_index && name_server.binds.contains(&server)
+            };
+        let (index, (_, container), _) =
+            self.networking.addons.name_servers().filter(binds).last()?;
         if self.name_server(index).is_some() {
             return Some(Destination::Addon(index));
         }

@@ -1,4 +1,5 @@
-//! DNS resolution: queries to CoreDNS Pods, to the built-in resolver if no DNS add-on is installed, and to external servers.
+//! DNS resolution: queries to CoreDNS Pods, to the built-in resolver if no DNS add-on is installed,
+//! and to external servers.
 //!
 //! Reading order: `resolver`, `lookup`, `name_server`, `built_in`.
 

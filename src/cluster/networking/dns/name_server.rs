@@ -1,4 +1,5 @@
-//! DNS servers running in Pods: finding them, accounting for their CPU and memory, and loading their Corefile.
+//! DNS servers running in Pods: finding them, accounting for their CPU and memory, and loading
+//! their Corefile.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -15,7 +16,8 @@ use crate::state::Cluster;
 
 /// Component names in the image catalogue.
 pub(crate) const COMPONENTS: [&str; 4] = ["coredns", "node-cache", "kube2sky", "skydns"];
-/// Resource usage is charged to the container when memory has changed this much, or after the interval below.
+/// Resource usage is charged to the container when memory has changed this much, or after the
+/// interval below.
 const ACCOUNTING_BYTES: u64 = 1 << 20;
 const ACCOUNTING_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
@@ -42,7 +44,10 @@ enum ServerKind {
 
 impl NameServer {
     pub(crate) fn new(component: &str, arguments: &[String]) -> Self {
-        let binds = arguments.iter().position(|arg| arg == "-localip").and_then(|index| arguments.get(index + 1));
+        let binds = arguments
+            .iter()
+            .position(|arg| arg == "-localip")
+            .and_then(|index| arguments.get(index + 1));
         let binds = binds.map(|list| list.split(',').filter_map(|ip| ip.parse().ok()).collect());
         let kind = match component {
             "kube2sky" => ServerKind::Kube2Sky,
@@ -61,7 +66,8 @@ impl NameServer {
 
     /// An equivalent Corefile for servers that have none.
     fn fixed_corefile(&self, arguments: &[String]) -> Option<String> {
-        let domain = arguments.iter().find_map(|arg| arg.strip_prefix("-domain=")).unwrap_or(CLUSTER_DOMAIN);
+        let domain =
+            arguments.iter().find_map(|arg| arg.strip_prefix("-domain=")).unwrap_or(CLUSTER_DOMAIN);
         match self.kind {
             ServerKind::CoreDns => None,
             ServerKind::Kube2Sky => Some(format!(".:53 {{\n kubernetes {domain}\n}}\n")),
@@ -91,8 +97,11 @@ impl Cluster {
     #[must_use]
     pub fn name_servers(&self) -> Vec<NameServerState> {
         let mut states: Vec<NameServerState> = Vec::new();
-        let answering =
-            self.networking.addons.name_servers().filter(|(_, _, server)| server.kind != ServerKind::Kube2Sky);
+        let answering = self
+            .networking
+            .addons
+            .name_servers()
+            .filter(|(_, _, server)| server.kind != ServerKind::Kube2Sky);
         for (index, (node_index, container), server) in answering {
             let machine = &self.nodes[node_index].machine;
             let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
@@ -115,26 +124,50 @@ impl Cluster {
 
     /// The name server, if it is running and serving queries.
     pub(super) fn name_server(&self, index: AddonIndex) -> Option<&NameServer> {
-        let answers = |server: &&NameServer| server.kind != ServerKind::Kube2Sky && server.core.is_serving();
-        self.networking.addons.name_server(index).filter(answers).filter(|_| self.is_addon_up(index))
+        let answers =
+            |server: &&NameServer| server.kind != ServerKind::Kube2Sky && server.core.is_serving();
+        self.networking
+            .addons
+            .name_server(index)
+            .filter(answers)
+            .filter(|_| self.is_addon_up(index))
     }
 
-    /// The server that holds the records for `name`: the queried one or, for SkyDNS, the kube2sky in its Pod.
-    pub(super) fn record_source<'a>(&'a self, index: AddonIndex, queried: &'a NameServer, name: &str) -> &'a CoreDns {
+    /// The server that holds the records for `name`: the queried one or, for SkyDNS, the kube2sky
+    /// in its Pod.
+    pub(super) fn record_source<'a>(
+        &'a self,
+        index: AddonIndex,
+        queried: &'a NameServer,
+        name: &str,
+    ) -> &'a CoreDns {
         if queried.kind != ServerKind::SkyDns {
             return &queried.core;
         }
         let (node_index, container) = self.networking.addons.location(index);
         let machine = &self.nodes[node_index].machine;
         let sandbox = |container| machine.container(container).map(|one| one.sandbox);
-        let is_sibling = |(_, location, other): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
-            other.kind == ServerKind::Kube2Sky && location.0 == node_index && sandbox(location.1) == sandbox(container)
-        };
-        let writer = self.networking.addons.name_servers().filter(is_sibling).last().map(|(.., server)| &server.core);
+        let is_sibling =
+            |(_, location, other): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
+                other.kind == ServerKind::Kube2Sky
+                    && location.0 == node_index
+                    && sandbox(location.1) == sandbox(container)
+            };
+        let writer = self
+            .networking
+            .addons
+            .name_servers()
+            .filter(is_sibling)
+            .last()
+            .map(|(.., server)| &server.core);
         writer.filter(|writer| writer.is_cluster_name(name)).unwrap_or(&queried.core)
     }
 
-    pub(super) fn name_server_at(&self, node_index: NodeIndex, to: SocketAddr) -> Option<AddonIndex> {
+    pub(super) fn name_server_at(
+        &self,
+        node_index: NodeIndex,
+        to: SocketAddr,
+    ) -> Option<AddonIndex> {
         let machine = &self.nodes[node_index].machine;
         let has_address = |container: ContainerId| {
             let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
@@ -153,7 +186,8 @@ impl Cluster {
         let (now, (node_index, container)) = (self.now, self.networking.addons.location(index));
         let machine = &mut self.nodes[node_index].machine;
         let Some(running) = machine.container(container) else { return };
-        let (argv, env, sandbox) = (Arc::clone(&running.argv), running.env.clone(), running.sandbox);
+        let (argv, env, sandbox) =
+            (Arc::clone(&running.argv), running.env.clone(), running.sandbox);
         let file = argv.iter().position(|arg| arg == "-conf").and_then(|index| argv.get(index + 1));
         let file = file.map_or("Corefile", String::as_str);
         // The node-local cache generates its Corefile from a template.
@@ -161,11 +195,15 @@ impl Cluster {
             .read_file(now, container, file)
             .or_else(|_| machine.read_file(now, container, "/etc/coredns/Corefile.base"));
         let text = text.map(|text| String::from_utf8_lossy(&text).into_owned()).unwrap_or_default();
-        let upstream = env.get("KUBE_DNS_UPSTREAM_SERVICE_HOST").map(ToString::to_string).unwrap_or_default();
+        let upstream =
+            env.get("KUBE_DNS_UPSTREAM_SERVICE_HOST").map(ToString::to_string).unwrap_or_default();
         let text = text
             .replace("__PILLAR__CLUSTER__DNS__", &upstream)
             .replace("__PILLAR__UPSTREAM__SERVERS__", "/etc/resolv.conf");
-        let resolv = machine.sandbox(sandbox).map(|sandbox| sandbox.config.dns.nameservers.clone()).unwrap_or_default();
+        let resolv = machine
+            .sandbox(sandbox)
+            .map(|sandbox| sandbox.config.dns.nameservers.clone())
+            .unwrap_or_default();
         let Some(server) = self.networking.addons.name_server_mut(index) else { return };
         let text = server.fixed_corefile(&argv).unwrap_or(text);
         if !is_first {
@@ -196,8 +234,12 @@ impl Cluster {
             let Some(server) = self.networking.addons.name_server_mut(index) else { continue };
             server.core.usage.enqueue(now, cpu_milli);
             server.core.record_query(&exchange.query, &exchange.reply, server_ip, now);
-            let memory_bytes =
-                server.core.usage.memory(now, cpu_milli, server.core.object_count(), server.core.cache_len());
+            let memory_bytes = server.core.usage.memory(
+                now,
+                cpu_milli,
+                server.core.object_count(),
+                server.core.cache_len(),
+            );
             if memory_bytes.abs_diff(server.memory_bytes) >= ACCOUNTING_BYTES
                 || now.since(server.accounted_at) >= ACCOUNTING_INTERVAL
             {
@@ -223,7 +265,8 @@ impl Cluster {
     fn addon_cpu_milli(&self, index: AddonIndex) -> u64 {
         let (node_index, container) = self.networking.addons.location(index);
         let machine = &self.nodes[node_index].machine;
-        let limit = machine.container(container).and_then(|container| container.config.cpu_limit_milli);
+        let limit =
+            machine.container(container).and_then(|container| container.config.cpu_limit_milli);
         limit.unwrap_or(machine.config().cpu_milli)
     }
 }

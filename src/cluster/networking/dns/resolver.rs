@@ -46,21 +46,28 @@ impl Cluster {
                 let hop = Hop::DnsResponse { origin, outcome, addon_index };
                 self.schedule_after(lookup.elapsed, Signal::Hop(Box::new(hop)));
             }
-            QueryResult::Refused => self.send_result(origin, OutgoingResult::Refused, lookup.elapsed),
+            QueryResult::Refused => {
+                self.send_result(origin, OutgoingResult::Refused, lookup.elapsed)
+            }
             // The client waits for its own timeout.
             QueryResult::NoResponse => {}
         }
     }
 
     /// Delivers a response, unless the server has died in the meantime.
-    pub(crate) fn on_dns_response(&mut self, origin: Origin, outcome: DnsOutcome, addon_index: Option<AddonIndex>) {
+    pub(crate) fn on_dns_response(
+        &mut self,
+        origin: Origin,
+        outcome: DnsOutcome,
+        addon_index: Option<AddonIndex>,
+    ) {
         if addon_index.is_none_or(|addon_index| self.is_addon_up(addon_index)) {
             self.on_result(origin, OutgoingResult::Dns(outcome));
         }
     }
 
-    /// Whether conntrack on the sender's node drops a query: the table is full, or two queries from one socket to a Service IP
-    /// race to insert their entries.
+    /// Whether conntrack on the sender's node drops a query: the table is full, or two queries from
+    /// one socket to a Service IP race to insert their entries.
     pub(crate) fn conntrack_drops_query(
         &mut self,
         sender: &Sender,
@@ -83,7 +90,8 @@ impl Cluster {
         if race_percent == 0 || !is_dnat || !matches!(record, RecordType::A | RecordType::Aaaa) {
             return false;
         }
-        let avoids_race = options.iter().any(|option| option.starts_with("single-request") || option == "use-vc");
+        let avoids_race =
+            options.iter().any(|option| option.starts_with("single-request") || option == "use-vc");
         let is_lost = !avoids_race && self.networking.random.below(100) < race_percent;
         if is_lost {
             self.networking.services.conntrack.fail_insert(node);
@@ -91,9 +99,14 @@ impl Cluster {
         is_lost
     }
 
-    /// Resolves a host for a load client; returns the address and the lookup time. Queries both A and AAAA, as `getaddrinfo`
-    /// does.
-    pub(crate) fn resolve(&mut self, sender: &Sender, dns: &DnsConfig, host: &str) -> (Option<IpAddr>, SimDuration) {
+    /// Resolves a host for a load client; returns the address and the lookup time. Queries both A
+    /// and AAAA, as `getaddrinfo` does.
+    pub(crate) fn resolve(
+        &mut self,
+        sender: &Sender,
+        dns: &DnsConfig,
+        host: &str,
+    ) -> (Option<IpAddr>, SimDuration) {
         if let Ok(ip) = host.parse() {
             return (Some(ip), SimDuration::ZERO);
         }
@@ -101,18 +114,23 @@ impl Cluster {
         for name in dns.search_names(host) {
             let mut response = None;
             for server in (0..dns.attempts()).flat_map(|_| &dns.nameservers) {
-                let is_lost = self.conntrack_drops_query(sender, *server, &dns.options, RecordType::A);
+                let is_lost =
+                    self.conntrack_drops_query(sender, *server, &dns.options, RecordType::A);
                 let lookup = self.dns_lookup(sender, *server, &name, RecordType::A);
                 // A dropped query costs the server nothing.
                 if !is_lost {
                     self.record_lookup(&lookup);
                 }
-                if let Some(addon_index) = lookup.exchanges.last().and_then(|exchange| exchange.addon_index) {
-                    let aaaa_lookup = self.dns_lookup_at(sender, addon_index, &name, RecordType::Aaaa);
+                if let Some(addon_index) =
+                    lookup.exchanges.last().and_then(|exchange| exchange.addon_index)
+                {
+                    let aaaa_lookup =
+                        self.dns_lookup_at(sender, addon_index, &name, RecordType::Aaaa);
                     self.record_lookup(&aaaa_lookup);
                 }
-                let timed_out =
-                    is_lost || matches!(lookup.result, QueryResult::NoResponse) || lookup.elapsed > dns.timeout();
+                let timed_out = is_lost
+                    || matches!(lookup.result, QueryResult::NoResponse)
+                    || lookup.elapsed > dns.timeout();
                 elapsed += if timed_out { dns.timeout() } else { lookup.elapsed };
                 if let (QueryResult::Response(outcome), false) = (lookup.result, timed_out) {
                     response = Some(outcome);
@@ -142,7 +160,11 @@ impl Cluster {
         let domain = &self.spec.dns.domain;
         DnsConfig {
             nameservers: vec![CLUSTER_DNS],
-            searches: vec![format!("{namespace}.svc.{domain}"), format!("svc.{domain}"), domain.clone()],
+            searches: vec![
+                format!("{namespace}.svc.{domain}"),
+                format!("svc.{domain}"),
+                domain.clone(),
+            ],
             options: vec!["ndots:5".to_owned()],
         }
     }

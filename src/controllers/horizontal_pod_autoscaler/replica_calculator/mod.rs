@@ -1,6 +1,7 @@
 //! Computes the number of replicas from the usage of a resource.
 //!
-//! Models `pkg/controller/podautoscaler/replica_calculator.go`. What a Pod uses is counted in thousandths of the resource's unit.
+//! Models `pkg/controller/podautoscaler/replica_calculator.go`. What a Pod uses is counted in
+//! thousandths of the resource's unit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -62,14 +63,18 @@ struct Groups {
 pub fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Samples {
     let value = |pod: &PodMetrics| {
         if container.is_empty() {
-            let amounts: Option<Vec<_>> = pod.containers.values().map(|usage| usage.amount(resource)).collect();
+            let amounts: Option<Vec<_>> =
+                pod.containers.values().map(|usage| usage.amount(resource)).collect();
             let amounts = amounts.filter(|amounts| !amounts.is_empty())?;
             return Some(amounts.into_iter().map(Quantity::milli_value).sum());
         }
         Some(pod.containers.get(container)?.amount(resource)?.milli_value())
     };
     let sample = |pod: &PodMetrics| {
-        Some((pod.metadata.name().to_owned(), Sample { value: value(pod)?, measured: pod.sample_window }))
+        Some((
+            pod.metadata.name().to_owned(),
+            Sample { value: value(pod)?, measured: pod.sample_window },
+        ))
     };
     metrics.iter().filter_map(sample).collect()
 }
@@ -80,19 +85,26 @@ impl Calculation<'_> {
         let groups = self.prepare(&mut samples)?;
         let requests = self.requests()?;
         let measured = |samples: &Samples| {
-            let known = samples.iter().filter_map(|(name, sample)| Some((sample.value, *requests.get(name)?)));
-            let (used, requested, count) = known.fold((0_i64, 0_i64, 0_i64), |(used, all, count), (value, request)| {
-                (used.wrapping_add(value), all.wrapping_add(request), count + 1)
-            });
+            let known = samples
+                .iter()
+                .filter_map(|(name, sample)| Some((sample.value, *requests.get(name)?)));
+            let (used, requested, count) =
+                known.fold((0_i64, 0_i64, 0_i64), |(used, all, count), (value, request)| {
+                    (used.wrapping_add(value), all.wrapping_add(request), count + 1)
+                });
             if requested == 0 {
                 return Err("no metrics returned matched known pods".to_owned());
             }
-            Ok((i32::try_from(used.wrapping_mul(100).wrapping_div(requested)).unwrap_or(i32::MAX), used / count))
+            Ok((
+                i32::try_from(used.wrapping_mul(100).wrapping_div(requested)).unwrap_or(i32::MAX),
+                used / count,
+            ))
         };
         let (utilization, average) = measured(&samples)?;
         let ratio = |utilization: i32| Ratio::of(utilization.into(), target.into());
         let share = i64::from(target.max(100));
-        let assumed = |name: &str| requests.get(name).copied().unwrap_or_default().wrapping_mul(share) / 100;
+        let assumed =
+            |name: &str| requests.get(name).copied().unwrap_or_default().wrapping_mul(share) / 100;
         let replicas = self.decide(samples, &groups, ratio(utilization), assumed, |samples| {
             measured(samples).map(|(utilization, _)| ratio(utilization))
         })?;
@@ -125,7 +137,9 @@ impl Calculation<'_> {
         let groups = self.group(samples);
         samples.retain(|name, _| !groups.ignored.contains(name) && !groups.unready.contains(name));
         if samples.is_empty() {
-            return Err("did not receive metrics for targeted pods (pods might be unready)".to_owned());
+            return Err(
+                "did not receive metrics for targeted pods (pods might be unready)".to_owned()
+            );
         }
         Ok(groups)
     }
@@ -151,12 +165,18 @@ impl Calculation<'_> {
         groups
     }
 
-    /// Whether the CPU usage of a Pod must be ignored, because it is starting or has never been ready.
+    /// Whether the CPU usage of a Pod must be ignored, because it is starting or has never been
+    /// ready.
     fn is_unready(&self, pod: &Pod, sample: &Sample) -> bool {
         let condition = pod.status.conditions.iter().flatten().find(|one| one.type_ == "Ready");
-        let (Some(condition), Some(started)) = (condition, pod.status.start_time.as_ref()) else { return true };
+        let (Some(condition), Some(started)) = (condition, pod.status.start_time.as_ref()) else {
+            return true;
+        };
         let started = time::sim_time(started.0);
-        let changed = condition.last_transition_time.as_ref().map_or(SimTime::ZERO, |at| time::sim_time(at.0));
+        let changed = condition
+            .last_transition_time
+            .as_ref()
+            .map_or(SimTime::ZERO, |at| time::sim_time(at.0));
         let is_false = condition.status == "False";
         if started + CPU_INITIALIZATION > self.now {
             return is_false || sample.measured.timestamp < changed + sample.measured.window;
@@ -164,8 +184,8 @@ impl Calculation<'_> {
         is_false && started + INITIAL_READINESS > changed
     }
 
-    /// The number of replicas for a ratio. Pods without a sample are assumed to use `assumed` when scaling down and
-    /// nothing when scaling up, so they never increase the change.
+    /// The number of replicas for a ratio. Pods without a sample are assumed to use `assumed` when
+    /// scaling down and nothing when scaling up, so they never increase the change.
     fn decide(
         &self,
         mut samples: Samples,
@@ -191,13 +211,21 @@ impl Calculation<'_> {
         let new = again(&samples)?;
         let turns = ratio.is_below() && new.is_above() || ratio.is_above() && new.is_below();
         let replicas = new.times(samples.len());
-        let contradicts = new.is_below() && replicas > self.current || new.is_above() && replicas < self.current;
-        Ok(if self.tolerances.include(new) || turns || contradicts { self.current } else { replicas })
+        let contradicts =
+            new.is_below() && replicas > self.current || new.is_above() && replicas < self.current;
+        Ok(if self.tolerances.include(new) || turns || contradicts {
+            self.current
+        } else {
+            replicas
+        })
     }
 
     /// What each Pod requests, in thousandths. Source: `calculateRequests`.
     fn requests(&self) -> Result<BTreeMap<String, i64>, String> {
-        self.pods.iter().map(|pod| Ok((pod.metadata.name().to_owned(), self.request(pod)?))).collect()
+        self.pods
+            .iter()
+            .map(|pod| Ok((pod.metadata.name().to_owned(), self.request(pod)?)))
+            .collect()
     }
 
     fn request(&self, pod: &Pod) -> Result<i64, String> {
@@ -205,9 +233,15 @@ impl Calculation<'_> {
         let amount = |requests: Option<&BTreeMap<String, _>>| {
             Quantity::try_from(requests?.get(resource)?).ok().map(Quantity::milli_value)
         };
-        let own = pod.spec.resources.as_ref().and_then(|own| own.requests.as_ref()).filter(|own| !own.is_empty());
+        let own = pod
+            .spec
+            .resources
+            .as_ref()
+            .and_then(|own| own.requests.as_ref())
+            .filter(|own| !own.is_empty());
         if own.is_some() && self.container.is_empty() {
-            return amount(own).ok_or_else(|| format!("missing pod-level request for {resource} in Pod {name}"));
+            return amount(own)
+                .ok_or_else(|| format!("missing pod-level request for {resource} in Pod {name}"));
         }
         let sidecars = pod.spec.init_containers.iter().flatten();
         let sidecars = sidecars.filter(|one| one.restart_policy.as_deref() == Some("Always"));
@@ -222,8 +256,14 @@ impl Calculation<'_> {
             return Err(format!("container {} not found in Pod {name}", self.container));
         }
         let mut requested = containers.map(|container| {
-            let requests = container.resources.as_ref().and_then(|resources| resources.requests.as_ref());
-            let missing = || format!("missing request for {resource} in container {} of Pod {name}", container.name);
+            let requests =
+                container.resources.as_ref().and_then(|resources| resources.requests.as_ref());
+            let missing = || {
+                format!(
+                    "missing request for {resource} in container {} of Pod {name}",
+                    container.name
+                )
+            };
             amount(requests).ok_or_else(missing)
         });
         requested.try_fold(0_i64, |sum, amount| Ok(sum.wrapping_add(amount?)))

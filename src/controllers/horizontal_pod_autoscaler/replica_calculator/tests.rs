@@ -19,7 +19,14 @@ struct Case {
 }
 
 fn ready(request: i64, used: i64) -> Case {
-    Case { request: Some(request), used: Some(used), phase: "Running", is_ready: true, started: 3_600, changed: 3_500 }
+    Case {
+        request: Some(request),
+        used: Some(used),
+        phase: "Running",
+        is_ready: true,
+        started: 3_600,
+        changed: 3_500,
+    }
 }
 
 fn missing(request: i64) -> Case {
@@ -94,7 +101,10 @@ fn unready_pods_limit_an_increase_and_are_ignored_for_a_decrease() {
 fn pods_without_metrics_count_against_a_change() {
     // Scaling down, the missing Pod counts with its whole request.
     assert_eq!(utilization(&[ready(100, 10), ready(100, 10), missing(100)], 3, 50), Ok((3, 10)));
-    assert_eq!(utilization(&[ready(100, 10), ready(100, 10), ready(100, 10), missing(100)], 4, 80), Ok((2, 10)));
+    assert_eq!(
+        utilization(&[ready(100, 10), ready(100, 10), ready(100, 10), missing(100)], 4, 80),
+        Ok((2, 10))
+    );
     // Scaling up, it counts with 0.
     assert_eq!(utilization(&[ready(100, 150), ready(100, 150), missing(100)], 3, 50), Ok((6, 150)));
 }
@@ -115,8 +125,14 @@ fn a_ready_pod_counts_after_a_whole_metrics_window() {
 #[test]
 fn errors_have_the_texts_of_kubernetes() {
     let no_request = Case { request: None, ..ready(0, 100) };
-    assert_eq!(utilization(&[no_request], 1, 50).unwrap_err(), "missing request for cpu in container web of Pod web-0");
-    assert_eq!(utilization(&[], 1, 50).unwrap_err(), "no pods returned by selector while calculating replica count");
+    assert_eq!(
+        utilization(&[no_request], 1, 50).unwrap_err(),
+        "missing request for cpu in container web of Pod web-0"
+    );
+    assert_eq!(
+        utilization(&[], 1, 50).unwrap_err(),
+        "no pods returned by selector while calculating replica count"
+    );
     let pending = Case { phase: "Pending", ..missing(100) };
     let why = utilization(&[pending], 1, 50).unwrap_err();
     assert_eq!(why, "did not receive metrics for targeted pods (pods might be unready)");

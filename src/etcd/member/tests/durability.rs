@@ -1,5 +1,6 @@
-//! Seeded property test: while members come and go, disks stall or fill up and snapshots are restored, no acknowledged write
-//! is lost. A restore keeps the writes up to the revision of its snapshot.
+//! Seeded property test: while members come and go, disks stall or fill up and snapshots are
+//! restored, no acknowledged write is lost. A restore keeps the writes up to the revision of its
+//! snapshot.
 
 use std::collections::BTreeMap;
 
@@ -42,9 +43,13 @@ impl Round {
             0 | 1 => group.crash(one),
             2 => drop(group.isolated.insert(one)),
             3 => group.with_member(one, |member, _, _| member.set_fsync(fsync)),
-            4 => group.with_member(one, |member, _, _| member.set_quota(member.store().backend().size())),
+            4 => group
+                .with_member(one, |member, _, _| member.set_quota(member.store().backend().size())),
             kind @ (5 | 6) => {
-                group.change(one, if kind == 5 { Change::AddVoter(new) } else { Change::AddLearner(new) });
+                group.change(
+                    one,
+                    if kind == 5 { Change::AddVoter(new) } else { Change::AddLearner(new) },
+                );
                 group.join(new);
             }
             7 => drop(group.change(one, Change::Promote(other))),
@@ -110,7 +115,11 @@ impl Round {
         for member in configuration.members() {
             let store = self.group.members[&member].store();
             for (key, revision) in promised.iter() {
-                assert_eq!(store.get(key).map(|it| it.mod_revision), Some(*revision), "seed {seed}: {key} on {member}");
+                assert_eq!(
+                    store.get(key).map(|it| it.mod_revision),
+                    Some(*revision),
+                    "seed {seed}: {key} on {member}"
+                );
             }
             assert_eq!(store.digest(), leader.store().digest(), "seed {seed}: member {member}");
         }
@@ -123,7 +132,8 @@ fn no_acknowledged_write_is_lost() {
     for seed in 0..SEEDS {
         let (mut store, mut promised) = (Store::new(), BTreeMap::new());
         for number in 0..ROUNDS {
-            let (group, random) = (Group::with_store(3, seed, &store), Seed(seed).stream(&format!("round {number}")));
+            let (group, random) =
+                (Group::with_store(3, seed, &store), Seed(seed).stream(&format!("round {number}")));
             let mut round = Round { group, random, writes: BTreeMap::new(), snapshot: store };
             round.play(number);
             round.check(&mut promised, &mut coverage, seed);

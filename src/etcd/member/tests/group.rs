@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    AdminResponse, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId, Revision, Settings, Store,
-    Txn,
+    AdminResponse, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId,
+    Revision, Settings, Store, Txn,
 };
 use podlab_engine::{Agenda, Seed, SimDuration, SimTime};
 
@@ -57,7 +57,8 @@ impl Group {
             seed: Seed(seed),
         };
         for id in &ids {
-            let member = Member::bootstrap(*id, &ids, store.clone(), Settings::default(), group.seed);
+            let member =
+                Member::bootstrap(*id, &ids, store.clone(), Settings::default(), group.seed);
             group.members.insert(*id, member);
             group.start(*id);
         }
@@ -95,15 +96,24 @@ impl Group {
         match effect {
             Effect::Send { to, message } => {
                 if !self.isolated.contains(&from) {
-                    self.agenda.push(now + SimDuration::from_micros(500), Signal::Deliver(from, to, message));
+                    self.agenda.push(
+                        now + SimDuration::from_micros(500),
+                        Signal::Deliver(from, to, message),
+                    );
                 }
             }
             Effect::TxnDone { request, result } => {
                 self.done.insert(request.0, (now, result.map(|done| done.revision)));
             }
-            Effect::ReadReady { request, result } => drop(self.done.insert(request.0, (now, result))),
-            Effect::AdminDone { request, result } => drop(self.responses.insert(request.0, (now, result))),
-            Effect::Applied { events, .. } => self.events.entry(from).or_default().extend(events.iter().cloned()),
+            Effect::ReadReady { request, result } => {
+                drop(self.done.insert(request.0, (now, result)))
+            }
+            Effect::AdminDone { request, result } => {
+                drop(self.responses.insert(request.0, (now, result)))
+            }
+            Effect::Applied { events, .. } => {
+                self.events.entry(from).or_default().extend(events.iter().cloned())
+            }
             Effect::WatchesCancelled => self.cancelled.push((now, from)),
             Effect::SnapshotInstalled { .. } | Effect::RoleChanged { .. } | Effect::Removed => {}
         }
@@ -117,7 +127,9 @@ impl Group {
             match signal {
                 Signal::Deliver(from, to, message) => {
                     if !self.isolated.contains(&to) && self.members.contains_key(&to) {
-                        self.with_member(to, |member, now, out| member.receive(now, from, message, out));
+                        self.with_member(to, |member, now, out| {
+                            member.receive(now, from, message, out)
+                        });
                     }
                 }
                 // Skips superseded wake-ups.
@@ -155,7 +167,9 @@ impl Group {
 
     pub(super) fn change(&mut self, at: MemberId, change: Change) -> u64 {
         let request = self.next_request_id();
-        self.with_member(at, |member, now, out| member.change_membership(now, request, change, out));
+        self.with_member(at, |member, now, out| {
+            member.change_membership(now, request, change, out)
+        });
         request.0
     }
 
@@ -164,8 +178,10 @@ impl Group {
     }
 
     pub(super) fn leader(&self) -> MemberId {
-        let mut leaders =
-            self.members.values().filter(|member| member.is_leader() && !self.isolated.contains(&member.id()));
+        let mut leaders = self
+            .members
+            .values()
+            .filter(|member| member.is_leader() && !self.isolated.contains(&member.id()));
         leaders.next().expect("a leader").id()
     }
 

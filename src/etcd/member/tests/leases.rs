@@ -19,7 +19,11 @@ fn keep_alive(group: &mut Group, at: MemberId) -> u64 {
 }
 
 fn key_exists(group: &Group) -> bool {
-    group.members.values().filter(|member| member.is_running()).all(|member| member.store().get("/event").is_some())
+    group
+        .members
+        .values()
+        .filter(|member| member.is_running())
+        .all(|member| member.store().get("/event").is_some())
 }
 
 #[test]
@@ -77,7 +81,11 @@ fn a_member_alone_wakes_for_nothing_but_the_lease() {
     grant(&mut group, leader, ms(100));
     group.run(10);
     let granted = group.now.saturating_sub(ms(9));
-    assert_eq!(group.members[&leader].next_wake(), Some(granted + ms(2_000)), "no lease is shorter than 2 s");
+    assert_eq!(
+        group.members[&leader].next_wake(),
+        Some(granted + ms(2_000)),
+        "no lease is shorter than 2 s"
+    );
     group.run(2_100);
     assert_eq!(group.members[&leader].next_wake(), None);
     assert_eq!(group.members[&leader].store().leases().count(), 0);

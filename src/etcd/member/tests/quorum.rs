@@ -15,7 +15,11 @@ fn clients_do_not_notice_one_stopped_follower() {
         group.run(50);
         for request in [put, read] {
             let (at, result) = &group.done[&request];
-            assert!(result.is_ok() && at.since(start) < ms(10), "{result:?} after {}", at.since(start));
+            assert!(
+                result.is_ok() && at.since(start) < ms(10),
+                "{result:?} after {}",
+                at.since(start)
+            );
         }
     }
 }
@@ -67,9 +71,15 @@ fn without_a_quorum_requests_time_out_after_seven_seconds() {
     let (put, read) = (group.put(leader, "/a"), group.read(leader));
     group.run(8_000);
     for request in [put, read] {
-        assert_eq!(group.failure(request, start), Some((ms(7_000), "etcdserver: request timed out".into())));
+        assert_eq!(
+            group.failure(request, start),
+            Some((ms(7_000), "etcdserver: request timed out".into()))
+        );
     }
-    assert!(group.members[&leader].store().range(&KeyRange::prefix(""), None, None).is_ok(), "stale reads go on");
+    assert!(
+        group.members[&leader].store().range(&KeyRange::prefix(""), None, None).is_ok(),
+        "stale reads go on"
+    );
     group.start(followers[0]);
     group.run(3_500);
     let put = group.put(leader, "/a");
@@ -92,7 +102,8 @@ fn a_timeout_after_a_partition_names_its_cause() {
     group.run(200);
     let (took, text) = group.failure(put, start).unwrap();
     assert_eq!(took, ms(7_000));
-    let named = ["connection lost", "previous leader failure"].iter().any(|cause| text.ends_with(cause));
+    let named =
+        ["connection lost", "previous leader failure"].iter().any(|cause| text.ends_with(cause));
     assert!(named, "{text}");
 }
 
@@ -190,5 +201,7 @@ fn a_restored_snapshot_starts_a_new_group() {
     let put = group.put(leader, "/new");
     group.run(100);
     let store = group.members[&leader].store();
-    assert!(group.done[&put].1.is_ok() && store.get("/kept").is_some() && store.get("/lost").is_none());
+    assert!(
+        group.done[&put].1.is_ok() && store.get("/kept").is_some() && store.get("/lost").is_none()
+    );
 }

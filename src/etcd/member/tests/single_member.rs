@@ -2,7 +2,10 @@
 
 use super::group::{Group, id, ms};
 use crate::raft::Payload;
-use crate::{Effect, EtcdError, Health, KeyRange, Member, Op, RequestId, Revision, Settings, Store, Term, Txn, Value};
+use crate::{
+    Effect, EtcdError, Health, KeyRange, Member, Op, RequestId, Revision, Settings, Store, Term,
+    Txn, Value,
+};
 use podlab_engine::{Seed, SimTime};
 
 #[test]
@@ -11,20 +14,31 @@ fn commits_after_one_fsync_and_then_idles() {
     let mut out = Vec::new();
     member.start(SimTime::ZERO, &mut out);
     member.wake(SimTime::from_secs(1), &mut out);
-    assert!(member.is_leader() && member.next_wake().is_none() && member.health() == Health::Healthy);
+    assert!(
+        member.is_leader() && member.next_wake().is_none() && member.health() == Health::Healthy
+    );
     out.clear();
     let now = SimTime::from_secs(10);
-    member.propose(now, RequestId(1), Txn::create("/registry/pods/default/web", 7u64, None), &mut out);
+    member.propose(
+        now,
+        RequestId(1),
+        Txn::create("/registry/pods/default/web", 7u64, None),
+        &mut out,
+    );
     assert!(out.is_empty() && member.next_wake() == Some(now + ms(1)));
     member.wake(now + ms(1), &mut out);
-    let [Effect::Applied { revision, events }, Effect::TxnDone { result: Ok(done), .. }] = &out[..] else {
+    let [Effect::Applied { revision, events }, Effect::TxnDone { result: Ok(done), .. }] = &out[..]
+    else {
         panic!("{out:?}")
     };
     assert_eq!((*revision, done.revision, done.succeeded), (Revision(2), Revision(2), true));
     assert_eq!((events.len(), &*events[0].key), (1, "/registry/pods/default/web"));
     out.clear();
     member.read_index(now + ms(2), RequestId(2), &mut out);
-    assert!(matches!(out[..], [Effect::ReadReady { request: RequestId(2), result: Ok(Revision(2)) }]), "{out:?}");
+    assert!(
+        matches!(out[..], [Effect::ReadReady { request: RequestId(2), result: Ok(Revision(2)) }]),
+        "{out:?}"
+    );
     assert!(member.next_wake().is_none());
 }
 
@@ -51,7 +65,11 @@ fn a_crash_loses_only_unacknowledged_writes() {
     group.start(id(1));
     group.run(5);
     let member = &group.members[&id(1)];
-    assert!(member.is_leader() && member.store().get("/told").is_some() && member.store().get("/untold").is_none());
+    assert!(
+        member.is_leader()
+            && member.store().get("/told").is_some()
+            && member.store().get("/untold").is_none()
+    );
     assert_eq!(member.status().raft.term, Term(3));
     let again = group.put(id(1), "/again");
     group.run(5);
@@ -105,7 +123,10 @@ fn compaction_goes_through_the_log() {
     for member in group.members.values() {
         assert_eq!(member.store().compacted(), Revision(6));
         let read = member.store().range(&KeyRange::prefix("/"), None, Some(Revision(5)));
-        assert_eq!(read.unwrap_err().to_string(), "etcdserver: mvcc: required revision has been compacted");
+        assert_eq!(
+            read.unwrap_err().to_string(),
+            "etcdserver: mvcc: required revision has been compacted"
+        );
     }
 }
 
@@ -134,14 +155,19 @@ fn a_member_can_be_cloned_and_sent() {
 fn commands_have_readable_summaries() {
     let mut group = Group::new(1, 1);
     group.put(id(1), "/registry/pods/default/web");
-    group.propose(id(1), Txn::unconditional(vec![Op::Delete(KeyRange::prefix("/registry/pods/default/"))]));
+    group.propose(
+        id(1),
+        Txn::unconditional(vec![Op::Delete(KeyRange::prefix("/registry/pods/default/"))]),
+    );
     let request = group.next_request_id();
     group.with_member(id(1), |member, now, out| member.compact(now, request, Revision(2), out));
     group.run(10);
-    let commands = group.members[&id(1)].raft().tail(3).into_iter().map(|entry| match &entry.payload {
-        Payload::Command(command) => command.summary(),
-        other => panic!("{other:?}"),
-    });
-    let expected = ["put /registry/pods/default/web", "delete /registry/pods/default/*", "compact 2"];
+    let commands =
+        group.members[&id(1)].raft().tail(3).into_iter().map(|entry| match &entry.payload {
+            Payload::Command(command) => command.summary(),
+            other => panic!("{other:?}"),
+        });
+    let expected =
+        ["put /registry/pods/default/web", "delete /registry/pods/default/*", "compact 2"];
     assert_eq!(commands.collect::<Vec<_>>(), expected);
 }

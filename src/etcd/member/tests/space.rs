@@ -22,7 +22,8 @@ fn a_full_database_takes_no_writes_until_it_is_compacted_defragmented_and_disarm
     let status = group.members[&leader].status();
     assert!(status.db_size >= status.quota && status.alarms.len() == 3, "{status:?}");
     let read = group.read(leader);
-    let delete = group.propose(leader, Txn::unconditional(vec![Op::Delete(KeyRange::key("/event"))]));
+    let delete =
+        group.propose(leader, Txn::unconditional(vec![Op::Delete(KeyRange::key("/event"))]));
     group.run(20);
     assert!(group.done[&read].1.is_ok() && group.done[&delete].1.is_ok());
     // Deleting does not make room, and neither does compacting before the file is rewritten.

@@ -1,4 +1,5 @@
-//! The five safety properties of the Raft paper (figure 3), checked on every member after everything it does.
+//! The five safety properties of the Raft paper (figure 3), checked on every member after
+//! everything it does.
 
 use std::collections::BTreeMap;
 
@@ -62,20 +63,36 @@ impl Checker {
     }
 
     fn leader_append_only(&self, raft: &Raft<Recorder>, before: Option<NodeState>) {
-        let Some(before) = before.filter(|seen| (seen.role, seen.term) == (Role::Leader, raft.term)) else { return };
+        let Some(before) =
+            before.filter(|seen| (seen.role, seen.term) == (Role::Leader, raft.term))
+        else {
+            return;
+        };
         if raft.role == Role::Leader {
             let kept = raft.log.term_at(before.last.0).is_none_or(|term| term == before.last.1);
-            assert!(raft.log.last_index() >= before.last.0 && kept, "the leader {} changed its log", raft.id);
+            assert!(
+                raft.log.last_index() >= before.last.0 && kept,
+                "the leader {} changed its log",
+                raft.id
+            );
         }
     }
 
-    /// Entries with the same index and term have the same command and predecessor, so by induction their logs match.
+    /// Entries with the same index and term have the same command and predecessor, so by induction
+    /// their logs match.
     fn log_matching(&mut self, raft: &Raft<Recorder>) {
         for entry in raft.log.iter_from(raft.applied.max(raft.log.first_index())) {
-            let command = if let Payload::Command(command) = entry.payload { Some(command) } else { None };
+            let command =
+                if let Payload::Command(command) = entry.payload { Some(command) } else { None };
             let before = raft.log.term_at(entry.index - 1).unwrap();
             let known = self.entries.entry((entry.index, entry.term)).or_insert((command, before));
-            assert_eq!(*known, (command, before), "logs disagree at {} of term {}", entry.index, entry.term);
+            assert_eq!(
+                *known,
+                (command, before),
+                "logs disagree at {} of term {}",
+                entry.index,
+                entry.term
+            );
         }
     }
 
@@ -83,13 +100,21 @@ impl Checker {
         for (index, (term, seen_in)) in self.committed.range(raft.log.first_index()..) {
             if *seen_in < raft.term {
                 let found = raft.log.term_at(*index);
-                assert_eq!(found, Some(*term), "leader {} of term {} lacks {index}", raft.id, raft.term);
+                assert_eq!(
+                    found,
+                    Some(*term),
+                    "leader {} of term {} lacks {index}",
+                    raft.id,
+                    raft.term
+                );
             }
         }
     }
 
     fn state_machine_safety_of_entries(&mut self, raft: &Raft<Recorder>, from: Index) {
-        for index in (from.min(raft.commit)..=raft.commit).filter(|index| *index >= raft.log.first_index()) {
+        for index in
+            (from.min(raft.commit)..=raft.commit).filter(|index| *index >= raft.log.first_index())
+        {
             let term = raft.log.term_at(index).unwrap();
             let (known, _) = *self.committed.entry(index).or_insert((term, raft.term));
             assert_eq!(known, term, "two entries committed at {index}");
@@ -99,6 +124,12 @@ impl Checker {
     fn state_machine_safety(&mut self, raft: &Raft<Recorder>) {
         assert!(raft.applied <= raft.commit && raft.applied <= raft.disk.stable_index);
         let state = raft.machine.digest;
-        assert_eq!(*self.states.entry(raft.applied).or_insert(state), state, "{} differs at {}", raft.id, raft.applied);
+        assert_eq!(
+            *self.states.entry(raft.applied).or_insert(state),
+            state,
+            "{} differs at {}",
+            raft.id,
+            raft.applied
+        );
     }
 }

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use super::network::{Network, Recorder, id};
 use crate::raft::message::{CampaignReason, VoteKind};
-use crate::raft::{Body, Configuration, Entry, Message, Output, Payload, Raft, Role, Settings, Term};
+use crate::raft::{
+    Body, Configuration, Entry, Message, Output, Payload, Raft, Role, Settings, Term,
+};
 use podlab_engine::{Seed, SimDuration, SimTime};
 
 #[test]
@@ -91,7 +93,10 @@ fn a_leader_hands_over_when_asked() {
     let number = network.propose(leader);
     network.run_ms(50);
     assert_eq!((network.leader(), network.nodes[&to].term()), (Some(to), term.next()));
-    assert!(network.applied_at.contains_key(&number), "what came during the transfer waited for the new leader");
+    assert!(
+        network.applied_at.contains_key(&number),
+        "what came during the transfer waited for the new leader"
+    );
 }
 
 #[test]
@@ -99,11 +104,15 @@ fn a_vote_is_not_forgotten_in_a_crash() {
     let mut network = Network::new(3, 11);
     network.elect();
     network.run_ms(100);
-    let voters: Vec<_> = network.nodes.values().map(|node| (node.id(), node.term(), node.status().vote)).collect();
+    let voters: Vec<_> =
+        network.nodes.values().map(|node| (node.id(), node.term(), node.status().vote)).collect();
     for (id, term, vote) in voters {
         network.crash(id);
         let status = network.nodes[&id].status();
-        assert_eq!((status.term, status.vote, status.role, status.leader), (term, vote, Role::Follower, None));
+        assert_eq!(
+            (status.term, status.vote, status.role, status.leader),
+            (term, vote, Role::Follower, None)
+        );
     }
 }
 
@@ -111,8 +120,12 @@ fn a_vote_is_not_forgotten_in_a_crash() {
 fn nobody_votes_twice_in_a_term_not_even_after_a_crash() {
     let mut follower = follower();
     let (now, mut out) = (SimTime::from_secs(1), Vec::new());
-    let body =
-        Body::Vote { vote_kind: VoteKind::Vote, last_index: 1, last_term: Term(1), reason: CampaignReason::Timeout };
+    let body = Body::Vote {
+        vote_kind: VoteKind::Vote,
+        last_index: 1,
+        last_term: Term(1),
+        reason: CampaignReason::Timeout,
+    };
     let request = Message { term: Term(5), body };
     follower.receive(now, id(2), request.clone(), &mut out);
     assert!(granted(&out).is_empty(), "a vote counts once it is on the disk");
@@ -132,11 +145,19 @@ fn nobody_votes_twice_in_a_term_not_even_after_a_crash() {
 fn a_leader_commits_older_entries_only_with_one_of_its_own() {
     let mut node = follower();
     let (mut now, mut out) = (SimTime::from_secs(1), Vec::new());
-    let entries = (2..=3).map(|index| Arc::new(Entry { term: Term(2), index, payload: Payload::Command(index) }));
-    let body = Body::Append { previous_index: 1, previous_term: Term(1), entries: entries.collect(), commit: 1 };
+    let entries = (2..=3)
+        .map(|index| Arc::new(Entry { term: Term(2), index, payload: Payload::Command(index) }));
+    let body = Body::Append {
+        previous_index: 1,
+        previous_term: Term(1),
+        entries: entries.collect(),
+        commit: 1,
+    };
     node.receive(now, id(2), Message { term: Term(2), body }, &mut out);
     for poll in [VoteKind::PreVote, VoteKind::Vote] {
-        while !out.iter().any(|output| matches!(output, Output::Send(_, m) if matches!(m.body, Body::Vote { .. }))) {
+        while !out.iter().any(
+            |output| matches!(output, Output::Send(_, m) if matches!(m.body, Body::Vote { .. })),
+        ) {
             now = node.next_wake().unwrap();
             node.wake(now, &mut out);
         }
@@ -157,7 +178,8 @@ fn a_leader_commits_older_entries_only_with_one_of_its_own() {
 fn follower() -> Raft<Recorder> {
     let configuration = Configuration::from_voters((1..=3).map(id));
     let random = Seed(1).stream("test");
-    let mut raft = Raft::bootstrap(id(1), configuration, Recorder::default(), Settings::default(), random);
+    let mut raft =
+        Raft::bootstrap(id(1), configuration, Recorder::default(), Settings::default(), random);
     raft.start(SimTime::ZERO, &mut Vec::new());
     raft
 }

@@ -1,5 +1,6 @@
-//! Fuzz tests with random crashes, partitions, loss, duplication, reordering, slow disks and membership changes. The safety
-//! properties must hold at every step, and the group must recover once the faults stop.
+//! Fuzz tests with random crashes, partitions, loss, duplication, reordering, slow disks and
+//! membership changes. The safety properties must hold at every step, and the group must recover
+//! once the faults stop.
 
 use std::collections::BTreeSet;
 
@@ -34,8 +35,13 @@ impl Fuzzer {
         // Short timeouts cause many more elections.
         let election_timeout = SimDuration::from_millis([40, 150, 1_000][random.below(3) as usize]);
         let heartbeat = election_timeout / 10;
-        let settings =
-            Settings { heartbeat, election_timeout, snapshot_count: 30, catch_up_entries: 10, ..Settings::default() };
+        let settings = Settings {
+            heartbeat,
+            election_timeout,
+            snapshot_count: 30,
+            catch_up_entries: 10,
+            ..Settings::default()
+        };
         let mut network = Network::with_settings(config.members, seed, settings);
         network.loss = random.below(100_000) as u32;
         network.duplication = random.below(200_000) as u32;
@@ -59,11 +65,14 @@ impl Fuzzer {
             7 => drop(self.network.cut.insert((member, self.network.leader().unwrap_or(member)))),
             8 => self.network.cut.clear(),
             9 | 10 => {
-                let fsync = SimDuration::from_micros(self.random.below(3) * self.random.below(100_000));
+                let fsync =
+                    SimDuration::from_micros(self.random.below(3) * self.random.below(100_000));
                 self.network.with_node(member, |node, _, _| node.set_fsync(fsync));
             }
             11 | 12 => self.change(member),
-            13 => self.network.with_node(member, |node, now, out| node.transfer_leadership(now, id(1), out)),
+            13 => self
+                .network
+                .with_node(member, |node, now, out| node.transfer_leadership(now, id(1), out)),
             14 | 15 => self.for_each_member(|network, member| {
                 network.read(member);
             }),
@@ -132,7 +141,8 @@ impl Fuzzer {
         (self.network.loss, self.network.duplication) = (0, 0);
         self.network.delay = (SimDuration::from_micros(500), SimDuration::from_micros(1500));
         for member in self.network.nodes.keys().copied().collect::<Vec<_>>() {
-            self.network.with_node(member, |node, _, _| node.set_fsync(SimDuration::from_millis(1)));
+            self.network
+                .with_node(member, |node, _, _| node.set_fsync(SimDuration::from_millis(1)));
             self.network.restart(member);
         }
         self.network.run(self.network.settings.election_timeout * 12);
@@ -140,13 +150,20 @@ impl Fuzzer {
         let number = self.network.propose(leader);
         let read = self.network.read(leader);
         self.network.run(self.network.settings.election_timeout + SimDuration::from_millis(50));
-        assert!(self.network.applied_at.contains_key(&number) && self.network.readable.contains_key(&read));
+        assert!(
+            self.network.applied_at.contains_key(&number)
+                && self.network.readable.contains_key(&read)
+        );
         let leader = &self.network.nodes[&leader];
         let numbers = &leader.machine().numbers;
         for member in leader.configuration().members() {
             assert_eq!(&self.network.nodes[&member].machine().numbers, numbers, "{member}");
         }
-        assert_eq!(numbers.iter().collect::<BTreeSet<_>>().len(), numbers.len(), "a command was obeyed twice");
+        assert_eq!(
+            numbers.iter().collect::<BTreeSet<_>>().len(),
+            numbers.len(),
+            "a command was obeyed twice"
+        );
     }
 }
 

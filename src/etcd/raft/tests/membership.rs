@@ -22,7 +22,8 @@ fn a_member_is_replaced_after_a_loss() {
     network.change(leader, Change::Promote(id(4)));
     network.run_ms(500);
     assert!(network.nodes[&id(4)].configuration().is_voter(id(4)));
-    let others: Vec<_> = network.followers().into_iter().filter(|other| *other != lost && *other != id(4)).collect();
+    let others: Vec<_> =
+        network.followers().into_iter().filter(|other| *other != lost && *other != id(4)).collect();
     network.crash(others[0]);
     let number = network.propose(leader);
     network.run_ms(100);

@@ -1,4 +1,5 @@
-//! Raft tests on a network that drops, duplicates, delays and reorders, with the safety properties checked after every step.
+//! Raft tests on a network that drops, duplicates, delays and reorders, with the safety properties
+//! checked after every step.
 
 mod checker;
 mod elections;

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::checker::Checker;
 use crate::member_id::MemberId;
 use crate::raft::node::MessageOf;
-use crate::raft::{Change, Configuration, Index, Output, Proposal, Raft, Role, Settings, StateMachine};
+use crate::raft::{
+    Change, Configuration, Index, Output, Proposal, Raft, Role, Settings, StateMachine,
+};
 use podlab_engine::{Agenda, Seed, SimDuration, SimTime, Stream};
 
 /// A state machine that records every command.
@@ -92,7 +94,8 @@ impl Network {
         };
         for id in configuration.voters.clone() {
             let random = seed.stream(&id.to_string());
-            let node = Raft::bootstrap(id, configuration.clone(), Recorder::default(), settings, random);
+            let node =
+                Raft::bootstrap(id, configuration.clone(), Recorder::default(), settings, random);
             network.nodes.insert(id, node);
             network.with_node(id, |node, now, out| node.start(now, out));
         }
@@ -182,7 +185,9 @@ impl Network {
         self.next_number += 1;
         let number = self.next_number;
         if self.nodes[&at].is_running() {
-            self.with_node(at, |node, now, out| node.propose(now, number, Proposal::Command(number), out));
+            self.with_node(at, |node, now, out| {
+                node.propose(now, number, Proposal::Command(number), out)
+            });
         }
         number
     }
@@ -190,7 +195,9 @@ impl Network {
     pub(super) fn change(&mut self, at: MemberId, change: Change) {
         self.next_number += 1;
         let number = self.next_number;
-        self.with_node(at, |node, now, out| node.propose(now, number, Proposal::Change(change), out));
+        self.with_node(at, |node, now, out| {
+            node.propose(now, number, Proposal::Change(change), out)
+        });
     }
 
     /// Asks a member for a read and returns its number.
@@ -224,7 +231,8 @@ impl Network {
 
     /// The leader of the latest term among the members that run.
     pub(super) fn leader(&self) -> Option<MemberId> {
-        let leaders = self.nodes.values().filter(|node| node.is_running() && node.role() == Role::Leader);
+        let leaders =
+            self.nodes.values().filter(|node| node.is_running() && node.role() == Role::Leader);
         leaders.max_by_key(|node| node.term()).map(|node| node.id())
     }
 

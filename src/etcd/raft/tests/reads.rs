@@ -12,7 +12,10 @@ fn a_read_waits_for_a_round_trip_of_the_leader() {
         let (now, number) = (network.now, network.read(member));
         network.run_ms(50);
         let took = network.readable[&number].since(now);
-        assert!(took >= SimDuration::from_millis(1) && took < SimDuration::from_millis(8), "{took}");
+        assert!(
+            took >= SimDuration::from_millis(1) && took < SimDuration::from_millis(8),
+            "{took}"
+        );
     }
 }
 

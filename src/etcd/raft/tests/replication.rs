@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use super::network::{Network, Recorder, id};
 use crate::raft::{
-    Body, Configuration, Entry, Message, Output, Payload, ProgressState, Proposal, Raft, Settings, Snapshot, Term,
+    Body, Configuration, Entry, Message, Output, Payload, ProgressState, Proposal, Raft, Settings,
+    Snapshot, Term,
 };
 use podlab_engine::{Seed, SimDuration, SimTime};
 
@@ -61,7 +62,9 @@ fn a_proposal_without_a_leader_waits_for_one() {
     network.with_node(id(2), |node, _, _| node.withdraw(withdrawn));
     network.elect();
     network.run_ms(100);
-    assert!(network.applied_at.contains_key(&number) && !network.applied_at.contains_key(&withdrawn));
+    assert!(
+        network.applied_at.contains_key(&number) && !network.applied_at.contains_key(&withdrawn)
+    );
 }
 
 #[test]
@@ -148,7 +151,8 @@ fn what_was_not_on_the_disk_is_lost_in_a_crash_and_comes_back_from_the_others() 
 
 #[test]
 fn the_disk_of_a_group_of_one_may_be_instant() {
-    let mut network = Network::with_settings(1, 1, Settings { fsync: SimDuration::ZERO, ..Settings::default() });
+    let mut network =
+        Network::with_settings(1, 1, Settings { fsync: SimDuration::ZERO, ..Settings::default() });
     let number = network.propose(id(1));
     assert_eq!(network.applied_at.get(&number), Some(&network.now));
     network.with_node(id(1), |node, now, out| {
@@ -163,14 +167,27 @@ fn a_late_snapshot_does_not_take_back_what_was_acknowledged() {
     let (leader, term) = (id(2), Term(2));
     let configuration = Configuration::from_voters([id(1), leader, id(3)]);
     let random = Seed(1).stream("test");
-    let mut follower = Raft::bootstrap(id(1), configuration.clone(), Recorder::default(), Settings::default(), random);
+    let mut follower = Raft::bootstrap(
+        id(1),
+        configuration.clone(),
+        Recorder::default(),
+        Settings::default(),
+        random,
+    );
     let (now, mut out) = (SimTime::from_secs(1), Vec::new());
     follower.start(SimTime::ZERO, &mut out);
-    let entries = (2..=6).map(|index| Arc::new(Entry { term, index, payload: Payload::Command(index) })).collect();
+    let entries = (2..=6)
+        .map(|index| Arc::new(Entry { term, index, payload: Payload::Command(index) }))
+        .collect();
     let body = Body::Append { previous_index: 1, previous_term: Term(1), entries, commit: 1 };
     follower.receive(now, leader, Message { term, body }, &mut out);
     let snapshot = Snapshot { index: 4, term, configuration, state: Recorder::default() };
-    follower.receive(now, leader, Message { term, body: Body::Snapshot(Arc::new(snapshot)) }, &mut out);
+    follower.receive(
+        now,
+        leader,
+        Message { term, body: Body::Snapshot(Arc::new(snapshot)) },
+        &mut out,
+    );
     follower.wake(now + SimDuration::from_millis(1), &mut out);
     let acknowledged = |output: &Output<Recorder>| match output {
         Output::Send(_, Message { body: Body::Appended(index), .. }) => *index,

@@ -7,14 +7,15 @@ use crate::flags::Flags;
 use crate::session::{Session, into_object};
 use podlab_apiserver::{Body, Verb};
 use podlab_model::authorization::{
-    NonResourceAttributes, ResourceAttributes, SelfSubjectAccessReview, SelfSubjectAccessReviewSpec,
-    SelfSubjectRulesReview, SelfSubjectRulesReviewSpec,
+    NonResourceAttributes, ResourceAttributes, SelfSubjectAccessReview,
+    SelfSubjectAccessReviewSpec, SelfSubjectRulesReview, SelfSubjectRulesReviewSpec,
 };
 use podlab_model::{Kind, Object, Resource};
 
 use super::rules;
 
-pub const CAN_I_FLAGS: &[&str] = &["A!all-namespaces", "q!quiet", "!list", ":subresource", "!no-headers"];
+pub const CAN_I_FLAGS: &[&str] =
+    &["A!all-namespaces", "q!quiet", "!list", ":subresource", "!no-headers"];
 
 const VERBS: [&str; 16] = [
     "get",
@@ -34,7 +35,8 @@ const VERBS: [&str; 16] = [
     "escalate",
     "attest",
 ];
-const NON_RESOURCE_VERBS: [&str; 8] = ["get", "put", "post", "head", "options", "delete", "patch", "*"];
+const NON_RESOURCE_VERBS: [&str; 8] =
+    ["get", "put", "post", "head", "options", "delete", "patch", "*"];
 /// Resources that exist only in authorization checks.
 const VIRTUAL_RESOURCES: [&str; 2] = ["users", "groups"];
 
@@ -56,12 +58,16 @@ pub fn can_i(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         check_verb(session, verb, &NON_RESOURCE_VERBS);
         let attributes = NonResourceAttributes { verb: text(verb), path: text(target) };
-        SelfSubjectAccessReviewSpec { non_resource_attributes: Some(attributes), resource_attributes: None }
+        SelfSubjectAccessReviewSpec {
+            non_resource_attributes: Some(attributes),
+            resource_attributes: None,
+        }
     } else {
         let (word, name) = target.split_once('/').unwrap_or((target, ""));
         let (group, resource) = resource_of(session, flags, word);
         check_verb(session, verb, &VERBS);
-        let namespace = if flags.is_true("all-namespaces") { Arc::default() } else { session.namespace() };
+        let namespace =
+            if flags.is_true("all-namespaces") { Arc::default() } else { session.namespace() };
         let attributes = ResourceAttributes {
             namespace: text(&namespace),
             verb: text(verb),
@@ -71,7 +77,10 @@ pub fn can_i(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             name: text(name),
             ..ResourceAttributes::default()
         };
-        SelfSubjectAccessReviewSpec { resource_attributes: Some(attributes), non_resource_attributes: None }
+        SelfSubjectAccessReviewSpec {
+            resource_attributes: Some(attributes),
+            non_resource_attributes: None,
+        }
     };
     if flags.is_true("no-headers") {
         return Err(Failure::client("--no-headers cannot be set without --list specified"));
@@ -79,12 +88,20 @@ pub fn can_i(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     check_access(session, flags, spec)
 }
 
-fn check_access(session: &mut Session<'_>, flags: &Flags, spec: SelfSubjectAccessReviewSpec) -> Result<(), Failure> {
+fn check_access(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    spec: SelfSubjectAccessReviewSpec,
+) -> Result<(), Failure> {
     let review = SelfSubjectAccessReview { spec, ..SelfSubjectAccessReview::default() };
     let response = create_review(session, review.into())?;
-    let status = SelfSubjectAccessReview::of(&response).and_then(|review| review.status.clone()).unwrap_or_default();
+    let status = SelfSubjectAccessReview::of(&response)
+        .and_then(|review| review.status.clone())
+        .unwrap_or_default();
     if !flags.is_true("quiet") {
-        let dash = |text: &Option<String>| text.as_ref().map(|text| format!(" - {text}")).unwrap_or_default();
+        let dash = |text: &Option<String>| {
+            text.as_ref().map(|text| format!(" - {text}")).unwrap_or_default()
+        };
         let line = if status.allowed {
             "yes".to_owned()
         } else {
@@ -106,7 +123,9 @@ fn list_rules(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let spec = SelfSubjectRulesReviewSpec { namespace: Some(session.namespace().to_string()) };
     let review = SelfSubjectRulesReview { spec, ..SelfSubjectRulesReview::default() };
     let response = create_review(session, review.into())?;
-    let status = SelfSubjectRulesReview::of(&response).and_then(|review| review.status.clone()).unwrap_or_default();
+    let status = SelfSubjectRulesReview::of(&response)
+        .and_then(|review| review.status.clone())
+        .unwrap_or_default();
     if status.incomplete {
         let why = status.evaluation_error.as_deref().unwrap_or_default();
         session.warn(&format!("the list may be incomplete: {why}"));
@@ -134,14 +153,20 @@ fn resource_of(session: &mut Session<'_>, flags: &Flags, word: &str) -> (String,
     let Some(kind) = Kind::from_word(word) else {
         if !VIRTUAL_RESOURCES.contains(&word) {
             let (resource, group) = word.split_once('.').unwrap_or((word, ""));
-            let in_group = if group.is_empty() { String::new() } else { format!(" in group '{group}'") };
-            session.warn(&format!("the server doesn't have a resource type '{resource}'{in_group}\n"));
+            let in_group =
+                if group.is_empty() { String::new() } else { format!(" in group '{group}'") };
+            session
+                .warn(&format!("the server doesn't have a resource type '{resource}'{in_group}\n"));
         }
         return (String::new(), word.to_owned());
     };
     let info = kind.info();
     if !kind.is_namespaced() && !flags.is_true("all-namespaces") {
-        let group = if info.group.is_empty() { String::new() } else { format!(" in group '{}'", info.group) };
+        let group = if info.group.is_empty() {
+            String::new()
+        } else {
+            format!(" in group '{}'", info.group)
+        };
         session.warn(&format!("resource '{}' is not namespace scoped{group}\n", info.plural));
     }
     (info.group.to_owned(), info.plural.to_owned())

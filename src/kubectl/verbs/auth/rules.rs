@@ -1,6 +1,7 @@
 //! The table of `kubectl auth can-i --list`.
 //!
-//! Source: `kubectl/pkg/cmd/auth/cani.go`, `component-helpers/auth/rbac/validation/policy_compact.go`.
+//! Source: `kubectl/pkg/cmd/auth/cani.go`,
+//! `component-helpers/auth/rbac/validation/policy_compact.go`.
 
 use podlab_apiserver::authorization::rbac::escalation::{break_down_rule, compact};
 use podlab_model::authorization::SubjectRulesReviewStatus;
@@ -26,21 +27,29 @@ pub(super) fn table(status: &SubjectRulesReviewStatus, with_header: bool) -> Str
     let mut rules = compact(rules.iter().flat_map(break_down_rule).collect());
     rules.sort_by_key(sort_key);
     let header = HEADER.map(str::to_owned).to_vec();
-    let rows: Vec<Vec<String>> = with_header.then_some(header).into_iter().chain(rules.iter().map(row)).collect();
+    let rows: Vec<Vec<String>> =
+        with_header.then_some(header).into_iter().chain(rules.iter().map(row)).collect();
     TableWriter::new().rows(&rows)
 }
 
 fn row(rule: &PolicyRule) -> Vec<String> {
-    vec![resource(rule), list(&rule.non_resource_urls), list(&rule.resource_names), go_list(&rule.verbs)]
+    vec![
+        resource(rule),
+        list(&rule.non_resource_urls),
+        list(&rule.resource_names),
+        go_list(&rule.verbs),
+    ]
 }
 
 /// `deployments.apps/scale`.
 fn resource(rule: &PolicyRule) -> String {
-    let first =
-        |texts: &Option<Vec<String>>| texts.as_ref().and_then(|texts| texts.first().cloned()).unwrap_or_default();
+    let first = |texts: &Option<Vec<String>>| {
+        texts.as_ref().and_then(|texts| texts.first().cloned()).unwrap_or_default()
+    };
     let (resource, group) = (first(&rule.resources), first(&rule.api_groups));
-    let (name, subresource) =
-        resource.split_once('/').map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));
+    let (name, subresource) = resource
+        .split_once('/')
+        .map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));
     let dot = if group.is_empty() { "" } else { "." };
     let subresource = subresource.map(|subresource| format!("/{subresource}")).unwrap_or_default();
     format!("{name}{dot}{group}{subresource}")

@@ -13,8 +13,7 @@ use podlab_printers::tabwriter::TableWriter;
 use super::can_i::create_review;
 
 pub const WHOAMI_FLAGS: &[&str] = &["o:output", ":template"];
-const FORBIDDEN: &str =
-    "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it";
+const FORBIDDEN: &str = "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it";
 
 pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
@@ -23,16 +22,32 @@ pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         response => response?,
     };
     if !format.is_human() {
-        return output::print(session, &format, Kind::SelfSubjectReview, &manifest::value(&response));
+        return output::print(
+            session,
+            &format,
+            Kind::SelfSubjectReview,
+            &manifest::value(&response),
+        );
     }
-    let status = SelfSubjectReview::of(&response).and_then(|review| review.status.clone()).unwrap_or_default();
+    let status = SelfSubjectReview::of(&response)
+        .and_then(|review| review.status.clone())
+        .unwrap_or_default();
     let info = status.user_info.unwrap_or_default();
     let texts = |texts: &[String]| format!("[{}]", texts.join(" "));
     let mut rows = vec![("ATTRIBUTE".to_owned(), "VALUE".to_owned())];
     rows.extend(info.username.map(|name| ("Username".to_owned(), name)));
     rows.extend(info.uid.map(|uid| ("UID".to_owned(), uid)));
-    rows.extend(info.groups.filter(|groups| !groups.is_empty()).map(|groups| ("Groups".to_owned(), texts(&groups))));
-    rows.extend(info.extra.into_iter().flatten().map(|(key, values)| (format!("Extra: {key}"), texts(&values))));
+    rows.extend(
+        info.groups
+            .filter(|groups| !groups.is_empty())
+            .map(|groups| ("Groups".to_owned(), texts(&groups))),
+    );
+    rows.extend(
+        info.extra
+            .into_iter()
+            .flatten()
+            .map(|(key, values)| (format!("Extra: {key}"), texts(&values))),
+    );
     let rows: Vec<Vec<String>> = rows.into_iter().map(|(key, value)| vec![key, value]).collect();
     session.out(&TableWriter::new().rows(&rows));
     Ok(())

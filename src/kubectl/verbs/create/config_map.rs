@@ -21,7 +21,9 @@ pub fn config_map(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
     for (key, bytes) in data {
         match ConfigMapValue::from(bytes) {
             ConfigMapValue::Text(text) => value["data"][key] = text.into(),
-            ConfigMapValue::Binary(bytes) => value["binaryData"][key] = STANDARD.encode(bytes).into(),
+            ConfigMapValue::Binary(bytes) => {
+                value["binaryData"][key] = STANDARD.encode(bytes).into()
+            }
         }
     }
     submit(session, flags, Kind::ConfigMap, value, Some("failed to create configmap"))

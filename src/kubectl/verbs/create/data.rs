@@ -39,11 +39,16 @@ pub(super) fn read(
     let mut add = |key: &str, value: Vec<u8>| {
         let errors = names::config_map_key(key);
         if !errors.is_empty() {
-            let message = format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(","));
+            let message =
+                format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(","));
             return Err(Failure::client(message));
         }
         if let Some(before) = data.insert(key.to_owned(), value) {
-            let field = if kind == "ConfigMap" && str::from_utf8(&before).is_err() { "BinaryData" } else { "Data" };
+            let field = if kind == "ConfigMap" && str::from_utf8(&before).is_err() {
+                "BinaryData"
+            } else {
+                "Data"
+            };
             return Err(Failure::client(format!(
                 "cannot add key {key:?}, another key by that name already exists in {field} for {kind} {name:?}"
             )));
@@ -56,7 +61,8 @@ pub(super) fn read(
         }
     }
     for literal in flags.all("from-literal") {
-        let malformed = || Failure::client(format!("invalid literal source {literal}, expected key=value"));
+        let malformed =
+            || Failure::client(format!("invalid literal source {literal}, expected key=value"));
         let (key, value) = literal.split_once('=').ok_or_else(malformed)?;
         if key.is_empty() {
             return Err(malformed());
@@ -73,9 +79,16 @@ pub(super) fn read(
 }
 
 /// `--from-file=[key=]path`; a directory stands for all its files.
-fn read_file_source(session: &Session<'_>, source: &str) -> Result<Vec<(String, Arc<str>)>, Failure> {
+fn read_file_source(
+    session: &Session<'_>,
+    source: &str,
+) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let (key, path) = match source.split_once('=') {
-        Some(("", _)) => return Err(Failure::client("key name for file path ".to_owned() + source + " missing")),
+        Some(("", _)) => {
+            return Err(Failure::client(
+                "key name for file path ".to_owned() + source + " missing",
+            ));
+        }
         Some((key, path)) => (Some(key), path),
         None => (None, source),
     };

@@ -53,7 +53,8 @@ pub fn deployment(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
     submit(session, flags, Kind::Deployment, value, Some("failed to create deployment"))
 }
 
-/// The name that a container gets from its image: the last part of the path, without tag and digest.
+/// The name that a container gets from its image: the last part of the path, without tag and
+/// digest.
 fn container_name(image: &str) -> String {
     let base = image.rsplit('/').next().unwrap_or(image);
     let base = base.split([':', '@']).next().unwrap_or(base);

@@ -82,7 +82,9 @@ fn rules_of(flags: &Flags) -> Vec<String> {
     let mut rules: Vec<String> = Vec::new();
     for part in flags.list("rule") {
         match rules.last_mut() {
-            Some(last) if part == "tls" || part.starts_with("tls=") => *last = format!("{last},{part}"),
+            Some(last) if part == "tls" || part.starts_with("tls=") => {
+                *last = format!("{last},{part}")
+            }
             _ => rules.push(part.to_owned()),
         }
     }
@@ -107,7 +109,11 @@ fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
         Some("tls") => Some(String::new()),
         Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
     };
-    Some((host.to_owned(), json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}), secret))
+    Some((
+        host.to_owned(),
+        json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}),
+        secret,
+    ))
 }
 
 fn parse_backend(text: &str) -> Option<Value> {

@@ -77,7 +77,8 @@ fn job_from_cron_job(name: &str, parent: &CronJob) -> Value {
     }
     let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": parent.metadata.name(),
         "uid": parent.metadata.uid(), "controller": true});
-    let mut metadata = json!({"name": name, "annotations": annotations, "ownerReferences": [owner]});
+    let mut metadata =
+        json!({"name": name, "annotations": annotations, "ownerReferences": [owner]});
     if let Some(labels) = meta.labels {
         metadata["labels"] = json!(labels);
     }
@@ -94,8 +95,11 @@ fn pod_spec(name: &str, image: &str, command: &[String], restart: &str) -> Value
 
 /// `kubectl create cronjob`.
 pub fn cron_job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let missing: Vec<String> =
-        ["image", "schedule"].iter().filter(|flag| !flags.has(flag)).map(|flag| format!("{flag:?}")).collect();
+    let missing: Vec<String> = ["image", "schedule"]
+        .iter()
+        .filter(|flag| !flags.has(flag))
+        .map(|flag| format!("{flag:?}"))
+        .collect();
     if !missing.is_empty() {
         return Err(Failure::client(format!("required flag(s) {} not set", missing.join(", "))));
     }

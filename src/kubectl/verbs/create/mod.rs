@@ -38,7 +38,10 @@ pub use namespace::namespace;
 pub use pod_disruption_budget::{BUDGET_FLAGS, budget};
 pub use priority_class::{PRIORITY_CLASS_FLAGS, priority_class};
 pub use quota::{QUOTA_FLAGS, parse_resource_list, quota};
-pub use rbac::{BINDING_FLAGS, CLUSTER_ROLE_FLAGS, ROLE_FLAGS, cluster_role, cluster_role_binding, role, role_binding};
+pub use rbac::{
+    BINDING_FLAGS, CLUSTER_ROLE_FLAGS, ROLE_FLAGS, cluster_role, cluster_role_binding, role,
+    role_binding,
+};
 pub use secret::{DOCKER_FLAGS, TLS_FLAGS, docker_registry, generic, tls};
 pub use service::{SERVICE_FLAGS, cluster_ip, external_name, load_balancer, node_port};
 pub use service_account::service_account;
@@ -63,8 +66,14 @@ pub const FLAGS: &[&str] = &[
 ];
 
 /// Flags of a kind that needs nothing but a name.
-pub const NAMED_FLAGS: &[&str] =
-    &["o:output", "?dry-run=unchanged", "?validate=strict", "!save-config", ":field-manager", ":template"];
+pub const NAMED_FLAGS: &[&str] = &[
+    "o:output",
+    "?dry-run=unchanged",
+    "?validate=strict",
+    "!save-config",
+    ":field-manager",
+    ":template",
+];
 
 /// `kubectl create -f`.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
@@ -79,8 +88,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::not_modelled(&format!("create --{unsupported}")));
         }
     }
-    let (format, dry_run, validation) =
-        (Format::from_flags(flags)?, DryRun::from_flags(flags)?, manifests::field_validation(flags)?);
+    let (format, dry_run, validation) = (
+        Format::from_flags(flags)?,
+        DryRun::from_flags(flags)?,
+        manifests::field_validation(flags)?,
+    );
     let (manifests, mut failures) = manifests::read(session, flags)?;
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to create"));
@@ -138,7 +150,14 @@ pub fn submit_as(
     operation: &str,
 ) -> Result<(), Failure> {
     let value = create_object(session, flags, kind, value, error_prefix)?;
-    output::print_changed(session, &Format::from_flags(flags)?, kind, &value, operation, DryRun::from_flags(flags)?)
+    output::print_changed(
+        session,
+        &Format::from_flags(flags)?,
+        kind,
+        &value,
+        operation,
+        DryRun::from_flags(flags)?,
+    )
 }
 
 /// Creates the object and returns it without printing it.

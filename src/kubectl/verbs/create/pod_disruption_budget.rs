@@ -32,18 +32,32 @@ pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client("a selector must be specified"));
     }
     let (min, max) = (flags.text_or_empty("min-available"), flags.text_or_empty("max-unavailable"));
-    let int_or_string = |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
+    let int_or_string =
+        |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
     let mut spec = match (min, max) {
-        ("", "") => return Err(Failure::client("one of min-available or max-unavailable must be specified")),
+        ("", "") => {
+            return Err(Failure::client(
+                "one of min-available or max-unavailable must be specified",
+            ));
+        }
         ("", max) => json!({"maxUnavailable": int_or_string(max)}),
         (min, "") => json!({"minAvailable": int_or_string(min)}),
-        _ => return Err(Failure::client("min-available and max-unavailable cannot be both specified")),
+        _ => {
+            return Err(Failure::client(
+                "min-available and max-unavailable cannot be both specified",
+            ));
+        }
     };
     let parsed = Selector::parse(selector).map_err(|error| Failure::client(error.to_string()))?;
     spec["selector"] = to_label_selector(&parsed);
-    let value =
-        json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
-    submit(session, flags, Kind::PodDisruptionBudget, value, Some("failed to create poddisruptionbudgets"))
+    let value = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
+    submit(
+        session,
+        flags,
+        Kind::PodDisruptionBudget,
+        value,
+        Some("failed to create poddisruptionbudgets"),
+    )
 }
 
 /// Source: `metav1.ParseToLabelSelector`.

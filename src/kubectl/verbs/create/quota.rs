@@ -8,8 +8,15 @@ use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::{Kind, Quantity};
 
-pub const QUOTA_FLAGS: &[&str] =
-    &[":hard", ":scopes", "o:output", "?dry-run=unchanged", "?validate=strict", "!save-config", ":field-manager"];
+pub const QUOTA_FLAGS: &[&str] = &[
+    ":hard",
+    ":scopes",
+    "o:output",
+    "?dry-run=unchanged",
+    "?validate=strict",
+    "!save-config",
+    ":field-manager",
+];
 
 pub fn quota(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create quota")?;
@@ -18,7 +25,8 @@ pub fn quota(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !hard.is_empty() {
         spec.insert("hard".into(), Value::Object(hard));
     }
-    let scopes: Vec<&str> = flags.text("scopes").map(|scopes| scopes.split(',').collect()).unwrap_or_default();
+    let scopes: Vec<&str> =
+        flags.text("scopes").map(|scopes| scopes.split(',').collect()).unwrap_or_default();
     if scopes.contains(&"") {
         return Err(Failure::client("invalid resource quota scope \"\""));
     }
@@ -36,11 +44,15 @@ pub fn quota(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 pub fn parse_resource_list(text: &str) -> Result<Map<String, Value>, Failure> {
     let mut amounts = Map::new();
     for statement in text.split(',').filter(|_| !text.is_empty()) {
-        let Some((resource, amount)) = statement.split_once('=').filter(|(_, amount)| !amount.contains('=')) else {
-            let message = format!("Invalid argument syntax {statement}, expected <resource>=<value>");
+        let Some((resource, amount)) =
+            statement.split_once('=').filter(|(_, amount)| !amount.contains('='))
+        else {
+            let message =
+                format!("Invalid argument syntax {statement}, expected <resource>=<value>");
             return Err(Failure::client(message));
         };
-        let amount = Quantity::canonical(amount).map_err(|error| Failure::client(error.to_string()))?;
+        let amount =
+            Quantity::canonical(amount).map_err(|error| Failure::client(error.to_string()))?;
         amounts.insert(resource.to_owned(), json!(amount));
     }
     Ok(amounts)

@@ -66,8 +66,7 @@ pub fn role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client("at least one resource must be specified"));
     }
     let rules = rules(session, flags, &verbs)?;
-    let value =
-        json!({"apiVersion": format!("{GROUP}/v1"), "kind": "Role", "metadata": {"name": name}, "rules": rules});
+    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "Role", "metadata": {"name": name}, "rules": rules});
     submit(session, flags, Kind::Role, value, Some("failed to create role"))
 }
 
@@ -77,14 +76,22 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
     let (urls, aggregation) = (flags.list("non-resource-url"), flags.list("aggregation-rule"));
     if !aggregation.is_empty() {
-        if !flags.list("verb").is_empty() || !urls.is_empty() || !flags.list("resource").is_empty() {
+        if !flags.list("verb").is_empty() || !urls.is_empty() || !flags.list("resource").is_empty()
+        {
             let message = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
             return Err(Failure::client(message));
         }
-        let labels: BTreeMap<&str, &str> = aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
+        let labels: BTreeMap<&str, &str> =
+            aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
         value["rules"] = json!([]);
         value["aggregationRule"] = json!({"clusterRoleSelectors": [{"matchLabels": labels}]});
-        return submit(session, flags, Kind::ClusterRole, value, Some("failed to create clusterrole"));
+        return submit(
+            session,
+            flags,
+            Kind::ClusterRole,
+            value,
+            Some("failed to create clusterrole"),
+        );
     }
     let verbs = verbs(flags)?;
     if flags.list("resource").is_empty() && urls.is_empty() {
@@ -109,7 +116,11 @@ fn verbs(flags: &Flags) -> Result<Vec<&str>, Failure> {
             verbs.push(verb);
         }
     }
-    if verbs.is_empty() { Err(Failure::client("at least one verb must be specified")) } else { Ok(verbs) }
+    if verbs.is_empty() {
+        Err(Failure::client("at least one verb must be specified"))
+    } else {
+        Ok(verbs)
+    }
 }
 
 /// One rule for each group of the resources that are named. Source: `generateResourcePolicyRules`.
@@ -122,8 +133,11 @@ fn rules(session: &mut Session<'_>, flags: &Flags, verbs: &[&str]) -> Result<Vec
             continue;
         }
         let info = resources::resolve_kind(session, resource)?.info();
-        let name =
-            if subresource.is_empty() { info.plural.to_owned() } else { format!("{}/{subresource}", info.plural) };
+        let name = if subresource.is_empty() {
+            info.plural.to_owned()
+        } else {
+            format!("{}/{subresource}", info.plural)
+        };
         let known = groups.entry(info.group).or_default();
         if !known.contains(&name) {
             known.push(name);
@@ -145,7 +159,9 @@ pub fn role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     let name = name_arg(flags, "create rolebinding")?;
     let role = match (flags.text_or_empty("clusterrole"), flags.text_or_empty("role")) {
         ("", role) if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "Role", "name": role}),
-        (role, "") if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "ClusterRole", "name": role}),
+        (role, "") if !role.is_empty() => {
+            json!({"apiGroup": GROUP, "kind": "ClusterRole", "name": role})
+        }
         _ => return Err(Failure::client("exactly one of clusterrole or role must be specified")),
     };
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "RoleBinding", "metadata": {"name": name},
@@ -162,19 +178,32 @@ pub fn cluster_role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<
     }
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": name},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role}, "subjects": subjects(flags)?});
-    submit(session, flags, Kind::ClusterRoleBinding, value, Some("failed to create clusterrolebinding"))
+    submit(
+        session,
+        flags,
+        Kind::ClusterRoleBinding,
+        value,
+        Some("failed to create clusterrolebinding"),
+    )
 }
 
 fn subjects(flags: &Flags) -> Result<Vec<Value>, Failure> {
     let subjects_of = |kind: &'static str, flag: &str| -> Vec<Value> {
-        flags.list(flag).into_iter().map(|name| json!({"apiGroup": GROUP, "kind": kind, "name": name})).collect()
+        flags
+            .list(flag)
+            .into_iter()
+            .map(|name| json!({"apiGroup": GROUP, "kind": kind, "name": name}))
+            .collect()
     };
     let mut subjects = subjects_of("User", "user");
     subjects.extend(subjects_of("Group", "group"));
     for arg in flags.list("serviceaccount") {
         match arg.split_once(':') {
-            Some((namespace, name)) if !namespace.is_empty() && !name.is_empty() && !name.contains(':') => {
-                subjects.push(json!({"kind": "ServiceAccount", "name": name, "namespace": namespace}));
+            Some((namespace, name))
+                if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>
+            {
+                subjects
+                    .push(json!({"kind": "ServiceAccount", "name": name, "namespace": namespace}));
             }
             _ => return Err(Failure::client("serviceaccount must be <namespace>:<name>")),
         }

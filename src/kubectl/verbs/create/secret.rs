@@ -17,8 +17,15 @@ use podlab_model::Kind;
 const DOCKER_HUB: &str = "https://index.docker.io/v1/";
 
 /// Flags of `tls`.
-pub const TLS_FLAGS: &[&str] =
-    &[":cert", ":key", "o:output", "?dry-run=unchanged", "?validate=strict", "!save-config", ":field-manager"];
+pub const TLS_FLAGS: &[&str] = &[
+    ":cert",
+    ":key",
+    "o:output",
+    "?dry-run=unchanged",
+    "?validate=strict",
+    "!save-config",
+    ":field-manager",
+];
 
 /// Flags of `docker-registry`.
 pub const DOCKER_FLAGS: &[&str] = &[
@@ -45,9 +52,14 @@ pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create secret tls")?;
     let mut entries = BTreeMap::new();
     for (flag, key) in [("cert", "tls.crt"), ("key", "tls.key")] {
-        let Some(path) = flags.text(flag) else { return Err(Failure::client("key and cert must be specified")) };
-        let held = data::read_file(session, path)
-            .map_err(|_| Failure::client(format!("Cannot read file {path}, open {path}: no such file or directory")))?;
+        let Some(path) = flags.text(flag) else {
+            return Err(Failure::client("key and cert must be specified"));
+        };
+        let held = data::read_file(session, path).map_err(|_| {
+            Failure::client(format!(
+                "Cannot read file {path}, open {path}: no such file or directory"
+            ))
+        })?;
         entries.insert(key.to_owned(), file_content::bytes(&held).into_owned());
     }
     submit_secret(session, flags, name, Some("kubernetes.io/tls"), &entries)
@@ -56,7 +68,8 @@ pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 /// `kubectl create secret docker-registry`.
 pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create secret docker-registry")?;
-    let (user, password) = (flags.text_or_empty("docker-username"), flags.text_or_empty("docker-password"));
+    let (user, password) =
+        (flags.text_or_empty("docker-username"), flags.text_or_empty("docker-password"));
     for (flag, value) in [("docker-username", user), ("docker-password", password)] {
         if value.is_empty() {
             let message = format!(
@@ -87,7 +100,8 @@ fn submit_secret(
 ) -> Result<(), Failure> {
     let mut value = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}});
     if !data.is_empty() {
-        let encoded: Map<_, _> = data.iter().map(|(key, bytes)| (key.clone(), json!(STANDARD.encode(bytes)))).collect();
+        let encoded: Map<_, _> =
+            data.iter().map(|(key, bytes)| (key.clone(), json!(STANDARD.encode(bytes)))).collect();
         value["data"] = encoded.into();
     }
     if let Some(type_) = type_ {

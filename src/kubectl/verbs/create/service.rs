@@ -41,7 +41,12 @@ pub fn external_name(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
     submit_service(session, flags, "externalname", "ExternalName")
 }
 
-fn submit_service(session: &mut Session<'_>, flags: &Flags, subcommand: &str, type_: &str) -> Result<(), Failure> {
+fn submit_service(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    subcommand: &str,
+    type_: &str,
+) -> Result<(), Failure> {
     let name = name_arg(flags, &format!("create service {subcommand}"))?;
     let ports = flags.list("tcp");
     let cluster_ip = flags.text_or_empty("clusterip");
@@ -53,7 +58,8 @@ fn submit_service(session: &mut Session<'_>, flags: &Flags, subcommand: &str, ty
         return Err(Failure::client(format!("invalid service external name {external}")));
     }
     let node_port = flags.number("node-port").filter(|&port| port != 0);
-    let ports = ports.into_iter().map(|spec| port(spec, node_port)).collect::<Result<Vec<_>, _>>()?;
+    let ports =
+        ports.into_iter().map(|spec| port(spec, node_port)).collect::<Result<Vec<_>, _>>()?;
     let labels = json!({"app": name});
     let mut spec = json!({"type": type_, "selector": labels});
     if !ports.is_empty() {
@@ -64,15 +70,16 @@ fn submit_service(session: &mut Session<'_>, flags: &Flags, subcommand: &str, ty
             spec[field] = json!(text);
         }
     }
-    let value =
-        json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "labels": labels}, "spec": spec});
+    let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "labels": labels}, "spec": spec});
     submit(session, flags, Kind::Service, value, Some(&format!("failed to create {type_} service")))
 }
 
 /// `80:8080` as a port of a Service.
 fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
     let (port, target) = spec.split_once(':').unwrap_or((spec, spec));
-    let invalid = |port: &str, why: &str| Failure::client(format!("strconv.ParseInt: parsing {port:?}: {why}"));
+    let invalid = |port: &str, why: &str| {
+        Failure::client(format!("strconv.ParseInt: parsing {port:?}: {why}"))
+    };
     let number: i64 = port.parse().map_err(|_| invalid(port, "invalid syntax"))?;
     let errors = names::port_number(number);
     if !errors.is_empty() {

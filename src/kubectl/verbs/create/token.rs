@@ -25,7 +25,8 @@ pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create token")?.to_owned();
     let format = Format::from_flags(flags)?;
     let spec = spec(flags)?;
-    let request = session.request(Verb::Create, Kind::ServiceAccount, &session.namespace()).named(name);
+    let request =
+        session.request(Verb::Create, Kind::ServiceAccount, &session.namespace()).named(name);
     let body = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "metadata": {}, "spec": spec});
     let request = request.part(Subresource::Token).body(Body::Manifest(body));
     let response = match session.call(request) {
@@ -48,10 +49,11 @@ pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 fn spec(flags: &Flags) -> Result<Value, Failure> {
     let mut spec = json!({"audiences": flags.all("audience")});
     if let Some(text) = flags.text("duration") {
-        let duration =
-            flags::parse_duration(text).filter(|duration| *duration == SimDuration::from_secs(duration.as_secs()));
-        let duration =
-            duration.ok_or_else(|| Failure::client("--duration cannot be expressed in units less than seconds"))?;
+        let duration = flags::parse_duration(text)
+            .filter(|duration| *duration == SimDuration::from_secs(duration.as_secs()));
+        let duration = duration.ok_or_else(|| {
+            Failure::client("--duration cannot be expressed in units less than seconds")
+        })?;
         if duration > SimDuration::ZERO {
             spec["expirationSeconds"] = json!(duration.as_secs());
         }
@@ -61,7 +63,9 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
     if kind.is_empty() {
         for (value, flag) in [(name, "name"), (uid, "uid")] {
             if !value.is_empty() {
-                let message = format!("--bound-object-{flag} can only be set if --bound-object-kind is provided");
+                let message = format!(
+                    "--bound-object-{flag} can only be set if --bound-object-kind is provided"
+                );
                 return Err(Failure::client(message));
             }
         }
@@ -71,7 +75,9 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
         return Err(Failure::client("supported --bound-object-kind values are Node, Pod, Secret"));
     }
     if name.is_empty() {
-        return Err(Failure::client("--bound-object-name is required if --bound-object-kind is provided"));
+        return Err(Failure::client(
+            "--bound-object-name is required if --bound-object-kind is provided",
+        ));
     }
     spec["boundObjectRef"] = json!({"kind": kind, "apiVersion": "v1", "name": name});
     if !uid.is_empty() {

@@ -9,7 +9,9 @@ use podlab_engine::SimDuration;
 use podlab_model::Kind;
 use podlab_printers::manifest as printed;
 
-use super::controller::{Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION};
+use super::controller::{
+    Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION,
+};
 use super::{Cleanup, Timing};
 
 const RENAME_POLL_INTERVAL: SimDuration = SimDuration::from_secs(5);
@@ -49,7 +51,11 @@ pub(super) fn finish(
 }
 
 /// Deletes the controller but not its Pods, and creates it again under another name.
-pub(super) fn rename(session: &mut Session<'_>, controller: &Controller, name: &str) -> Result<(), Failure> {
+pub(super) fn rename(
+    session: &mut Session<'_>,
+    controller: &Controller,
+    name: &str,
+) -> Result<(), Failure> {
     match Controller::delete(controller.name(), session, Some(Propagation::Orphan)) {
         Err(failure) if !failure.is(Reason::NotFound) => return Err(failure),
         _ => {}
@@ -74,10 +80,12 @@ pub(super) fn find_successor(session: &mut Session<'_>, name: &str) -> Result<Co
     let namespace = session.namespace();
     let list = session.list(Kind::ReplicationController, &namespace, "", "")?;
     let all = list.items.iter().map(|object| Controller::from_value(printed::value(object)));
-    let follows =
-        |one: &Controller| one.annotation(SOURCE_ID_ANNOTATION).is_some_and(|source| source.starts_with(name));
+    let follows = |one: &Controller| {
+        one.annotation(SOURCE_ID_ANNOTATION).is_some_and(|source| source.starts_with(name))
+    };
     let none = || {
-        let message = format!("couldn't find a replication controller with source id == {namespace}/{name}");
+        let message =
+            format!("couldn't find a replication controller with source id == {namespace}/{name}");
         Failure::client(message)
     };
     all.into_iter().find(follows).ok_or_else(none)
@@ -90,7 +98,8 @@ pub(super) fn swap_for_rollback(
     new: Controller,
 ) -> Result<(Controller, Controller), Failure> {
     let (old, mut new) = (new, old);
-    let missing = || Failure::client(format!("couldn't find original replica count of {:?}", new.name()));
+    let missing =
+        || Failure::client(format!("couldn't find original replica count of {:?}", new.name()));
     let original = new.annotation(ORIGINAL_REPLICAS_ANNOTATION).ok_or_else(missing)?.to_owned();
     session.line(&format!("Setting {:?} replicas to {original}", new.name()));
     new.annotate(SOURCE_ID_ANNOTATION, &old.source_id());

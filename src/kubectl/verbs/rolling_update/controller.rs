@@ -70,8 +70,10 @@ impl Controller {
     /// All annotations as Go prints a map.
     pub(super) fn format_annotations(&self) -> String {
         let all = self.0["metadata"]["annotations"].as_object();
-        let pairs =
-            all.into_iter().flatten().map(|(key, value)| format!("{key}:{}", value.as_str().unwrap_or_default()));
+        let pairs = all
+            .into_iter()
+            .flatten()
+            .map(|(key, value)| format!("{key}:{}", value.as_str().unwrap_or_default()));
         format!("map[{}]", pairs.collect::<Vec<_>>().join(" "))
     }
 
@@ -99,7 +101,9 @@ impl Controller {
     /// The selector, which defaults to the template's labels.
     pub(super) fn selector(&self) -> BTreeMap<String, String> {
         let own = self.0.pointer("/spec/selector").filter(|selector| selector.is_object());
-        let labels = own.or_else(|| self.0.pointer("/spec/template/metadata/labels")).and_then(Value::as_object);
+        let labels = own
+            .or_else(|| self.0.pointer("/spec/template/metadata/labels"))
+            .and_then(Value::as_object);
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         labels.into_iter().flatten().map(|(key, value)| (key.clone(), text(value))).collect()
     }
@@ -117,7 +121,10 @@ impl Controller {
     }
 
     pub(super) fn containers(&mut self) -> &mut [Value] {
-        self.0.pointer_mut("/spec/template/spec/containers").and_then(Value::as_array_mut).map_or(&mut [], |all| all)
+        self.0
+            .pointer_mut("/spec/template/spec/containers")
+            .and_then(Value::as_array_mut)
+            .map_or(&mut [], |all| all)
     }
 
     pub(super) fn first_image(&self) -> &str {
@@ -131,7 +138,8 @@ impl Controller {
 
     /// Source: `ControllerHasDesiredReplicas`.
     pub(super) fn has_desired_replicas(&self, generation: i64) -> bool {
-        self.number("/status/observedGeneration") >= generation && self.number("/status/replicas") == self.replicas()
+        self.number("/status/observedGeneration") >= generation
+            && self.number("/status/replicas") == self.replicas()
     }
 
     pub(super) fn generation(&self) -> i64 {
@@ -143,7 +151,8 @@ impl Controller {
         let mut value = self.0.clone();
         if let Some(meta) = value["metadata"].as_object_mut() {
             meta.retain(|key, _| {
-                !["uid", "resourceVersion", "creationTimestamp", "generation"].contains(&key.as_str())
+                !["uid", "resourceVersion", "creationTimestamp", "generation"]
+                    .contains(&key.as_str())
             });
         }
         if let Some(all) = value.as_object_mut() {
@@ -196,18 +205,22 @@ impl Controller {
     pub(super) fn scale(&self, session: &mut Session<'_>, replicas: i64) -> Result<(), Failure> {
         let count = i32::try_from(replicas).unwrap_or(i32::MAX);
         let key = Self::key(session, self.name());
-        let request = session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
+        let request =
+            session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
         session.call(request.part(Subresource::Scale).body(Body::Scale(count))).map(|_| ())
     }
 
     /// Whether both the desired and the actual count equal `replicas` (`scaleHasDesiredReplicas`).
-    pub(super) fn is_scaled_to(&self, session: &mut Session<'_>, replicas: i64) -> Result<bool, Failure> {
+    pub(super) fn is_scaled_to(
+        &self,
+        session: &mut Session<'_>,
+        replicas: i64,
+    ) -> Result<bool, Failure> {
         let key = Self::key(session, self.name());
         let request = session.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
         match session.call(request.part(Subresource::Scale))?.payload {
-            Payload::Scale(scale) => {
-                Ok(scale.spec_replicas == scale.status_replicas && i64::from(scale.status_replicas) == replicas)
-            }
+            Payload::Scale(scale) => Ok(scale.spec_replicas == scale.status_replicas
+                && i64::from(scale.status_replicas) == replicas),
             _ => Err(Failure::client("the server answered with something else than a scale")),
         }
     }

@@ -1,10 +1,11 @@
-//! `kubectl rolling-update`, as in kubectl 1.17, the last version to have it: the client scales one ReplicationController up
-//! and another down. A Deployment's [`rollout`](super::rollout) does the same in the cluster, without a client that must keep
-//! running.
+//! `kubectl rolling-update`, as in kubectl 1.17, the last version to have it: the client scales one
+//! ReplicationController up and another down. A Deployment's [`rollout`](super::rollout) does the
+//! same in the cluster, without a client that must keep running.
 //!
-//! Source: `pkg/kubectl/cmd/rollingupdate/rollingupdate.go` and `pkg/kubectl/rolling_updater.go` of Kubernetes v1.17. One
-//! deviation: v1.17 parses `--timeout` but ignores it; here it takes effect, as in earlier versions. As upstream, `--dry-run`
-//! with `--image` still modifies the old controller.
+//! Source: `pkg/kubectl/cmd/rollingupdate/rollingupdate.go` and `pkg/kubectl/rolling_updater.go` of
+//! Kubernetes v1.17. One deviation: v1.17 parses `--timeout` but ignores it; here it takes effect,
+//! as in earlier versions. As upstream, `--dry-run` with `--image` still modifies the old
+//! controller.
 //!
 //! Reading order: [`controller`], [`target`], [`updater`], [`cleanup`].
 
@@ -41,9 +42,11 @@ pub const FLAGS: &[&str] = &[
 ];
 
 /// cobra's message for a deprecated command.
-const DEPRECATION_NOTICE: &str = "Command \"rolling-update\" is deprecated, use \"rollout\" instead";
+const DEPRECATION_NOTICE: &str =
+    "Command \"rolling-update\" is deprecated, use \"rollout\" instead";
 /// Specific to podlab: the real kubectl of the cluster's version lacks the command.
-const REMOVAL_NOTICE: &str = "podlab: history. kubectl 1.18 removed this command; here it works as in kubectl 1.17";
+const REMOVAL_NOTICE: &str =
+    "podlab: history. kubectl 1.18 removed this command; here it works as in kubectl 1.17";
 
 struct Timing {
     /// The pause between scaling up and scaling down.
@@ -57,7 +60,9 @@ struct Timing {
 impl Timing {
     /// Source: the constants `updatePeriod`, `pollInterval` and `timeout`.
     fn from_flags(flags: &Flags) -> Self {
-        let duration = |flag: &str, default: u64| flags.duration(flag).unwrap_or(SimDuration::from_secs(default));
+        let duration = |flag: &str, default: u64| {
+            flags.duration(flag).unwrap_or(SimDuration::from_secs(default))
+        };
         Self {
             update_period: duration("update-period", 60),
             poll_interval: duration("poll-interval", 3),
@@ -94,9 +99,13 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         session.out(&format!("Rolling from:\n{}\nTo:\n{}\n", old.name(), new.name()));
         return Ok(());
     }
-    let cleanup = if keeps_name && !flags.is_true("rollback") { Cleanup::Rename } else { Cleanup::Delete };
-    let (old, new) =
-        if flags.is_true("rollback") { cleanup::swap_for_rollback(session, old, new)? } else { (old, new) };
+    let cleanup =
+        if keeps_name && !flags.is_true("rollback") { Cleanup::Rename } else { Cleanup::Delete };
+    let (old, new) = if flags.is_true("rollback") {
+        cleanup::swap_for_rollback(session, old, new)?
+    } else {
+        (old, new)
+    };
     let (old, new) = updater::update(session, &Timing::from_flags(flags), old, new)?;
     cleanup::finish(session, &Timing::from_flags(flags), &old, &new, cleanup)?;
     let (name, operation) = match keeps_name {
@@ -129,8 +138,12 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
         false if files.is_empty() && image.is_empty() => {
             reject("Must specify --filename or --image for new controller");
         }
-        false if !files.is_empty() && !image.is_empty() => reject("--filename and --image can not both be specified"),
-        true if !files.is_empty() || !image.is_empty() => reject("Don't specify --filename or --image on rollback"),
+        false if !files.is_empty() && !image.is_empty() => {
+            reject("--filename and --image can not both be specified")
+        }
+        true if !files.is_empty() || !image.is_empty() => {
+            reject("Don't specify --filename or --image on rollback")
+        }
         _ => {}
     }
     if flags.args.is_empty() {
@@ -149,17 +162,23 @@ fn validate_pair(flags: &Flags, old: &Controller, new: &Controller) -> Result<()
         )));
     }
     let selector = new.selector();
-    let differs = |(key, value): (&String, &String)| selector.get(key).is_some_and(|other| other != value);
+    let differs =
+        |(key, value): (&String, &String)| selector.get(key).is_some_and(|other| other != value);
     if old.selector().iter().any(differs) {
         return Ok(());
     }
     let old = old.name();
-    Err(Failure::client(format!("{file} must specify a matching key with non-equal value in Selector for {old}")))
+    Err(Failure::client(format!(
+        "{file} must specify a matching key with non-equal value in Selector for {old}"
+    )))
 }
 
 /// The new controller's name: from the arguments, or else from the old controller's annotation.
 fn next_name<'f>(flags: &'f Flags, old: &'f Controller) -> &'f str {
-    flags.args.get(1).map_or_else(|| old.annotation(NEXT_CONTROLLER_ANNOTATION).unwrap_or_default(), String::as_str)
+    flags.args.get(1).map_or_else(
+        || old.annotation(NEXT_CONTROLLER_ANNOTATION).unwrap_or_default(),
+        String::as_str,
+    )
 }
 
 /// The single controller in the `-f` file, and whether its `replicas` is unset.
@@ -169,15 +188,25 @@ fn from_file(session: &mut Session<'_>, flags: &Flags) -> Result<(Controller, bo
     let mut found = found.to_vec();
     Failure::aggregate(failures)?;
     let manifest = match found.len() {
-        0 => return Err(Failure::client(format!("please make sure {file} exists and is not empty"))),
+        0 => {
+            return Err(Failure::client(format!(
+                "please make sure {file} exists and is not empty"
+            )));
+        }
         1 => found.remove(0),
         _ => return Err(Failure::client(format!("{file} specifies multiple items"))),
     };
     if manifest.kind != Kind::ReplicationController {
         let kind = manifest.kind.info();
-        let what = if kind.group.is_empty() { "/v1".to_owned() } else { format!("{}/{}", kind.group, kind.version) };
+        let what = if kind.group.is_empty() {
+            "/v1".to_owned()
+        } else {
+            format!("{}/{}", kind.group, kind.version)
+        };
         let what = format!("{what}, Kind={}", manifest.kind.name());
-        return Err(Failure::client(format!("{file} contains a {what} not a ReplicationController")));
+        return Err(Failure::client(format!(
+            "{file} contains a {what} not a ReplicationController"
+        )));
     }
     let new = Controller::from_value(manifest.value);
     let replicas_unset = new.is_replicas_unset();

@@ -1,5 +1,5 @@
-//! Determines the new controller of a rolling update: resumed from an earlier run, read from a file, or copied from the old one
-//! with a new image and a distinguishing label.
+//! Determines the new controller of a rolling update: resumed from an earlier run, read from a
+//! file, or copied from the old one with a new image and a distinguishing label.
 
 use sha2::{Digest, Sha256};
 
@@ -47,7 +47,10 @@ pub(super) fn find(
             )));
         }
         Some(in_progress) => {
-            session.line(&format!("Found existing update in progress ({}), resuming.", in_progress.name()));
+            session.line(&format!(
+                "Found existing update in progress ({}), resuming.",
+                in_progress.name()
+            ));
             in_progress
         }
         None => derive_from_old(session, flags, &old, &name)?,
@@ -95,7 +98,9 @@ fn derive_from_old(
         return Err(Failure::client(format!("container {wanted} not found in pod")));
     }
     if new.containers().len() > 1 && wanted.is_empty() {
-        return Err(Failure::client("must specify container to update when updating a multi-container pod"));
+        return Err(Failure::client(
+            "must specify container to update when updating a multi-container pod",
+        ));
     }
     if let Some(container) = new.containers().get_mut(index.unwrap_or(0)) {
         container["image"] = json!(image);
@@ -111,8 +116,8 @@ fn derive_from_old(
     Ok(new)
 }
 
-/// A hash of the object in 32 hex digits. kubectl uses MD5 of its own encoding; that includes uid and resourceVersion, so only
-/// the value's uniqueness matters.
+/// A hash of the object in 32 hex digits. kubectl uses MD5 of its own encoding; that includes uid
+/// and resourceVersion, so only the value's uniqueness matters.
 fn fingerprint(controller: &Controller) -> String {
     let digest = Sha256::digest(controller.json().as_bytes());
     digest[..16].iter().map(|byte| format!("{byte:02x}")).collect()
@@ -129,14 +134,17 @@ fn prepare_old_controller(
 ) -> Result<Controller, Failure> {
     let before = old.selector();
     if before.contains_key(key) {
-        return old.update_with_retries(session, |old| old.annotate(NEXT_CONTROLLER_ANNOTATION, next));
+        return old
+            .update_with_retries(session, |old| old.annotate(NEXT_CONTROLLER_ANNOTATION, next));
     }
     old.annotate(NEXT_CONTROLLER_ANNOTATION, next);
     // Label the template first, so that new Pods carry the label.
     let old = old.update_with_retries(session, |old| old.set_template_label(key, label_value))?;
-    let labels = before.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
+    let labels =
+        before.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
     for (pod, _) in list_pods(session, &labels, key)? {
-        let patch = Body::Patch(PatchType::Merge, json!({"metadata": {"labels": {key: label_value}}}));
+        let patch =
+            Body::Patch(PatchType::Merge, json!({"metadata": {"labels": {key: label_value}}}));
         session.write(Verb::Patch, &pod, patch, false)?;
     }
     let old = old.update_with_retries(session, |old| old.set_selector_label(key, label_value))?;
@@ -150,9 +158,14 @@ fn prepare_old_controller(
 }
 
 /// Pods by their labels, with the value of one label.
-fn list_pods(session: &mut Session<'_>, labels: &str, key: &str) -> Result<Vec<(ObjectKey, Option<String>)>, Failure> {
+fn list_pods(
+    session: &mut Session<'_>,
+    labels: &str,
+    key: &str,
+) -> Result<Vec<(ObjectKey, Option<String>)>, Failure> {
     let namespace = session.namespace();
     let list = session.list(Kind::Pod, &namespace, labels, "")?;
-    let entry = |object: &podlab_model::Object| (object.key(), object.label(key).map(str::to_owned));
+    let entry =
+        |object: &podlab_model::Object| (object.key(), object.label(key).map(str::to_owned));
     Ok(list.items.iter().map(entry).collect())
 }

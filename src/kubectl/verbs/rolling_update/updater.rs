@@ -1,6 +1,7 @@
 //! The rolling-update loop: scale up, pause, scale down, within the availability and surge limits.
 //!
-//! Source: `RollingUpdater.Update`, `scaleUp`, `scaleDown`; the command always passes maxUnavailable 0 and maxSurge 1.
+//! Source: `RollingUpdater.Update`, `scaleUp`, `scaleDown`; the command always passes
+//! maxUnavailable 0 and maxSurge 1.
 
 use crate::failure::Failure;
 use crate::session::Session;
@@ -8,7 +9,9 @@ use podlab_apiserver::Reason;
 use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::Timing;
-use super::controller::{Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION};
+use super::controller::{
+    Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION,
+};
 
 const MAX_SURGE: i64 = 1;
 
@@ -22,7 +25,10 @@ pub(super) fn update(
     let mut new = get_or_create(session, &old, new)?;
     let text = new.annotation(DESIRED_REPLICAS_ANNOTATION).unwrap_or_default();
     let desired: i64 = text.parse().map_err(|_| {
-        Failure::client(format!("Unable to parse annotation for {}: {DESIRED_REPLICAS_ANNOTATION}={text}", new.name()))
+        Failure::client(format!(
+            "Unable to parse annotation for {}: {DESIRED_REPLICAS_ANNOTATION}={text}",
+            new.name()
+        ))
     })?;
     let mut old = record_original_replicas(session, old)?;
     let (min_available, max_pods) = (desired.max(0), desired + MAX_SURGE);
@@ -49,7 +55,11 @@ pub(super) fn update(
 }
 
 /// Resumes with the new controller if it exists; otherwise creates it with zero replicas.
-fn get_or_create(session: &mut Session<'_>, old: &Controller, mut new: Controller) -> Result<Controller, Failure> {
+fn get_or_create(
+    session: &mut Session<'_>,
+    old: &Controller,
+    mut new: Controller,
+) -> Result<Controller, Failure> {
     let source = old.source_id();
     match new.refetch(session) {
         Ok(found)
@@ -84,13 +94,17 @@ fn get_or_create(session: &mut Session<'_>, old: &Controller, mut new: Controlle
 }
 
 /// A rollback needs the original replica count.
-fn record_original_replicas(session: &mut Session<'_>, old: Controller) -> Result<Controller, Failure> {
+fn record_original_replicas(
+    session: &mut Session<'_>,
+    old: Controller,
+) -> Result<Controller, Failure> {
     if old.annotation(ORIGINAL_REPLICAS_ANNOTATION).is_some() {
         return Ok(old);
     }
     let current = old.refetch(session)?;
     let replicas = current.replicas().to_string();
-    current.update_with_retries(session, |old| old.annotate(ORIGINAL_REPLICAS_ANNOTATION, &replicas))
+    current
+        .update_with_retries(session, |old| old.annotate(ORIGINAL_REPLICAS_ANNOTATION, &replicas))
 }
 
 /// Scales `new` up as far as the surge allows.
@@ -142,11 +156,16 @@ fn scale_down(
 
 /// Counts the controller's Pods that are ready and not terminating.
 fn count_available(session: &mut Session<'_>, controller: &Controller) -> Result<i64, Failure> {
-    let labels =
-        controller.selector().iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
+    let labels = controller
+        .selector()
+        .iter()
+        .map(|(key, value)| format!("{key}={value}"))
+        .collect::<Vec<_>>()
+        .join(",");
     let namespace = session.namespace();
     let list = session.list(Kind::Pod, &namespace, &labels, "")?;
-    let is_ready = |pod: &Pod| pod.condition("Ready").is_some_and(|condition| condition.status == "True");
+    let is_ready =
+        |pod: &Pod| pod.condition("Ready").is_some_and(|condition| condition.status == "True");
     let pods = list.items.iter().filter_map(Object::get::<Pod>);
     let count = pods.filter(|pod| !pod.metadata.is_terminating() && is_ready(pod)).count();
     Ok(i64::try_from(count).unwrap_or(i64::MAX))
@@ -163,7 +182,10 @@ fn scale_and_wait(
     let late = session.now() + timing.timeout;
     while !controller.is_scaled_to(session, replicas)? {
         if session.now() >= late {
-            return Err(Failure::client(format!("timed out waiting for {:?} to be synced", controller.name())));
+            return Err(Failure::client(format!(
+                "timed out waiting for {:?} to be synced",
+                controller.name()
+            )));
         }
         session.sleep(timing.poll_interval)?;
     }

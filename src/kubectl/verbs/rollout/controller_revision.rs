@@ -1,4 +1,5 @@
-//! Revisions of a DaemonSet or StatefulSet: its ControllerRevisions, each a patch that puts a template back.
+//! Revisions of a DaemonSet or StatefulSet: its ControllerRevisions, each a patch that puts a
+//! template back.
 //!
 //! Source: `kubectl/pkg/polymorphichelpers/{history,rollback}.go`.
 
@@ -55,7 +56,9 @@ pub(super) fn with_revision(set: &Object, revision: &ControllerRevision) -> Valu
 pub(super) fn template_of(revision: &ControllerRevision) -> Result<PodTemplateSpec, Failure> {
     stored_template(revision)
         .and_then(|template| podlab_model::from_value(template).ok())
-        .ok_or_else(|| Failure::client(format!("unable to parse history {}", revision.metadata.name())))
+        .ok_or_else(|| {
+            Failure::client(format!("unable to parse history {}", revision.metadata.name()))
+        })
 }
 
 fn stored_template(revision: &ControllerRevision) -> Option<Value> {
@@ -65,9 +68,14 @@ fn stored_template(revision: &ControllerRevision) -> Option<Value> {
 }
 
 /// Restores an earlier template and returns the result to print.
-pub(super) fn roll_back(session: &mut Session<'_>, flags: &Flags, set: &Object) -> Result<String, Failure> {
+pub(super) fn roll_back(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    set: &Object,
+) -> Result<String, Failure> {
     let wanted = flags.number("to-revision").unwrap_or(0);
-    let unknown = || Failure::client(format!("unable to find specified revision {wanted} in history"));
+    let unknown =
+        || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
         return Err(unknown());
     }
@@ -75,19 +83,30 @@ pub(super) fn roll_back(session: &mut Session<'_>, flags: &Flags, set: &Object) 
     let target = if wanted > 0 {
         revisions.get(&wanted).ok_or_else(unknown)?
     } else {
-        revisions.values().rev().nth(1).ok_or_else(|| Failure::client("no last revision to roll back to"))?
+        revisions
+            .values()
+            .rev()
+            .nth(1)
+            .ok_or_else(|| Failure::client("no last revision to roll back to"))?
     };
     let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
         return Ok(pod_template(&template_of(target)?));
     }
     if with_revision(set, target) == printed::value(set) {
-        return Ok(format!("skipped rollback (current template already matches revision {wanted})"));
+        return Ok(format!(
+            "skipped rollback (current template already matches revision {wanted})"
+        ));
     }
     let patch = target.data.as_ref().map(|data| data.0.clone()).unwrap_or_default();
-    change::send_patch(session, &set.key(), PatchType::Strategic, patch, dry_run).map_err(|failure| match failure {
-        Failure::Suspended => Failure::Suspended,
-        failure => Failure::client(format!("failed restoring revision {wanted}: {}", failure.message())),
-    })?;
+    change::send_patch(session, &set.key(), PatchType::Strategic, patch, dry_run).map_err(
+        |failure| match failure {
+            Failure::Suspended => Failure::Suspended,
+            failure => Failure::client(format!(
+                "failed restoring revision {wanted}: {}",
+                failure.message()
+            )),
+        },
+    )?;
     Ok("rolled back".into())
 }

@@ -22,7 +22,8 @@ use podlab_printers::tabwriter::{Spacing, align};
 use super::controller_revision;
 use super::revision::{Workload, fetch_targets, revisions};
 
-pub const FLAGS: &[&str] = &["f+filename", "k:kustomize", "R!recursive", "l:selector", "#revision", "o:output"];
+pub const FLAGS: &[&str] =
+    &["f+filename", "k:kustomize", "R!recursive", "l:selector", "#revision", "o:output"];
 
 /// The annotation shown in the CHANGE-CAUSE column.
 const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
@@ -39,7 +40,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let history = history(session, &item.object)?;
         let missing = || Failure::client("unable to find the specified revision");
         if !format.is_human() {
-            for (_, revision) in history.iter().filter(|(number, _)| wanted == 0 || **number == wanted) {
+            for (_, revision) in
+                history.iter().filter(|(number, _)| wanted == 0 || **number == wanted)
+            {
                 output::print(session, &format, revision.kind, &revision.value)?;
             }
             continue;
@@ -51,7 +54,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             let revision = history.get(&wanted).ok_or_else(missing)?;
             format!("with revision #{wanted}\n{}", pod_template(&revision.template))
         } else {
-            let row = |(number, revision): (&i64, &Revision)| format!("{number}\t{}\n", revision.cause);
+            let row =
+                |(number, revision): (&i64, &Revision)| format!("{number}\t{}\n", revision.cause);
             let rows: String = history.iter().map(row).collect();
             format!("\n{}", align(&format!("REVISION\tCHANGE-CAUSE\n{rows}"), Spacing::DESCRIBE))
         };
@@ -87,8 +91,10 @@ fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, R
     }
     let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
         let cause = change_cause(&revision.metadata).to_owned();
-        let (template, value) =
-            (controller_revision::template_of(&revision)?, controller_revision::with_revision(object, &revision));
+        let (template, value) = (
+            controller_revision::template_of(&revision)?,
+            controller_revision::with_revision(object, &revision),
+        );
         Ok((number, Revision { kind: object.kind(), value, cause, template }))
     };
     controller_revision::revisions(session, object)?.into_iter().map(to_revision).collect()

@@ -50,7 +50,14 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
         match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);
-                output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+                output::print_changed(
+                    session,
+                    &format,
+                    item.object.kind(),
+                    &value,
+                    operation,
+                    dry_run,
+                )
             }
             Err(Failure::Suspended) => Err(Failure::Suspended),
             Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),

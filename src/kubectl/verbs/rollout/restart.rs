@@ -16,8 +16,15 @@ use podlab_printers::manifest as printed;
 use super::revision::{Workload, fetch_targets};
 
 /// Flags of restart, pause and resume.
-pub const FLAGS: &[&str] =
-    &["f+filename", "k:kustomize", "R!recursive", "l:selector", "o:output", "?dry-run=unchanged", ":field-manager"];
+pub const FLAGS: &[&str] = &[
+    "f+filename",
+    "k:kustomize",
+    "R!recursive",
+    "l:selector",
+    "o:output",
+    "?dry-run=unchanged",
+    ":field-manager",
+];
 
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
@@ -47,7 +54,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 
 fn check_restartable(object: &Object) -> Result<(), Failure> {
     match Workload::from_object(object, "restarting is not supported")? {
-        Workload::Deployment(deployment) if deployment.spec.as_ref().and_then(|spec| spec.paused) == Some(true) => {
+        Workload::Deployment(deployment)
+            if deployment.spec.as_ref().and_then(|spec| spec.paused) == Some(true) =>
+        {
             Err(Failure::client("can't restart paused deployment (run rollout resume first)"))
         }
         _ => Ok(()),

@@ -17,7 +17,10 @@ pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
 const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// Fetches the objects that a rollout command selects.
-pub(super) fn fetch_targets(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<FetchResult>, Failure> {
+pub(super) fn fetch_targets(
+    session: &mut Session<'_>,
+    flags: &Flags,
+) -> Result<Arc<FetchResult>, Failure> {
     if flags.args.is_empty() && !flags.has("filename") && !flags.has("selector") {
         return Err(Failure::client("required resource not specified"));
     }
@@ -44,7 +47,8 @@ impl<'o> Workload<'o> {
             Object::StatefulSet(set) => Ok(Self::StatefulSet(set)),
             _ => {
                 let info = object.kind().info();
-                let group = if info.group.is_empty() { String::new() } else { format!(".{}", info.group) };
+                let group =
+                    if info.group.is_empty() { String::new() } else { format!(".{}", info.group) };
                 Err(Failure::client(error_template.replace("{}", &format!("{}{group}", info.name))))
             }
         }

@@ -44,7 +44,8 @@ fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> R
                 return Ok(());
             }
         }
-        let watch = session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
+        let watch =
+            session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
         session.restore_checkpoint::<()>();
         loop {
@@ -75,16 +76,24 @@ fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> R
 
 fn on_event(session: &mut Session<'_>, flags: &Flags, event: &WatchEvent) -> Result<bool, Failure> {
     match event.kind {
-        WatchEventKind::Added | WatchEventKind::Modified => print_status(session, flags, &event.object),
+        WatchEventKind::Added | WatchEventKind::Modified => {
+            print_status(session, flags, &event.object)
+        }
         WatchEventKind::Deleted => Err(Failure::client("object has been deleted")),
         WatchEventKind::Bookmark => Ok(false),
     }
 }
 
 /// Returns whether to stop watching.
-fn print_status(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<bool, Failure> {
+fn print_status(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    object: &Object,
+) -> Result<bool, Failure> {
     let (line, is_done) = match Workload::from_object(object, UNSUPPORTED_KIND)? {
-        Workload::Deployment(deployment) => deployment_status(deployment, flags.number("revision"))?,
+        Workload::Deployment(deployment) => {
+            deployment_status(deployment, flags.number("revision"))?
+        }
         Workload::DaemonSet(set) => daemon_set_status(set)?,
         Workload::StatefulSet(set) => stateful_set_status(set)?,
     };
@@ -92,12 +101,21 @@ fn print_status(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Re
     Ok(is_done || !flags.is_true_or_unset("watch"))
 }
 
-fn deployment_status(deployment: &Deployment, revision: Option<i64>) -> Result<(String, bool), Failure> {
+fn deployment_status(
+    deployment: &Deployment,
+    revision: Option<i64>,
+) -> Result<(String, bool), Failure> {
     let name = deployment.metadata.name();
     if let Some(wanted) = revision.filter(|&wanted| wanted > 0) {
-        let running: i64 = deployment.metadata.annotation(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0);
+        let running: i64 = deployment
+            .metadata
+            .annotation(REVISION)
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(0);
         if wanted != running {
-            let message = format!("desired revision ({wanted}) is different from the running revision ({running})");
+            let message = format!(
+                "desired revision ({wanted}) is different from the running revision ({running})"
+            );
             return Err(Failure::client(message));
         }
     }
@@ -107,14 +125,18 @@ fn deployment_status(deployment: &Deployment, revision: Option<i64>) -> Result<(
     }
     let conditions = status.conditions.unwrap_or_default();
     let progressing = conditions.iter().find(|condition| condition.type_ == "Progressing");
-    if progressing.is_some_and(|condition| condition.reason.as_deref() == Some("ProgressDeadlineExceeded")) {
+    if progressing
+        .is_some_and(|condition| condition.reason.as_deref() == Some("ProgressDeadlineExceeded"))
+    {
         return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
     }
     let count = |value: Option<i32>| value.unwrap_or(0);
     let (updated, available, all) =
         (count(status.updated_replicas), count(status.available_replicas), count(status.replicas));
     let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
-    let waiting = |rest: String| (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false);
+    let waiting = |rest: String| {
+        (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false)
+    };
     Ok(if updated < desired {
         waiting(format!("{updated} out of {desired} new replicas have been updated..."))
     } else if all > updated {
@@ -132,7 +154,8 @@ fn unsupported_strategy_error() -> Failure {
 
 fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
     let name = set.metadata.name();
-    let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
+    let strategy =
+        set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
     if strategy != Some(ROLLING_UPDATE) {
         return Err(unsupported_strategy_error());
     }
@@ -140,9 +163,12 @@ fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
     if set.metadata.generation > status.observed_generation {
         return Ok(("Waiting for daemon set spec update to be observed...".into(), false));
     }
-    let waiting = |rest: String| (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false);
+    let waiting = |rest: String| {
+        (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false)
+    };
     let desired = status.desired_number_scheduled;
-    let (updated, available) = (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
+    let (updated, available) =
+        (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
     Ok(if updated < desired {
         waiting(format!("{updated} out of {desired} new pods have been updated..."))
     } else if available < desired {
@@ -159,11 +185,14 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
         return Err(unsupported_strategy_error());
     }
     let status = set.status.clone().unwrap_or_default();
-    if status.observed_generation.unwrap_or(0) == 0 || set.metadata.generation > status.observed_generation {
+    if status.observed_generation.unwrap_or(0) == 0
+        || set.metadata.generation > status.observed_generation
+    {
         return Ok(("Waiting for statefulset spec update to be observed...".into(), false));
     }
     let replicas = spec.replicas.unwrap_or(1);
-    let (ready, updated) = (status.ready_replicas.unwrap_or(0), status.updated_replicas.unwrap_or(0));
+    let (ready, updated) =
+        (status.ready_replicas.unwrap_or(0), status.updated_replicas.unwrap_or(0));
     let revision = |name: &Option<String>| name.clone().unwrap_or_default();
     Ok(if ready < replicas {
         (format!("Waiting for {} pods to be ready...", replicas - ready), false)
@@ -173,13 +202,22 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
             let rest = format!("{updated} out of {wanted} new pods have been updated...");
             (format!("Waiting for partitioned roll out to finish: {rest}"), false)
         } else {
-            (format!("partitioned roll out complete: {updated} new pods have been updated..."), true)
+            (
+                format!("partitioned roll out complete: {updated} new pods have been updated..."),
+                true,
+            )
         }
     } else if status.update_revision != status.current_revision {
         let at = revision(&status.update_revision);
-        (format!("waiting for statefulset rolling update to complete {updated} pods at revision {at}..."), false)
+        (
+            format!(
+                "waiting for statefulset rolling update to complete {updated} pods at revision {at}..."
+            ),
+            false,
+        )
     } else {
-        let (current, at) = (status.current_replicas.unwrap_or(0), revision(&status.current_revision));
+        let (current, at) =
+            (status.current_replicas.unwrap_or(0), revision(&status.current_revision));
         (format!("statefulset rolling update complete {current} pods at revision {at}..."), true)
     })
 }

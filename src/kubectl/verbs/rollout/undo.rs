@@ -22,8 +22,15 @@ use podlab_printers::manifest as printed;
 use super::controller_revision;
 use super::revision::{REVISION, Workload, fetch_targets, revisions, template_of, without_hash};
 
-pub const FLAGS: &[&str] =
-    &["f+filename", "k:kustomize", "R!recursive", "l:selector", "#to-revision", "o:output", "?dry-run=unchanged"];
+pub const FLAGS: &[&str] = &[
+    "f+filename",
+    "k:kustomize",
+    "R!recursive",
+    "l:selector",
+    "#to-revision",
+    "o:output",
+    "?dry-run=unchanged",
+];
 
 /// Annotations that belong to the Deployment and not to a revision.
 const DEPLOYMENT_ANNOTATIONS: [&str; 6] = [
@@ -62,9 +69,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     Failure::aggregate(failures)
 }
 
-fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployment>) -> Result<String, Failure> {
+fn roll_back(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    deployment: &Arc<Deployment>,
+) -> Result<String, Failure> {
     let wanted = flags.number("to-revision").unwrap_or(0);
-    let unknown = || Failure::client(format!("unable to find specified revision {wanted} in history"));
+    let unknown =
+        || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
         return Err(unknown());
     }
@@ -79,7 +91,9 @@ fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployme
     let template = template_of(target);
     let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
-        return Ok(pod_template(target.spec.as_ref().and_then(|spec| spec.template.as_ref()).unwrap_or(&template)));
+        return Ok(pod_template(
+            target.spec.as_ref().and_then(|spec| spec.template.as_ref()).unwrap_or(&template),
+        ));
     }
     let spec = deployment.spec.clone().unwrap_or_default();
     if spec.paused == Some(true) {
@@ -88,27 +102,37 @@ fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployme
         ));
     }
     if without_hash(spec.template.clone()) == template {
-        return Ok(format!("skipped rollback (current template already matches revision {wanted})"));
+        return Ok(format!(
+            "skipped rollback (current template already matches revision {wanted})"
+        ));
     }
     let patch = json!([
         {"op": "replace", "path": "/spec/template", "value": template},
         {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},
     ]);
     let key = podlab_model::Object::from(Arc::clone(deployment)).key();
-    change::send_patch(session, &key, PatchType::Json, patch, dry_run).map_err(|failure| match failure {
-        Failure::Suspended => Failure::Suspended,
-        failure => Failure::client(format!("failed restoring revision {wanted}: {}", failure.message())),
+    change::send_patch(session, &key, PatchType::Json, patch, dry_run).map_err(|failure| {
+        match failure {
+            Failure::Suspended => Failure::Suspended,
+            failure => Failure::client(format!(
+                "failed restoring revision {wanted}: {}",
+                failure.message()
+            )),
+        }
     })?;
     Ok("rolled back".into())
 }
 
 /// The revision's annotations, except that [`DEPLOYMENT_ANNOTATIONS`] keep their current values.
 fn annotations(deployment: &Deployment, target: &ReplicaSet) -> BTreeMap<String, String> {
-    let annotations_of = |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
+    let annotations_of =
+        |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
     let mut merged = annotations_of(&deployment.metadata);
     merged.retain(|key, _| DEPLOYMENT_ANNOTATIONS.contains(&key.as_str()));
     merged.extend(
-        annotations_of(&target.metadata).into_iter().filter(|(key, _)| !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str())),
+        annotations_of(&target.metadata)
+            .into_iter()
+            .filter(|(key, _)| !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str())),
     );
     merged
 }

@@ -45,7 +45,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
     }
     if set.iter().any(|variable| removed.iter().any(|name| variable["name"] == **name)) {
-        let message = "can not both modify and remove the same environment variable in the same command";
+        let message =
+            "can not both modify and remove the same environment variable in the same command";
         return Err(Failure::client(message));
     }
     if let Some(source) = flags.text("from") {
@@ -62,36 +63,57 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         return Failure::aggregate(found.failures.clone());
     }
-    change::patch_each(session, flags, &found, "env updated", |value| update(value, wanted, &set, &removed, flags))
+    change::patch_each(session, flags, &found, "env updated", |value| {
+        update(value, wanted, &set, &removed, flags)
+    })
 }
 
 /// Variables that take their values from the keys of a ConfigMap or Secret.
-fn env_from_source(session: &mut Session<'_>, flags: &Flags, source: &str) -> Result<Vec<Value>, Failure> {
+fn env_from_source(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    source: &str,
+) -> Result<Vec<Value>, Failure> {
     let (word, name) = source.split_once('/').unwrap_or_default();
     let kind = resources::builtin_kind(word)?;
     let (reference, field) = match kind {
         Kind::ConfigMap => ("configMapKeyRef", "data"),
         Kind::Secret => ("secretKeyRef", "data"),
-        _ => return Err(Failure::client(format!("unsupported resource specified in --from: {source}"))),
+        _ => {
+            return Err(Failure::client(format!(
+                "unsupported resource specified in --from: {source}"
+            )));
+        }
     };
     let namespace = session.namespace();
     let object = printed::value(&session.get(&ObjectKey::new(kind, namespace, name))?);
     let wanted = flags.list("keys");
-    let keys = object.get(field).and_then(Value::as_object).into_iter().flatten().map(|(key, _)| key);
+    let keys =
+        object.get(field).and_then(Value::as_object).into_iter().flatten().map(|(key, _)| key);
     let prefix = flags.text_or_empty("prefix");
     let variable = |key: &String| {
         // Variable names are upper case, with `_` for `.` and `-`.
         let plain = key.to_uppercase().replace(['.', '-'], "_");
         json!({"name": format!("{prefix}{plain}"), "valueFrom": {reference: {"name": name, "key": key}}})
     };
-    Ok(keys.filter(|key| wanted.is_empty() || wanted.contains(&key.as_str())).map(variable).collect())
+    Ok(keys
+        .filter(|key| wanted.is_empty() || wanted.contains(&key.as_str()))
+        .map(variable)
+        .collect())
 }
 
-fn update(value: &mut Value, wanted: &str, set: &[Value], removed: &[String], flags: &Flags) -> Result<(), Failure> {
+fn update(
+    value: &mut Value,
+    wanted: &str,
+    set: &[Value],
+    removed: &[String],
+    flags: &Flags,
+) -> Result<(), Failure> {
     let copy = value.clone();
     let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
     let mut found = false;
-    for container in spec.get_mut("containers").and_then(Value::as_array_mut).into_iter().flatten() {
+    for container in spec.get_mut("containers").and_then(Value::as_array_mut).into_iter().flatten()
+    {
         if wanted != "*" && container["name"] != *wanted {
             continue;
         }
@@ -117,7 +139,11 @@ fn update(value: &mut Value, wanted: &str, set: &[Value], removed: &[String], fl
             container["env"] = json!(variables);
         }
     }
-    if found { Ok(()) } else { Err(Failure::client(format!("unable to find container named {wanted:?}"))) }
+    if found {
+        Ok(())
+    } else {
+        Err(Failure::client(format!("unable to find container named {wanted:?}")))
+    }
 }
 
 fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
@@ -133,8 +159,10 @@ fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
         for variable in container["env"].as_array().into_iter().flatten() {
             let key = variable["name"].as_str().unwrap_or_default();
             match variable.get("valueFrom") {
-                Some(source) => session.line(&format!("# {key} from {}", podlab_model::json_text::compact(source))),
-                None => session.line(&format!("{key}={}", variable["value"].as_str().unwrap_or_default())),
+                Some(source) => session
+                    .line(&format!("# {key} from {}", podlab_model::json_text::compact(source))),
+                None => session
+                    .line(&format!("{key}={}", variable["value"].as_str().unwrap_or_default())),
             }
         }
     }

@@ -28,7 +28,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "image")?;
     let mut images = Vec::new();
     for pair in pairs {
-        let (name, image) = pair.split_once('=').filter(|(_, image)| !image.is_empty()).unwrap_or_default();
+        let (name, image) =
+            pair.split_once('=').filter(|(_, image)| !image.is_empty()).unwrap_or_default();
         if name.is_empty() {
             return Err(Failure::client(format!("invalid image format: {pair}")));
         }
@@ -50,11 +51,19 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(None) => {}
             Ok(Some(value)) => {
-                output::print_changed(session, &format, item.object.kind(), &value, "image updated", dry_run)?;
+                output::print_changed(
+                    session,
+                    &format,
+                    item.object.kind(),
+                    &value,
+                    "image updated",
+                    dry_run,
+                )?;
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => {
-                let message = format!("failed to patch image update to pod template: {}", failure.message());
+                let message =
+                    format!("failed to patch image update to pod template: {}", failure.message());
                 failures.push(Failure::client(message));
             }
         }
@@ -64,11 +73,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) {
-    let Some(spec) = change::pod_spec(value) else { return failures.push(change::no_pod_spec_error(value)) };
+    let Some(spec) = change::pod_spec(value) else {
+        return failures.push(change::no_pod_spec_error(value));
+    };
     for (name, image) in images {
         let mut found = false;
         for list in ["initContainers", "containers"] {
-            for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
+            for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten()
+            {
                 if *name == "*" || container["name"] == *name {
                     container["image"] = json!(image);
                     found = true;
@@ -76,7 +88,8 @@ fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Fai
             }
         }
         if !found {
-            failures.push(Failure::client(format!("error: unable to find container named {name:?}")));
+            failures
+                .push(Failure::client(format!("error: unable to find container named {name:?}")));
         }
     }
 }

@@ -28,7 +28,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let limits = create::parse_resource_list(flags.text_or_empty("limits"))?;
     let requests = create::parse_resource_list(flags.text_or_empty("requests"))?;
     if limits.is_empty() && requests.is_empty() {
-        let message = "you must specify an update to requests or limits (in the form of --requests/--limits)";
+        let message =
+            "you must specify an update to requests or limits (in the form of --requests/--limits)";
         return Err(Failure::client(message));
     }
     let found = change::fetch_targets(session, flags, &flags.args)?;
@@ -61,5 +62,9 @@ fn set_resources(
             }
         }
     }
-    if found { Ok(()) } else { Err(Failure::client(format!("error: unable to find container named {wanted}"))) }
+    if found {
+        Ok(())
+    } else {
+        Err(Failure::client(format!("error: unable to find container named {wanted}")))
+    }
 }

@@ -12,20 +12,32 @@ use crate::verbs::change;
 use podlab_model::Selector;
 use podlab_model::selector::Operator;
 
-pub const FLAGS: &[&str] =
-    &["f+filename", "R!recursive", "!all", "o:output", "?dry-run=unchanged", ":field-manager", ":resource-version"];
+pub const FLAGS: &[&str] = &[
+    "f+filename",
+    "R!recursive",
+    "!all",
+    "o:output",
+    "?dry-run=unchanged",
+    ":field-manager",
+    ":resource-version",
+];
 
 /// The last argument is the selector.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.text("resource-version").is_some() {
         return Err(Failure::not_modelled("--resource-version"));
     }
-    let (text, resources) =
-        flags.args.split_last().ok_or_else(|| Failure::client("error: one selector is required"))?;
-    let selector = Selector::parse(text).map_err(|error| Failure::client(format!("error: {error}")))?;
+    let (text, resources) = flags
+        .args
+        .split_last()
+        .ok_or_else(|| Failure::client("error: one selector is required"))?;
+    let selector =
+        Selector::parse(text).map_err(|error| Failure::client(format!("error: {error}")))?;
     let labels = as_map(&selector)?;
     let found = change::fetch_targets(session, flags, resources)?;
-    change::patch_each(session, flags, &found, "selector updated", |value| set_selector(value, &labels))
+    change::patch_each(session, flags, &found, "selector updated", |value| {
+        set_selector(value, &labels)
+    })
 }
 
 /// Converts to a map-based selector, which allows exactly one value per key.
@@ -45,16 +57,21 @@ fn as_map(selector: &Selector) -> Result<Map<String, Value>, Failure> {
 fn unsupported_operator(operator: Operator) -> Failure {
     let word = match operator {
         Operator::In => {
-            let message =
-                "error: operator \"In\" without a single value cannot be converted into the old label selector format";
+            let message = "error: operator \"In\" without a single value cannot be converted into the old label selector format";
             return Failure::client(message);
         }
         Operator::NotEquals | Operator::NotIn => "NotIn",
         Operator::Exists => "Exists",
         Operator::DoesNotExist => "DoesNotExist",
-        other => return Failure::client(format!("error: \"{other:?}\" is not a valid label selector operator")),
+        other => {
+            return Failure::client(format!(
+                "error: \"{other:?}\" is not a valid label selector operator"
+            ));
+        }
     };
-    Failure::client(format!("error: operator {word:?} cannot be converted into the old label selector format"))
+    Failure::client(format!(
+        "error: operator {word:?} cannot be converted into the old label selector format"
+    ))
 }
 
 fn set_selector(value: &mut Value, labels: &Map<String, Value>) -> Result<(), Failure> {

@@ -9,12 +9,20 @@ use crate::flags::Flags;
 use crate::session::Session;
 use crate::verbs::change;
 
-pub const FLAGS: &[&str] =
-    &["f+filename", "k:kustomize", "R!recursive", "!all", "o:output", "?dry-run=unchanged", ":field-manager"];
+pub const FLAGS: &[&str] = &[
+    "f+filename",
+    "k:kustomize",
+    "R!recursive",
+    "!all",
+    "o:output",
+    "?dry-run=unchanged",
+    ":field-manager",
+];
 
 /// The last argument is the ServiceAccount.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let (account, resources) = flags.args.split_last().ok_or_else(|| Failure::client("serviceaccount is required"))?;
+    let (account, resources) =
+        flags.args.split_last().ok_or_else(|| Failure::client("serviceaccount is required"))?;
     let found = change::fetch_targets(session, flags, resources)?;
     change::patch_each(session, flags, &found, "serviceaccount updated", |value| {
         let copy = value.clone();

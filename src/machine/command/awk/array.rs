@@ -1,8 +1,8 @@
 //! The associative arrays of awk, and the iteration order of `for (k in a)`.
 //!
-//! POSIX leaves the order unspecified, but scripts can observe it. For small arrays it follows the hash tables of the two
-//! implementations (mawk `hash.c` and `array.c`; busybox `editors/awk.c`, `hashidx`). mawk's moving of the last used element to
-//! the front of its bucket is not modelled.
+//! POSIX leaves the order unspecified, but scripts can observe it. For small arrays it follows the
+//! hash tables of the two implementations (mawk `hash.c` and `array.c`; busybox `editors/awk.c`,
+//! `hashidx`). mawk's moving of the last used element to the front of its bucket is not modelled.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -78,8 +78,11 @@ impl Array {
                 .unwrap_or(BUSYBOX_BUCKETS[5]),
         };
         let bucket_of = |key: &str| hash(key, flavour) % buckets;
-        let mut keys: Vec<(u32, std::cmp::Reverse<u64>, &Arc<str>)> =
-            self.values.iter().map(|(key, (number, _))| (bucket_of(key), std::cmp::Reverse(*number), key)).collect();
+        let mut keys: Vec<(u32, std::cmp::Reverse<u64>, &Arc<str>)> = self
+            .values
+            .iter()
+            .map(|(key, (number, _))| (bucket_of(key), std::cmp::Reverse(*number), key))
+            .collect();
         keys.sort_unstable();
         keys.into_iter().rev().map(|(_, _, key)| Arc::clone(key)).collect()
     }
@@ -95,7 +98,11 @@ fn size(value: &Value) -> usize {
 /// FNV-1a in mawk; `c + 63 * before` in busybox.
 fn hash(key: &str, flavour: Flavour) -> u32 {
     match flavour {
-        Flavour::Gnu => key.bytes().fold(2_166_136_261, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)),
-        Flavour::Busybox => key.bytes().fold(0, |hash: u32, byte| hash.wrapping_mul(63).wrapping_add(u32::from(byte))),
+        Flavour::Gnu => key
+            .bytes()
+            .fold(2_166_136_261, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)),
+        Flavour::Busybox => key
+            .bytes()
+            .fold(0, |hash: u32, byte| hash.wrapping_mul(63).wrapping_add(u32::from(byte))),
     }
 }

@@ -14,9 +14,11 @@ use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 
-/// `x ^ y`. Integer exponents use repeated squaring, so that the result is the same on every platform.
+/// `x ^ y`. Integer exponents use repeated squaring, so that the result is the same on every
+/// platform.
 pub(super) fn power(base: f64, exponent: f64) -> f64 {
-    let whole = i32::try_from(to_integer(exponent)).ok().filter(|whole| f64::from(*whole) == exponent);
+    let whole =
+        i32::try_from(to_integer(exponent)).ok().filter(|whole| f64::from(*whole) == exponent);
     whole.map_or_else(
         || libm::pow(base, exponent),
         |whole| {
@@ -68,9 +70,15 @@ impl Awk {
         Ok(())
     }
 
-    fn call_nonblocking(&mut self, function: &str, values: &[Value], kernel: &Kernel<'_>) -> Result<Value, Interrupt> {
+    fn call_nonblocking(
+        &mut self,
+        function: &str,
+        values: &[Value],
+        kernel: &Kernel<'_>,
+    ) -> Result<Value, Interrupt> {
         let number = |index: usize| values.get(index).map_or(0.0, Value::number);
-        let text = |index: usize| values.get(index).map_or_else(|| "".into(), |value| self.text(value));
+        let text =
+            |index: usize| values.get(index).map_or_else(|| "".into(), |value| self.text(value));
         let seconds = || START_UNIX_SECONDS + i64::try_from(kernel.now.as_secs()).unwrap_or(0);
         Ok(match function {
             "length" => {
@@ -81,7 +89,11 @@ impl Awk {
                 };
                 Value::Number(length as f64)
             }
-            "substr" => Value::from_text(self.substring(&text(0), number(1), (values.len() > 2).then(|| number(2)))),
+            "substr" => Value::from_text(self.substring(
+                &text(0),
+                number(1),
+                (values.len() > 2).then(|| number(2)),
+            )),
             "index" => Value::Number(text(0).find(&*text(1)).map_or(0, |at| at + 1) as f64),
             "match" => return self.match_regex(&text(0), &text(1)),
             "sprintf" => {
@@ -130,7 +142,11 @@ impl Awk {
             // With a negative start, Debian's mawk increases the length instead of reducing it.
             count = count.saturating_sub(begin);
         }
-        byte_substring(text, usize::try_from(begin.saturating_sub(1)).unwrap_or(0), usize::try_from(count).unwrap_or(0))
+        byte_substring(
+            text,
+            usize::try_from(begin.saturating_sub(1)).unwrap_or(0),
+            usize::try_from(count).unwrap_or(0),
+        )
     }
 
     /// `match(text, pattern)`: `RSTART` and `RLENGTH`.
@@ -198,7 +214,9 @@ impl Awk {
             None => {
                 let command = self.text(&self.peek(0).clone());
                 let env = Arc::clone(&self.env);
-                let Ok(child) = spawn_shell(&command, &[], &env, host, kernel) else { return Ok(-1.0) };
+                let Ok(child) = spawn_shell(&command, &[], &env, host, kernel) else {
+                    return Ok(-1.0);
+                };
                 self.child = Some(child);
                 child
             }

@@ -1,4 +1,5 @@
-//! The bytecode of awk: instructions for a stack machine that can be suspended and resumed anywhere.
+//! The bytecode of awk: instructions for a stack machine that can be suspended and resumed
+//! anywhere.
 
 use super::ast::{Operator, Redirection};
 use super::value::Value;
@@ -103,8 +104,8 @@ pub(super) enum Instruction {
 
 /// Variables that awk itself reads and writes, in the order of their slots.
 pub(super) const SPECIAL_VARIABLES: [&str; 16] = [
-    "NF", "NR", "FNR", "FS", "OFS", "ORS", "RS", "FILENAME", "SUBSEP", "RSTART", "RLENGTH", "CONVFMT", "OFMT",
-    "ENVIRON", "ARGC", "ARGV",
+    "NF", "NR", "FNR", "FS", "OFS", "ORS", "RS", "FILENAME", "SUBSEP", "RSTART", "RLENGTH",
+    "CONVFMT", "OFMT", "ENVIRON", "ARGC", "ARGV",
 ];
 
 /// The slots of [`SPECIAL_VARIABLES`].

@@ -1,7 +1,9 @@
 //! Compiles awk rules and statements to bytecode.
 
 use super::ast::{Expression, Lvalue, Pattern, Program, Source, Statement};
-use super::bytecode::{Code, FunctionEntry, GetlineSource, Instruction, SPECIAL_VARIABLES, Slot, Target};
+use super::bytecode::{
+    Code, FunctionEntry, GetlineSource, Instruction, SPECIAL_VARIABLES, Slot, Target,
+};
 use super::value::Value;
 
 /// The unpatched `break` and `continue` jumps of a loop being compiled.
@@ -43,7 +45,10 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
         compiler.emit(Instruction::Done);
     }
     for function in &program.functions {
-        let entry = FunctionEntry { address: compiler.next_address(), parameters: function.parameters.len() };
+        let entry = FunctionEntry {
+            address: compiler.next_address(),
+            parameters: function.parameters.len(),
+        };
         compiler.code.functions.push(entry);
         compiler.locals.clone_from(&function.parameters);
         compiler.block(&function.body);
@@ -112,7 +117,9 @@ impl Compiler {
             };
             match body {
                 Some(body) => self.block(body),
-                None => drop(self.emit(Instruction::Print { count: 0, is_formatted: false, to: None })),
+                None => {
+                    drop(self.emit(Instruction::Print { count: 0, is_formatted: false, to: None }))
+                }
             }
             if let Some(skip) = skip {
                 self.patch_to_here(skip);
@@ -154,7 +161,11 @@ impl Compiler {
                     self.expression(name);
                 }
                 let to = to.as_ref().map(|(direction, _)| *direction);
-                self.emit(Instruction::Print { count: values.len(), is_formatted: *is_formatted, to });
+                self.emit(Instruction::Print {
+                    count: values.len(),
+                    is_formatted: *is_formatted,
+                    to,
+                });
             }
             Statement::If(condition, yes, no) => {
                 self.expression(condition);
@@ -169,9 +180,10 @@ impl Compiler {
                     self.patch_to_here(skip);
                 }
             }
-            Statement::While(..) | Statement::Do(..) | Statement::For { .. } | Statement::ForIn(..) => {
-                self.compile_loop(statement)
-            }
+            Statement::While(..)
+            | Statement::Do(..)
+            | Statement::For { .. }
+            | Statement::ForIn(..) => self.compile_loop(statement),
             Statement::Delete(array, None) => {
                 let array = self.slot(array);
                 self.emit(Instruction::Clear(array));
@@ -195,7 +207,8 @@ impl Compiler {
                 let jump = self.emit(Instruction::Jump(0));
                 if let Some(innermost) = self.loops.last_mut() {
                     let is_break = matches!(statement, Statement::Break);
-                    if is_break { &mut innermost.breaks } else { &mut innermost.continues }.push(jump);
+                    if is_break { &mut innermost.breaks } else { &mut innermost.continues }
+                        .push(jump);
                 }
             }
         }
@@ -211,7 +224,9 @@ impl Compiler {
     fn compile_loop(&mut self, statement: &Statement) {
         self.loops.push(Loop::default());
         match statement {
-            Statement::While(condition, body) => self.compile_for(None, Some(condition), None, body),
+            Statement::While(condition, body) => {
+                self.compile_for(None, Some(condition), None, body)
+            }
             Statement::For { init: first, condition, step, body } => {
                 self.compile_for(first.as_deref(), condition.as_ref(), step.as_deref(), body);
             }

@@ -9,8 +9,12 @@ impl Compiler {
     /// Emits code that leaves the value of the expression on the stack.
     pub(super) fn expression(&mut self, expression: &Expression) {
         match expression {
-            Expression::Number(number) => drop(self.emit(Instruction::Push(Value::Number(*number)))),
-            Expression::Text(text) => drop(self.emit(Instruction::Push(Value::from_text(text.as_str())))),
+            Expression::Number(number) => {
+                drop(self.emit(Instruction::Push(Value::Number(*number))))
+            }
+            Expression::Text(text) => {
+                drop(self.emit(Instruction::Push(Value::from_text(text.as_str()))))
+            }
             Expression::Regex(_) => {
                 self.emit(Instruction::Push(Value::Number(0.0)));
                 self.emit(Instruction::Load(Target::Field));
@@ -34,7 +38,9 @@ impl Compiler {
                 self.expression(right);
                 self.emit(Instruction::Binary(*operator));
             }
-            Expression::And(left, right) => self.short_circuit(left, right, Instruction::JumpUnless(0)),
+            Expression::And(left, right) => {
+                self.short_circuit(left, right, Instruction::JumpUnless(0))
+            }
             Expression::Or(left, right) => self.short_circuit(left, right, Instruction::JumpIf(0)),
             Expression::Conditional(condition, yes, no) => {
                 self.expression(condition);
@@ -85,7 +91,9 @@ impl Compiler {
     /// Pushes the source text of a regex, from a `/…/` literal or a string expression.
     fn pattern(&mut self, pattern: &Expression) {
         match pattern {
-            Expression::Regex(text) => drop(self.emit(Instruction::Push(Value::from_text(text.as_str())))),
+            Expression::Regex(text) => {
+                drop(self.emit(Instruction::Push(Value::from_text(text.as_str()))))
+            }
             other => self.expression(other),
         }
     }
@@ -154,10 +162,16 @@ impl Compiler {
                 };
                 self.emit(Instruction::Substitute { is_global: function == "gsub", target });
             }
-            ("split" | "sub" | "gsub", _) => drop(self.undefined_function.get_or_insert_with(|| function.to_owned())),
+            ("split" | "sub" | "gsub", _) => {
+                drop(self.undefined_function.get_or_insert_with(|| function.to_owned()))
+            }
             _ => {
                 for (index, argument) in arguments.iter().enumerate() {
-                    if function == "match" && index == 1 { self.pattern(argument) } else { self.expression(argument) }
+                    if function == "match" && index == 1 {
+                        self.pattern(argument)
+                    } else {
+                        self.expression(argument)
+                    }
                 }
                 self.emit(Instruction::Builtin { function, count: arguments.len() });
             }

@@ -27,7 +27,12 @@ impl Awk {
         self.stack.len().checked_sub(depth + 1).map_or(&Value::Unset, |index| &self.stack[index])
     }
 
-    pub(super) fn execute(&mut self, instruction: &Instruction, host: HostPid, kernel: &mut Kernel<'_>) -> ExecResult {
+    pub(super) fn execute(
+        &mut self,
+        instruction: &Instruction,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> ExecResult {
         let here = self.pc;
         match instruction {
             Instruction::Push(value) => self.push(value.clone()),
@@ -42,7 +47,9 @@ impl Awk {
                 self.store(*target, value.clone())?;
                 self.push(value);
             }
-            Instruction::Increment { target, by, is_prefix } => self.increment(*target, *by, *is_prefix)?,
+            Instruction::Increment { target, by, is_prefix } => {
+                self.increment(*target, *by, *is_prefix)?
+            }
             Instruction::PassVariable(slot) => self.pass_variable(*slot),
             Instruction::Minus => self.unary(|value| Value::Number(-value.number())),
             Instruction::Plus => self.unary(|value| Value::Number(value.number())),
@@ -62,10 +69,16 @@ impl Awk {
             | Instruction::IterEnd => return self.execute_array_instruction(instruction),
             Instruction::Call { function, count } => return self.call(*function, *count),
             Instruction::Return => return self.return_from_call(),
-            Instruction::Builtin { function, count } => self.call_builtin(function, *count, host, kernel)?,
+            Instruction::Builtin { function, count } => {
+                self.call_builtin(function, *count, host, kernel)?
+            }
             Instruction::Split { array, has_separator } => self.split(*array, *has_separator)?,
-            Instruction::Substitute { is_global, target } => self.substitute(*is_global, *target)?,
-            Instruction::Print { count, is_formatted, to } => self.print(*count, *is_formatted, *to, host, kernel)?,
+            Instruction::Substitute { is_global, target } => {
+                self.substitute(*is_global, *target)?
+            }
+            Instruction::Print { count, is_formatted, to } => {
+                self.print(*count, *is_formatted, *to, host, kernel)?
+            }
             Instruction::Getline { from, target } => self.getline(*from, *target, host, kernel)?,
             Instruction::IsInRange(range) => self.push(Value::from_bool(self.ranges[*range])),
             Instruction::SetInRange(range, is_inside) => self.ranges[*range] = *is_inside,
@@ -95,7 +108,9 @@ impl Awk {
     /// Reads a target, popping its field number or key.
     pub(super) fn load(&mut self, target: Target) -> Value {
         match target {
-            Target::Variable(Slot::Global(slot::NF)) => Value::Number(self.record.field_count() as f64),
+            Target::Variable(Slot::Global(slot::NF)) => {
+                Value::Number(self.record.field_count() as f64)
+            }
             Target::Variable(slot) => self.stack[slot.stack_index(self.frame_base())].clone(),
             Target::Field => match Self::to_index(self.pop().number()) {
                 0 => Value::StrNum(self.record_text()),
@@ -124,7 +139,9 @@ impl Awk {
     pub(super) fn store(&mut self, target: Target, value: Value) -> ExecResult {
         let value = value.into_scalar();
         match target {
-            Target::Variable(Slot::Global(slot::NF)) => self.record.set_field_count(Self::to_index(value.number())),
+            Target::Variable(Slot::Global(slot::NF)) => {
+                self.record.set_field_count(Self::to_index(value.number()))
+            }
             Target::Variable(slot) => {
                 let index = slot.stack_index(self.frame_base());
                 self.stack[index] = value;
@@ -167,7 +184,9 @@ impl Awk {
             Operator::Add => Value::Number(one + two),
             Operator::Subtract => Value::Number(one - two),
             Operator::Multiply => Value::Number(one * two),
-            Operator::Divide | Operator::Remainder if two == 0.0 && self.flavour == Flavour::Busybox => {
+            Operator::Divide | Operator::Remainder
+                if two == 0.0 && self.flavour == Flavour::Busybox =>
+            {
                 return Err(Interrupt::RuntimeError("Division by zero".to_owned()));
             }
             Operator::Divide => Value::Number(one / two),
@@ -175,13 +194,15 @@ impl Awk {
             Operator::Power => Value::Number(super::builtins::power(one, two)),
             comparison => {
                 let order = left.compare(&right, self.flavour, &self.global_text(slot::CONVFMT));
-                Value::from_bool(order.map_or(comparison == Operator::NotEqual, |order| match comparison {
-                    Operator::Less => order.is_lt(),
-                    Operator::LessOrEqual => order.is_le(),
-                    Operator::Equal => order.is_eq(),
-                    Operator::NotEqual => order.is_ne(),
-                    Operator::Greater => order.is_gt(),
-                    _ => order.is_ge(),
+                Value::from_bool(order.map_or(comparison == Operator::NotEqual, |order| {
+                    match comparison {
+                        Operator::Less => order.is_lt(),
+                        Operator::LessOrEqual => order.is_le(),
+                        Operator::Equal => order.is_eq(),
+                        Operator::NotEqual => order.is_ne(),
+                        Operator::Greater => order.is_gt(),
+                        _ => order.is_ge(),
+                    }
                 }))
             }
         };
@@ -274,13 +295,20 @@ impl Awk {
     }
 
     /// The end of a rule, of a part of the program, or of all of it.
-    fn end_section(&mut self, instruction: &Instruction, host: HostPid, kernel: &mut Kernel<'_>) -> ExecResult {
+    fn end_section(
+        &mut self,
+        instruction: &Instruction,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> ExecResult {
         match (instruction, self.phase) {
             (_, Phase::Closing) => return self.close_all(host, kernel),
             (Instruction::Exit, phase) => {
                 let status = self.pop();
                 if status != Value::Unset {
-                    self.status = i32::try_from(super::value::to_integer(status.number())).unwrap_or(0) & 0xff;
+                    self.status = i32::try_from(super::value::to_integer(status.number()))
+                        .unwrap_or(0)
+                        & 0xff;
                 }
                 match self.code.end.filter(|_| phase != Phase::End) {
                     Some(end) => self.enter_phase(Phase::End, end),
@@ -304,7 +332,8 @@ impl Awk {
                 self.set_record(line)?;
                 self.count_record(true);
                 let done = self.code.instructions.len() - 1;
-                // Without main rules, records are only counted: the last instruction reads the next one.
+                // Without main rules, records are only counted: the last instruction reads the next
+                // one.
                 self.enter_phase(Phase::Main, rules.unwrap_or(done));
                 return Ok(());
             }
@@ -354,7 +383,9 @@ impl Awk {
         if from != GetlineSource::Input {
             self.pop();
         }
-        let Some(line) = line else { return self.getline_without_record(target, Value::Number(0.0)) };
+        let Some(line) = line else {
+            return self.getline_without_record(target, Value::Number(0.0));
+        };
         if from != GetlineSource::File {
             self.count_record(from == GetlineSource::Input);
         }

@@ -21,12 +21,19 @@ impl Awk {
         self.parse_field_separator(&text)
     }
 
-    pub(super) fn parse_field_separator(&mut self, text: &Arc<str>) -> Result<FieldSeparator, Interrupt> {
+    pub(super) fn parse_field_separator(
+        &mut self,
+        text: &Arc<str>,
+    ) -> Result<FieldSeparator, Interrupt> {
         let mut chars = text.chars();
         match (chars.next(), chars.next()) {
             (Some(' '), None) => Ok(FieldSeparator::Whitespace),
             (Some(delimiter), None) if delimiter != '\\' => Ok(FieldSeparator::Char(delimiter)),
-            _ => self.regexes.get(text, self.flavour).map(FieldSeparator::Regex).map_err(Interrupt::RuntimeError),
+            _ => self
+                .regexes
+                .get(text, self.flavour)
+                .map(FieldSeparator::Regex)
+                .map_err(Interrupt::RuntimeError),
         }
     }
 
@@ -41,7 +48,9 @@ impl Awk {
                 {
                     return Ok(RecordSeparator::Regex(Arc::clone(pattern)));
                 }
-                let pattern = Arc::new(compile_bytes_regex(&text, self.flavour).map_err(Interrupt::RuntimeError)?);
+                let pattern = Arc::new(
+                    compile_bytes_regex(&text, self.flavour).map_err(Interrupt::RuntimeError)?,
+                );
                 self.record_separator_regex = Some((text, Arc::clone(&pattern)));
                 Ok(RecordSeparator::Regex(pattern))
             }
@@ -49,7 +58,11 @@ impl Awk {
     }
 
     /// The next record of the main input, or none at its end.
-    pub(super) fn read_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<Arc<str>>, Interrupt> {
+    pub(super) fn read_input(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<Arc<str>>, Interrupt> {
         let record_separator = self.record_separator()?;
         loop {
             if let Some(input) = &mut self.input {
@@ -87,8 +100,11 @@ impl Awk {
             Ok(open) => {
                 self.input = Some(Reader::new(open, kernel.install_descriptor(host, open)));
                 self.stack[slot::FNR] = Value::Number(0.0);
-                self.stack[slot::FILENAME] =
-                    if file == "-" { Value::from_text("") } else { Value::from_text(file.as_str()) };
+                self.stack[slot::FILENAME] = if file == "-" {
+                    Value::from_text("")
+                } else {
+                    Value::from_text(file.as_str())
+                };
                 Ok(true)
             }
             Err(error) => Err(self.cannot_open(&file, error)),

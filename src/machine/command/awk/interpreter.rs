@@ -98,7 +98,8 @@ pub(in crate::command) struct Awk {
 
 impl Awk {
     pub(super) fn with_code(code: Arc<Code>, flavour: Flavour, env: Environment) -> Self {
-        let (stack, ranges) = (vec![Value::Unset; code.globals.len()], vec![false; code.range_count]);
+        let (stack, ranges) =
+            (vec![Value::Unset; code.globals.len()], vec![false; code.range_count]);
         let mut awk = Self {
             code,
             flavour,
@@ -152,9 +153,11 @@ impl Awk {
     pub(super) fn set_arguments(&mut self, args: &[String]) {
         let arguments = self.array(Slot::Global(slot::ARGV));
         for (index, arg) in args.iter().enumerate() {
-            self.arrays[arguments].set(index.to_string().into(), Value::StrNum(arg.as_str().into()));
+            self.arrays[arguments]
+                .set(index.to_string().into(), Value::StrNum(arg.as_str().into()));
         }
-        self.stack[slot::ARGC] = Value::Number(f64::from(u32::try_from(args.len()).unwrap_or(u32::MAX)));
+        self.stack[slot::ARGC] =
+            Value::Number(f64::from(u32::try_from(args.len()).unwrap_or(u32::MAX)));
     }
 
     /// `-v name=value`, or an assignment operand.
@@ -244,8 +247,12 @@ impl Awk {
                         }
                         return Err(step);
                     }
-                    Err(Interrupt::OpenError(text)) => return Ok(self.fail(&format!("awk: {text}\n"), out)),
-                    Err(Interrupt::RuntimeError(text)) => return Ok(self.fail(&self.format_runtime_error(&text), out)),
+                    Err(Interrupt::OpenError(text)) => {
+                        return Ok(self.fail(&format!("awk: {text}\n"), out));
+                    }
+                    Err(Interrupt::RuntimeError(text)) => {
+                        return Ok(self.fail(&self.format_runtime_error(&text), out));
+                    }
                     Err(Interrupt::End) => return Ok(self.status),
                 }
             }
@@ -253,11 +260,16 @@ impl Awk {
                 return Err(self.run_out_of_memory(host, kernel));
             }
             let work = std::mem::take(&mut self.work) as u64;
-            if let Some(until) = kernel.charge_cpu(host, work * SLICE_COST_MICROS / SLICE_WORK as u64) {
+            if let Some(until) =
+                kernel.charge_cpu(host, work * SLICE_COST_MICROS / SLICE_WORK as u64)
+            {
                 return Err(Step::Wait(WaitReason::Time, Some(until)));
             }
-            let buffer_limit =
-                if self.flavour == Flavour::Busybox || is_terminal(host, kernel) { 0 } else { BUFFER_SIZE };
+            let buffer_limit = if self.flavour == Flavour::Busybox || is_terminal(host, kernel) {
+                0
+            } else {
+                BUFFER_SIZE
+            };
             if self.stdout_buffer.len() > buffer_limit {
                 out[0].append(&mut self.stdout_buffer);
                 return Err(Step::Exec);
@@ -328,7 +340,9 @@ impl Awk {
 /// Output to a terminal is not buffered.
 fn is_terminal(host: HostPid, kernel: &Kernel<'_>) -> bool {
     let process = kernel.sandbox.processes.get(&host);
-    process.and_then(|process| process.descriptors.get(&1)).is_some_and(|open| kernel.terminal_of(*open).is_some())
+    process
+        .and_then(|process| process.descriptors.get(&1))
+        .is_some_and(|open| kernel.terminal_of(*open).is_some())
 }
 
 // The names of the special variables must match the slot constants.

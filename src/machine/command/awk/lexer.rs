@@ -23,19 +23,21 @@ pub(super) struct Lexeme {
 }
 
 const KEYWORDS: &[&str] = &[
-    "BEGIN", "END", "function", "func", "if", "else", "while", "for", "do", "in", "break", "continue", "next",
-    "nextfile", "exit", "return", "delete", "getline", "print", "printf",
+    "BEGIN", "END", "function", "func", "if", "else", "while", "for", "do", "in", "break",
+    "continue", "next", "nextfile", "exit", "return", "delete", "getline", "print", "printf",
 ];
 
 pub(super) const BUILTINS: &[&str] = &[
-    "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "sin", "cos", "atan2", "exp", "log",
-    "sqrt", "int", "rand", "srand", "tolower", "toupper", "system", "close", "fflush", "strftime", "systime",
+    "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "sin", "cos", "atan2",
+    "exp", "log", "sqrt", "int", "rand", "srand", "tolower", "toupper", "system", "close",
+    "fflush", "strftime", "systime",
 ];
 
 /// Longest first.
 const PUNCTUATION: &[&str] = &[
-    "&&", "||", "==", "!=", "<=", ">=", "++", "--", "+=", "-=", "*=", "/=", "%=", "^=", ">>", "!~", "{", "}", "(", ")",
-    "[", "]", ";", ",", "+", "-", "*", "/", "%", "^", "!", "<", ">", "|", "?", ":", "~", "$", "=",
+    "&&", "||", "==", "!=", "<=", ">=", "++", "--", "+=", "-=", "*=", "/=", "%=", "^=", ">>", "!~",
+    "{", "}", "(", ")", "[", "]", ";", ",", "+", "-", "*", "/", "%", "^", "!", "<", ">", "|", "?",
+    ":", "~", "$", "=",
 ];
 
 /// # Errors
@@ -83,17 +85,24 @@ impl Lexer<'_> {
                 let pattern = self.scan_delimited('/')?;
                 self.push(Token::Regex(pattern));
             }
-            c if c.is_ascii_digit() || (c == '.' && rest[1..].starts_with(|c: char| c.is_ascii_digit())) => {
+            c if c.is_ascii_digit()
+                || (c == '.' && rest[1..].starts_with(|c: char| c.is_ascii_digit())) =>
+            {
                 let (number, length, _) = super::value::leading_number(rest);
                 self.at += length.max(1);
                 self.push(Token::Number(number));
             }
             c if c.is_ascii_alphabetic() || c == '_' => {
-                let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
+                let end = rest
+                    .find(|c: char| !c.is_ascii_alphanumeric() && c != '_')
+                    .unwrap_or(rest.len());
                 let name = &rest[..end];
                 self.at += end;
                 let known = KEYWORDS.iter().chain(BUILTINS).find(|known| **known == name);
-                self.push(known.map_or_else(|| Token::Name(name.to_owned()), |known| Token::Symbol(known)));
+                self.push(
+                    known
+                        .map_or_else(|| Token::Name(name.to_owned()), |known| Token::Symbol(known)),
+                );
             }
             other => {
                 let symbol = PUNCTUATION
@@ -143,7 +152,8 @@ impl Lexer<'_> {
     }
 }
 
-/// Interprets the escapes of a string literal, including `\/` and `\"`. Unknown escapes keep their backslash.
+/// Interprets the escapes of a string literal, including `\/` and `\"`. Unknown escapes keep their
+/// backslash.
 pub(super) fn unescape(text: &str) -> String {
     let text = text.replace("\\\"", "\"").replace("\\/", "/").replace("\\\n", "");
     crate::shell::escape::unescape_with(&text, false, false).0

@@ -1,10 +1,11 @@
 //! `awk`: patterns, actions, fields, arrays, functions, `getline`, files and commands.
 //!
-//! A program is parsed into a syntax tree and compiled for a stack machine ([`bytecode`]), so that it can be suspended
-//! anywhere, use CPU time and wait for input like any other process. Messages are those of mawk 1.3.4 in images with GNU tools,
-//! otherwise those of busybox.
+//! A program is parsed into a syntax tree and compiled for a stack machine ([`bytecode`]), so that
+//! it can be suspended anywhere, use CPU time and wait for input like any other process. Messages
+//! are those of mawk 1.3.4 in images with GNU tools, otherwise those of busybox.
 //!
-//! **Not modelled.** What only gawk has (`gensub`, `asort`, `BEGINFILE`, `-i`), and `strftime` with another zone than UTC.
+//! **Not modelled.** What only gawk has (`gensub`, `asort`, `BEGINFILE`, `-i`), and `strftime` with
+//! another zone than UTC.
 
 mod array;
 mod ast;

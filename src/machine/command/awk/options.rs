@@ -38,7 +38,8 @@ impl Awk {
         for (name, value) in options.variables {
             awk.assign(&name, &value);
         }
-        let args: Vec<String> = [context.name().to_owned()].into_iter().chain(options.operands.clone()).collect();
+        let args: Vec<String> =
+            [context.name().to_owned()].into_iter().chain(options.operands.clone()).collect();
         awk.set_arguments(&args);
         awk.files = VecDeque::from(options.operands);
         Ok(awk)
@@ -49,7 +50,9 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
     let mut options = Options::default();
     let mut args = context.argv[1..].iter();
     while let Some(word) = args.as_slice().first() {
-        let Some(option) = word.strip_prefix('-').filter(|option| !option.is_empty()) else { break };
+        let Some(option) = word.strip_prefix('-').filter(|option| !option.is_empty()) else {
+            break;
+        };
         args.next();
         if option == "-" {
             break;
@@ -63,14 +66,17 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
         match letter {
             "F" => options.separator = Some(value),
             "v" => {
-                let (name, value) = value.split_once('=').ok_or((2, format!("improper assignment: -v {value}")))?;
+                let (name, value) =
+                    value.split_once('=').ok_or((2, format!("improper assignment: -v {value}")))?;
                 options.variables.push((name.to_owned(), value.to_owned()));
             }
             "f" => {
                 let file = context.path(&value);
                 let text = context.view().and_then(|view| view.read(&file));
                 let text = text.map_err(|error| (2, format!("cannot open {value} ({error})")))?;
-                options.program = Some(options.program.unwrap_or_default() + &String::from_utf8_lossy(&text) + "\n");
+                options.program = Some(
+                    options.program.unwrap_or_default() + &String::from_utf8_lossy(&text) + "\n",
+                );
             }
             _ => options.program = Some(value),
         }
@@ -84,7 +90,9 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
 
 fn usage(flavour: Flavour) -> &'static str {
     match flavour {
-        Flavour::Gnu => "usage: awk [-F value] [-v var=value] [-f program-file] [--] ['program'] [file ...]",
+        Flavour::Gnu => {
+            "usage: awk [-F value] [-v var=value] [-f program-file] [--] ['program'] [file ...]"
+        }
         Flavour::Busybox => "Usage: awk [OPTIONS] [AWK_PROGRAM] [FILE]...",
     }
 }
@@ -95,7 +103,9 @@ pub(super) fn compile_program(program: &str, flavour: Flavour) -> Result<Arc<Cod
         Flavour::Busybox => (1, format!("cmd. line:{line}: Unexpected token")),
     })?;
     compile(&tree).map(Arc::new).map_err(|name| match flavour {
-        Flavour::Gnu => (2, format!("line {}: function {name} never defined", program.lines().count() + 1)),
+        Flavour::Gnu => {
+            (2, format!("line {}: function {name} never defined", program.lines().count() + 1))
+        }
         Flavour::Busybox => (1, "cmd. line:1: Call to undefined function".to_owned()),
     })
 }

@@ -50,7 +50,9 @@ impl Awk {
             }
             Some((redirection, name)) => {
                 let env = Arc::clone(&self.env);
-                if let Err(error) = self.streams.write(redirection, &name, text.as_bytes(), &env, host, kernel) {
+                if let Err(error) =
+                    self.streams.write(redirection, &name, text.as_bytes(), &env, host, kernel)
+                {
                     return Err(Interrupt::RuntimeError(match self.flavour {
                         Flavour::Gnu => format!("cannot open \"{name}\" for output"),
                         Flavour::Busybox => format!("can't open '{name}': {error}"),
@@ -74,7 +76,8 @@ impl Awk {
             return format!("{}{end}", self.record_text());
         }
         let (separator, format) = (self.global_text(slot::OFS), self.global_text(slot::OFMT));
-        let texts: Vec<Arc<str>> = values.iter().map(|value| value.text(self.flavour, &format)).collect();
+        let texts: Vec<Arc<str>> =
+            values.iter().map(|value| value.text(self.flavour, &format)).collect();
         texts.join(&*separator) + &end
     }
 
@@ -82,13 +85,26 @@ impl Awk {
     ///
     /// # Errors
     /// The output up to the missing argument, and the error.
-    pub(super) fn sprintf(&self, values: &[Value], function: &str) -> Result<String, (String, Interrupt)> {
+    pub(super) fn sprintf(
+        &self,
+        values: &[Value],
+        function: &str,
+    ) -> Result<String, (String, Interrupt)> {
         let Some((format, values)) = values.split_first() else { return Ok(String::new()) };
         let format = self.text(format);
-        let format_error =
-            || Interrupt::RuntimeError(format!("not enough arguments passed to {function}(\"{format}\")"));
+        let format_error = || {
+            Interrupt::RuntimeError(format!(
+                "not enough arguments passed to {function}(\"{format}\")"
+            ))
+        };
         let mut text = String::new();
-        match format_into(&format, values, self.flavour, &self.global_text(slot::CONVFMT), &mut text) {
+        match format_into(
+            &format,
+            values,
+            self.flavour,
+            &self.global_text(slot::CONVFMT),
+            &mut text,
+        ) {
             Ok(()) => Ok(text),
             Err(FormatError::TooFewValues) => Err((text, format_error())),
             Err(FormatError::TooWide) => Err((text, Interrupt::RuntimeError(too_wide()))),
@@ -101,7 +117,11 @@ impl Awk {
     }
 
     /// At exit: flushes, closes all streams and waits for piped commands.
-    pub(super) fn close_all(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Interrupt> {
+    pub(super) fn close_all(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<(), Interrupt> {
         if self.flavour == Flavour::Busybox {
             self.flush_stdout()?;
         }

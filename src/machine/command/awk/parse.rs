@@ -21,7 +21,8 @@ enum Scope {
 
 /// The maximum nesting depth of statements and expressions.
 const DEPTH_MAX: usize = 60;
-/// How many operators that group to the left one statement may have. Each makes the tree deeper, and the compiler recurses.
+/// How many operators that group to the left one statement may have. Each makes the tree deeper,
+/// and the compiler recurses.
 const LINKS_MAX: usize = 500;
 
 pub(super) struct Parser {
@@ -42,7 +43,8 @@ pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 /// # Errors
 /// The first syntax error.
 pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
-    let lexemes = tokenize(text).map_err(|(line, near)| SyntaxError { line, text: unexpected(&near) })?;
+    let lexemes =
+        tokenize(text).map_err(|(line, near)| SyntaxError { line, text: unexpected(&near) })?;
     let mut parser = Parser {
         lexemes,
         at: 0,
@@ -124,7 +126,10 @@ impl Parser {
     }
 
     /// Parses one nesting level deeper. Exceeding the limit is a syntax error.
-    pub(super) fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
+    pub(super) fn nested<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> ParseResult<T>,
+    ) -> ParseResult<T> {
         if self.depth >= DEPTH_MAX {
             return Err(self.syntax_error());
         }
@@ -138,7 +143,9 @@ impl Parser {
     pub(super) fn count_link(&mut self) -> ParseResult<()> {
         self.links += 1;
         if self.links > LINKS_MAX {
-            return Err(self.error_here(format!("podlab takes {LINKS_MAX} operators in one statement; split it")));
+            return Err(self.error_here(format!(
+                "podlab takes {LINKS_MAX} operators in one statement; split it"
+            )));
         }
         Ok(())
     }
@@ -201,8 +208,11 @@ impl Parser {
             }
         };
         if self.eat("{") {
-            self.scope =
-                if matches!(pattern, Pattern::Begin | Pattern::End) { Scope::BeginOrEnd } else { Scope::MainRule };
+            self.scope = if matches!(pattern, Pattern::Begin | Pattern::End) {
+                Scope::BeginOrEnd
+            } else {
+                Scope::MainRule
+            };
             return Ok((pattern, Some(self.body()?)));
         }
         match pattern {
@@ -301,7 +311,8 @@ impl Parser {
 
     fn for_statement(&mut self) -> ParseResult<Statement> {
         self.expect_symbol("(")?;
-        if let (Token::Name(name), Token::Symbol("in")) = (self.peek().clone(), self.peek_second()) {
+        if let (Token::Name(name), Token::Symbol("in")) = (self.peek().clone(), self.peek_second())
+        {
             let before = self.at;
             self.next();
             self.next();
@@ -327,7 +338,9 @@ impl Parser {
     fn check_placement(&self, symbol: &str) -> Option<SyntaxError> {
         let is_allowed = match symbol {
             "break" | "continue" => self.loop_depth > 0,
-            "next" | "nextfile" => self.scope == Scope::MainRule || self.flavour == Flavour::Busybox,
+            "next" | "nextfile" => {
+                self.scope == Scope::MainRule || self.flavour == Flavour::Busybox
+            }
             "return" => self.scope == Scope::Function,
             _ => true,
         };
@@ -339,7 +352,9 @@ impl Parser {
     }
 
     fn simple_statement(&mut self) -> ParseResult<Statement> {
-        let Token::Symbol(symbol) = *self.peek() else { return self.expression().map(Statement::Expression) };
+        let Token::Symbol(symbol) = *self.peek() else {
+            return self.expression().map(Statement::Expression);
+        };
         if let Some(error) = self.check_placement(symbol) {
             return Err(error);
         }
@@ -354,9 +369,15 @@ impl Parser {
             }
             "exit" | "return" => {
                 self.next();
-                let is_alone = matches!(self.peek(), Token::Newline | Token::End) || self.is_at(";") || self.is_at("}");
+                let is_alone = matches!(self.peek(), Token::Newline | Token::End)
+                    || self.is_at(";")
+                    || self.is_at("}");
                 let value = if is_alone { None } else { Some(self.expression()?) };
-                return Ok(if symbol == "exit" { Statement::Exit(value) } else { Statement::Return(value) });
+                return Ok(if symbol == "exit" {
+                    Statement::Exit(value)
+                } else {
+                    Statement::Return(value)
+                });
             }
             "delete" => {
                 self.next();

@@ -24,7 +24,8 @@ const COMPARISONS: &[(&str, Operator)] = &[
 ];
 
 const SUMS: &[(&str, Operator)] = &[("+", Operator::Add), ("-", Operator::Subtract)];
-const PRODUCTS: &[(&str, Operator)] = &[("*", Operator::Multiply), ("/", Operator::Divide), ("%", Operator::Remainder)];
+const PRODUCTS: &[(&str, Operator)] =
+    &[("*", Operator::Multiply), ("/", Operator::Divide), ("%", Operator::Remainder)];
 
 fn boxed<T>(value: T) -> Box<T> {
     Box::new(value)
@@ -99,14 +100,20 @@ impl Parser {
             self.count_link()?;
             let is_negated = self.is_at("!~");
             self.next();
-            text = Expression::Match { is_negated, text: boxed(text), pattern: boxed(self.comparison()?) };
+            text = Expression::Match {
+                is_negated,
+                text: boxed(text),
+                pattern: boxed(self.comparison()?),
+            };
         }
         Ok(text)
     }
 
     fn comparison(&mut self) -> ParseResult<Expression> {
         let left = self.pipe_getline()?;
-        let found = COMPARISONS.iter().find(|(symbol, _)| self.is_at(symbol) && !(*symbol == ">" && self.is_printing));
+        let found = COMPARISONS
+            .iter()
+            .find(|(symbol, _)| self.is_at(symbol) && !(*symbol == ">" && self.is_printing));
         let Some((_, operator)) = found else { return Ok(left) };
         self.next();
         Ok(Expression::Binary(*operator, boxed(left), boxed(self.pipe_getline()?)))
@@ -136,7 +143,9 @@ impl Parser {
     fn starts_operand(&self) -> bool {
         match self.peek() {
             Token::Number(_) | Token::Text(_) | Token::Name(_) | Token::Regex(_) => true,
-            Token::Symbol(symbol) => ["$", "(", "!", "++", "--"].contains(symbol) || BUILTINS.contains(symbol),
+            Token::Symbol(symbol) => {
+                ["$", "(", "!", "++", "--"].contains(symbol) || BUILTINS.contains(symbol)
+            }
             Token::Newline | Token::End => false,
         }
     }
@@ -178,13 +187,19 @@ impl Parser {
             return Ok(base);
         }
         // Allows `2 ^ -1`. Right-associative: `2 ^ 3 ^ 2` is `2 ^ 9`.
-        Ok(Expression::Binary(Operator::Power, boxed(base), boxed(self.nested(Self::unary_expression)?)))
+        Ok(Expression::Binary(
+            Operator::Power,
+            boxed(base),
+            boxed(self.nested(Self::unary_expression)?),
+        ))
     }
 
     fn increment(&mut self) -> ParseResult<Expression> {
         for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
             if self.eat(symbol) {
-                let Expression::Lvalue(place) = self.primary()? else { return Err(self.syntax_error()) };
+                let Expression::Lvalue(place) = self.primary()? else {
+                    return Err(self.syntax_error());
+                };
                 return Ok(Expression::Increment { place, by, is_prefix: true });
             }
         }
@@ -192,7 +207,11 @@ impl Parser {
         if let Expression::Lvalue(place) = &value {
             for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
                 if self.eat(symbol) {
-                    return Ok(Expression::Increment { place: place.clone(), by, is_prefix: false });
+                    return Ok(Expression::Increment {
+                        place: place.clone(),
+                        by,
+                        is_prefix: false,
+                    });
                 }
             }
         }
@@ -212,7 +231,10 @@ impl Parser {
                     return Ok(Expression::Call(name, self.expression_list(")")?));
                 }
                 if self.eat("[") {
-                    return Ok(Expression::Lvalue(Lvalue::Element(name, self.expression_list("]")?)));
+                    return Ok(Expression::Lvalue(Lvalue::Element(
+                        name,
+                        self.expression_list("]")?,
+                    )));
                 }
                 Ok(Expression::Lvalue(Lvalue::Name(name)))
             }
@@ -233,8 +255,11 @@ impl Parser {
             Token::Symbol("getline") => {
                 self.next();
                 let place = self.getline_target()?;
-                let source =
-                    if self.eat("<") { Source::File(boxed(self.nested(Self::increment)?)) } else { Source::Input };
+                let source = if self.eat("<") {
+                    Source::File(boxed(self.nested(Self::increment)?))
+                } else {
+                    Source::Input
+                };
                 Ok(Expression::Getline(source, place))
             }
             Token::Symbol(function) if BUILTINS.contains(&function) => {
@@ -258,7 +283,9 @@ impl Parser {
     fn field_index(&mut self) -> ParseResult<Expression> {
         for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
             if self.eat(symbol) {
-                let Expression::Lvalue(place) = self.primary()? else { return Err(self.syntax_error()) };
+                let Expression::Lvalue(place) = self.primary()? else {
+                    return Err(self.syntax_error());
+                };
                 return Ok(Expression::Increment { place, by, is_prefix: true });
             }
         }

@@ -41,7 +41,9 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
     }
     let part = |part: &str| Value::StrNum(part.into());
     match separator {
-        FieldSeparator::Whitespace => text.split([' ', '\t', '\n']).filter(|part| !part.is_empty()).map(part).collect(),
+        FieldSeparator::Whitespace => {
+            text.split([' ', '\t', '\n']).filter(|part| !part.is_empty()).map(part).collect()
+        }
         FieldSeparator::Char(delimiter) => text.split(*delimiter).map(part).collect(),
         FieldSeparator::Regex(pattern) => {
             let (mut parts, mut from) = (Vec::new(), 0);
@@ -56,8 +58,20 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
 }
 
 impl Record {
-    pub(super) fn set(&mut self, text: Arc<str>, separator: FieldSeparator, is_paragraph_mode: bool) {
-        *self = Self { text, fields: Vec::new(), separator, is_paragraph_mode, is_split: false, is_joined: true };
+    pub(super) fn set(
+        &mut self,
+        text: Arc<str>,
+        separator: FieldSeparator,
+        is_paragraph_mode: bool,
+    ) {
+        *self = Self {
+            text,
+            fields: Vec::new(),
+            separator,
+            is_paragraph_mode,
+            is_split: false,
+            is_joined: true,
+        };
     }
 
     fn ensure_split(&mut self) {
@@ -66,7 +80,9 @@ impl Record {
         }
         self.fields = match &self.separator {
             FieldSeparator::Whitespace => split(&self.text, &FieldSeparator::Whitespace),
-            other if self.is_paragraph_mode => self.text.split('\n').flat_map(|line| split(line, other)).collect(),
+            other if self.is_paragraph_mode => {
+                self.text.split('\n').flat_map(|line| split(line, other)).collect()
+            }
             other => split(&self.text, other),
         };
     }
@@ -86,7 +102,8 @@ impl Record {
     /// `$0`
     pub(super) fn text(&mut self, ofs: &str, flavour: Flavour, format: &str) -> Arc<str> {
         if !std::mem::replace(&mut self.is_joined, true) {
-            let fields: Vec<Arc<str>> = self.fields.iter().map(|field| field.text(flavour, format)).collect();
+            let fields: Vec<Arc<str>> =
+                self.fields.iter().map(|field| field.text(flavour, format)).collect();
             self.text = fields.join(ofs).into();
         }
         Arc::clone(&self.text)

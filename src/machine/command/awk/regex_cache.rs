@@ -13,7 +13,8 @@ const CACHED_MAX: usize = 64;
 /// The maximum size of a compiled regex, in bytes.
 const SIZE_MAX: usize = 1 << 20;
 
-/// Entries are shared, because a cloned [`Regex`] has to warm up again, which takes longer than most matches.
+/// Entries are shared, because a cloned [`Regex`] has to warm up again, which takes longer than
+/// most matches.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RegexCache(BTreeMap<Arc<str>, Arc<Regex>>);
 
@@ -23,8 +24,10 @@ impl RegexCache {
         if let Some(cached) = self.0.get(text) {
             return Ok(Arc::clone(cached));
         }
-        let compiled = RegexBuilder::new(&translate_regex(text, syntax(flavour))).size_limit(SIZE_MAX).build();
-        let compiled = Arc::new(compiled.map_err(|_| format!("regular expression compile failed\n{text}"))?);
+        let compiled =
+            RegexBuilder::new(&translate_regex(text, syntax(flavour))).size_limit(SIZE_MAX).build();
+        let compiled =
+            Arc::new(compiled.map_err(|_| format!("regular expression compile failed\n{text}"))?);
         if self.0.len() == CACHED_MAX {
             self.0.clear();
         }
@@ -38,7 +41,10 @@ fn syntax(flavour: Flavour) -> Syntax {
 }
 
 /// Compiles a regex for the record separator `RS`.
-pub(super) fn compile_bytes_regex(text: &str, flavour: Flavour) -> Result<regex::bytes::Regex, String> {
+pub(super) fn compile_bytes_regex(
+    text: &str,
+    flavour: Flavour,
+) -> Result<regex::bytes::Regex, String> {
     regex::bytes::Regex::new(&translate_regex(text, syntax(flavour)))
         .map_err(|_| format!("regular expression compile failed\n{text}"))
 }

@@ -77,7 +77,9 @@ impl Reader {
                     self.at = 0;
                     self.bytes.extend(bytes);
                 }
-                Ok(ReadOutcome::WouldBlock(pipe)) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+                Ok(ReadOutcome::WouldBlock(pipe)) => {
+                    return Err(Step::Wait(WaitReason::Pipe(pipe), None));
+                }
                 Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => self.is_eof = true,
             }
         }
@@ -89,18 +91,25 @@ impl Reader {
         }
         let rest = &self.bytes[self.at..];
         let found = match separator {
-            RecordSeparator::Byte(delimiter) => rest.iter().position(|byte| byte == delimiter).map(|at| (at, at + 1)),
-            RecordSeparator::Paragraph => rest.windows(2).position(|pair| pair == b"\n\n").map(|at| (at, at + 2)),
+            RecordSeparator::Byte(delimiter) => {
+                rest.iter().position(|byte| byte == delimiter).map(|at| (at, at + 1))
+            }
+            RecordSeparator::Paragraph => {
+                rest.windows(2).position(|pair| pair == b"\n\n").map(|at| (at, at + 2))
+            }
             RecordSeparator::Regex(pattern) => {
                 let found = pattern.find(rest).filter(|found| !found.is_empty());
                 // A match at the end of the buffer may continue in the next read.
-                found.map(|found| (found.start(), found.end())).filter(|(_, end)| *end < rest.len() || self.is_eof)
+                found
+                    .map(|found| (found.start(), found.end()))
+                    .filter(|(_, end)| *end < rest.len() || self.is_eof)
             }
         };
         let (end, next) = match found {
             Some(found) => found,
             None if self.is_eof && !rest.is_empty() => {
-                let is_ended = !matches!(separator, RecordSeparator::Byte(_)) && rest.ends_with(b"\n");
+                let is_ended =
+                    !matches!(separator, RecordSeparator::Byte(_)) && rest.ends_with(b"\n");
                 (rest.len() - usize::from(is_ended), rest.len())
             }
             None => return None,
@@ -125,9 +134,12 @@ impl Streams {
         if !self.readers.contains_key(&key) {
             let reader = if is_command {
                 let (reading, writing) = kernel.pipe();
-                let child =
-                    spawn_shell(name, &[(1, writing)], env, host, kernel).inspect_err(|_| kernel.release(reading))?;
-                Reader { child: Some(child), ..Reader::new(reading, kernel.install_descriptor(host, reading)) }
+                let child = spawn_shell(name, &[(1, writing)], env, host, kernel)
+                    .inspect_err(|_| kernel.release(reading))?;
+                Reader {
+                    child: Some(child),
+                    ..Reader::new(reading, kernel.install_descriptor(host, reading))
+                }
             } else {
                 let open = open(name, OpenMode::Read, host, kernel)?;
                 Reader::new(open, kernel.install_descriptor(host, open))
@@ -180,7 +192,8 @@ impl Streams {
     }
 
     pub(super) fn is_open(&self, name: &str) -> bool {
-        self.readers.keys().any(|(_, known)| **known == *name) || self.writers.keys().any(|(_, known)| **known == *name)
+        self.readers.keys().any(|(_, known)| **known == *name)
+            || self.writers.keys().any(|(_, known)| **known == *name)
     }
 
     pub(super) fn names(&self) -> Vec<Arc<str>> {
@@ -192,13 +205,28 @@ impl Streams {
     ///
     /// # Errors
     /// The wait step, while output is pending or the command still runs.
-    pub(super) fn close(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<i32, Step> {
+    pub(super) fn close(
+        &mut self,
+        name: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<i32, Step> {
         let mut status = 0;
-        for writer in self.writers.iter_mut().filter(|((_, known), _)| **known == *name).map(|(_, writer)| writer) {
+        for writer in self
+            .writers
+            .iter_mut()
+            .filter(|((_, known), _)| **known == *name)
+            .map(|(_, writer)| writer)
+        {
             writer.flush(kernel)?;
             status = close_and_wait(&mut writer.descriptor, writer.child, host, kernel)?;
         }
-        for reader in self.readers.iter_mut().filter(|((_, known), _)| **known == *name).map(|(_, reader)| reader) {
+        for reader in self
+            .readers
+            .iter_mut()
+            .filter(|((_, known), _)| **known == *name)
+            .map(|(_, reader)| reader)
+        {
             status = close_and_wait(&mut reader.descriptor, reader.child, host, kernel)?;
         }
         self.writers.retain(|(_, known), _| **known != *name);
@@ -212,7 +240,9 @@ impl Writer {
         while !self.bytes.is_empty() {
             match kernel.write(self.open, &self.bytes) {
                 Ok(WriteOutcome::Bytes(count)) => drop(self.bytes.drain(..count)),
-                Ok(WriteOutcome::WouldBlock(pipe)) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+                Ok(WriteOutcome::WouldBlock(pipe)) => {
+                    return Err(Step::Wait(WaitReason::Pipe(pipe), None));
+                }
                 // Output that cannot be written is discarded.
                 Err(_) => self.bytes.clear(),
             }
@@ -235,7 +265,12 @@ fn close_and_wait(
     kernel.try_wait(child).map(ExitStatus::code).ok_or(Step::Wait(WaitReason::Child, None))
 }
 
-pub(super) fn open(name: &str, mode: OpenMode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, Errno> {
+pub(super) fn open(
+    name: &str,
+    mode: OpenMode,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<OpenId, Errno> {
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
     let file = match (name, mode) {
         ("-", OpenMode::Read) => "/dev/stdin".to_owned(),

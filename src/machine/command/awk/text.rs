@@ -21,7 +21,8 @@ pub(super) fn format_into(
     out: &mut String,
 ) -> Result<(), FormatError> {
     let (mut rest, mut values) = (format, values.iter());
-    let mut next = || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
+    let mut next =
+        || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
     while let Some(at) = rest.find('%') {
         *out += &rest[..at];
         rest = &rest[at + 1..];
@@ -39,7 +40,8 @@ pub(super) fn format_into(
         }
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
-            let places = parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)?.unwrap_or(0);
+            let places =
+                parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)?.unwrap_or(0);
             spec.precision = Some(usize::try_from(places).unwrap_or(0));
         }
         if spec.is_too_wide() {
@@ -48,8 +50,10 @@ pub(super) fn format_into(
         rest = rest.trim_start_matches(['l', 'h']);
         let Some(letter) = rest.chars().next() else { break };
         rest = &rest[letter.len_utf8()..];
-        *out +=
-            &pad_to_width(&convert(letter, &next().ok_or(FormatError::TooFewValues)?, &spec, flavour, convfmt), &spec);
+        *out += &pad_to_width(
+            &convert(letter, &next().ok_or(FormatError::TooFewValues)?, &spec, flavour, convfmt),
+            &spec,
+        );
     }
     *out += rest;
     Ok(())
@@ -80,20 +84,30 @@ fn convert(letter: char, value: &Value, spec: &Spec, flavour: Flavour, convfmt: 
         'e' | 'E' | 'f' | 'F' | 'g' | 'G' => {
             let number = value.number();
             let digits = format_float(number.abs(), letter, spec.precision);
-            zero_pad(sign_prefix(number.is_sign_negative(), spec), &digits, &spec.without_precision())
+            zero_pad(
+                sign_prefix(number.is_sign_negative(), spec),
+                &digits,
+                &spec.without_precision(),
+            )
         }
         'c' => match value {
-            Value::Number(number) => {
-                u32::try_from(to_integer(*number)).ok().and_then(char::from_u32).map(String::from).unwrap_or_default()
-            }
+            Value::Number(number) => u32::try_from(to_integer(*number))
+                .ok()
+                .and_then(char::from_u32)
+                .map(String::from)
+                .unwrap_or_default(),
             other => other.text(flavour, convfmt).chars().take(1).collect(),
         },
-        _ => value.text(flavour, convfmt).chars().take(spec.precision.unwrap_or(usize::MAX)).collect(),
+        _ => value
+            .text(flavour, convfmt)
+            .chars()
+            .take(spec.precision.unwrap_or(usize::MAX))
+            .collect(),
     }
 }
 
-/// `sub` and `gsub`: returns the new text and the number of replacements. `&` stands for the match. Replacing stops once the
-/// output exceeds `max_len`.
+/// `sub` and `gsub`: returns the new text and the number of replacements. `&` stands for the match.
+/// Replacing stops once the output exceeds `max_len`.
 pub(super) fn replace_matches(
     text: &str,
     pattern: &Regex,

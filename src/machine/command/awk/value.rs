@@ -15,7 +15,8 @@ pub(super) enum Value {
     StrNum(Arc<str>),
     /// An index into the interpreter's arrays.
     Array(usize),
-    /// The stack index of an unset variable that was passed to a function, which may turn it into an array.
+    /// The stack index of an unset variable that was passed to a function, which may turn it into
+    /// an array.
     Reference(usize),
 }
 
@@ -60,7 +61,9 @@ impl Value {
     pub(super) fn is_true(&self) -> bool {
         match self {
             Self::Text(text) => !text.is_empty(),
-            Self::StrNum(text) => self.comparable_number().map_or(!text.is_empty(), |number| number != 0.0),
+            Self::StrNum(text) => {
+                self.comparable_number().map_or(!text.is_empty(), |number| number != 0.0)
+            }
             other => other.number() != 0.0,
         }
     }
@@ -75,10 +78,17 @@ impl Value {
     }
 
     /// Compares numerically if both values are numeric, otherwise as strings.
-    pub(super) fn compare(&self, other: &Self, flavour: Flavour, format: &str) -> Option<std::cmp::Ordering> {
+    pub(super) fn compare(
+        &self,
+        other: &Self,
+        flavour: Flavour,
+        format: &str,
+    ) -> Option<std::cmp::Ordering> {
         match (self.comparable_number(), other.comparable_number()) {
             (Some(one), Some(two)) => one.partial_cmp(&two),
-            _ => Some(self.text(flavour, format).as_bytes().cmp(other.text(flavour, format).as_bytes())),
+            _ => Some(
+                self.text(flavour, format).as_bytes().cmp(other.text(flavour, format).as_bytes()),
+            ),
         }
     }
 }
@@ -105,10 +115,12 @@ pub(super) fn format_number(number: f64, flavour: Flavour, format: &str) -> Stri
     zero_pad(sign_prefix(number < 0.0, &spec), &format_float(number.abs(), letter, places), &spec)
 }
 
-/// Returns the precision and conversion of a format such as `%.6g`. Only a single numeric conversion is modelled.
+/// Returns the precision and conversion of a format such as `%.6g`. Only a single numeric
+/// conversion is modelled.
 fn parse_number_format(format: &str) -> (Option<usize>, char) {
     let letter = format.chars().last().filter(|letter| "eEfFgG".contains(*letter)).unwrap_or('g');
-    let places = format.split_once('.').map(|(_, rest)| rest.trim_end_matches(letter).parse().unwrap_or(6));
+    let places =
+        format.split_once('.').map(|(_, rest)| rest.trim_end_matches(letter).parse().unwrap_or(6));
     (places, letter)
 }
 
@@ -117,7 +129,8 @@ pub(super) fn to_integer(number: f64) -> i64 {
     number as i64
 }
 
-/// The number at the beginning of a text, how many bytes it takes with the blanks before it, and whether nothing else is there.
+/// The number at the beginning of a text, how many bytes it takes with the blanks before it, and
+/// whether nothing else is there.
 pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
     let bytes = text.as_bytes();
     let digits = |mut at: usize| {
@@ -131,7 +144,9 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
     let first = start + sign;
     let is_all = |end: usize| end > start && bytes[end..].iter().all(u8::is_ascii_whitespace);
     if matches!(bytes.get(first..first + 2), Some(b"0x" | b"0X")) {
-        let end = first + 2 + bytes[first + 2..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+        let end = first
+            + 2
+            + bytes[first + 2..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
         if let Ok(number) = u32::from_str_radix(&text[first + 2..end], 16) {
             let number = f64::from(number);
             return (if bytes[start] == b'-' { -number } else { number }, end, is_all(end));

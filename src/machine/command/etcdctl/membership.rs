@@ -1,15 +1,22 @@
-//! Arguments and output of `etcdctl member add`, `remove` and `promote`. Source: runs of etcdctl 3.4.16.
+//! Arguments and output of `etcdctl member add`, `remove` and `promote`. Source: runs of etcdctl
+//! 3.4.16.
 
 use crate::command::CommandError;
 use crate::data::etcd::{Call, Member, PEER_PORT};
 
-pub(super) fn add(names: &[&str], url: Option<String>, is_learner: bool) -> Result<Call, CommandError> {
+pub(super) fn add(
+    names: &[&str],
+    url: Option<String>,
+    is_learner: bool,
+) -> Result<Call, CommandError> {
     match (names, url) {
         ([], _) => Err((128, "Error: member name not provided".into())),
         ([_], None) => Err((128, "Error: member peer urls not provided".into())),
-        ([name], Some(url)) => {
-            Ok(Call::AddMember { name: (*name).to_owned(), address: peer_address(&url)?, is_learner })
-        }
+        ([name], Some(url)) => Ok(Call::AddMember {
+            name: (*name).to_owned(),
+            address: peer_address(&url)?,
+            is_learner,
+        }),
         _ => Err((128, "Error: too many arguments".into())),
     }
 }
@@ -32,17 +39,27 @@ pub(super) fn peer_address(url: &str) -> Result<String, CommandError> {
     };
     match rest.split_once(':') {
         Some((address, port)) if port.parse() == Ok(PEER_PORT) => Ok(address.to_owned()),
-        _ => Err((1, format!("podlab: a member has one peer URL, like https://10.0.0.11:{PEER_PORT}, not {url}"))),
+        _ => Err((
+            1,
+            format!(
+                "podlab: a member has one peer URL, like https://10.0.0.11:{PEER_PORT}, not {url}"
+            ),
+        )),
     }
 }
 
 pub(super) fn format_change(call: &Call, id: u64, cluster: u64, members: &[Member]) -> String {
     let Call::AddMember { name, address, is_learner } = call else {
-        let verb = if matches!(call, Call::RemoveMember(_)) { "removed from" } else { "promoted in" };
+        let verb =
+            if matches!(call, Call::RemoveMember(_)) { "removed from" } else { "promoted in" };
         return format!("Member {id:x} {verb} cluster {cluster:x}\n");
     };
     let peer = |member: &Member| {
-        format!("{}=https://{}:{PEER_PORT}", if member.id == id { name } else { &member.name }, member.address)
+        format!(
+            "{}=https://{}:{PEER_PORT}",
+            if member.id == id { name } else { &member.name },
+            member.address
+        )
     };
     let peers = members.iter().map(peer).collect::<Vec<_>>().join(",");
     let role = if *is_learner { " as learner" } else { "" };

@@ -1,6 +1,7 @@
 //! `etcdctl` and `etcdutl`: clients that call etcd members over the simulated network.
 //!
-//! **Not modelled.** Writing keys, watches, users, and the contents of certificates: any certificate is accepted.
+//! **Not modelled.** Writing keys, watches, users, and the contents of certificates: any
+//! certificate is accepted.
 
 mod membership;
 mod options;
@@ -55,7 +56,12 @@ impl Etcdctl {
         Ok(Self { options, calls: Vec::new(), started_at: context.kernel.now, is_started: false })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<i32, Step> {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<i32, Step> {
         if let Some(result) = self.run_offline(host, kernel) {
             match &result {
                 Ok(text) => out[0].extend_from_slice(text.as_bytes()),
@@ -71,10 +77,10 @@ impl Etcdctl {
         self.poll_responses(host, kernel)?;
         if self.options.all_members {
             self.options.all_members = false;
-            if let Some(Ok(EtcdResponse::Members(members))) = self
-                .calls
-                .iter()
-                .find_map(|member_call| member_call.response.as_ref().map(|response| response.0.clone()))
+            if let Some(Ok(EtcdResponse::Members(members))) =
+                self.calls.iter().find_map(|member_call| {
+                    member_call.response.as_ref().map(|response| response.0.clone())
+                })
             {
                 let endpoints: Vec<String> = members
                     .iter()
@@ -94,15 +100,25 @@ impl Etcdctl {
             Subcommand::Request(call) => call.clone(),
             Subcommand::SnapshotSave(_) => Call::Snapshot,
             Subcommand::Health => Call::Health,
-            Subcommand::SnapshotStatus(_) | Subcommand::SnapshotRestore(_) => unreachable!("etcdutl calls no member"),
+            Subcommand::SnapshotStatus(_) | Subcommand::SnapshotRestore(_) => {
+                unreachable!("etcdutl calls no member")
+            }
         }
     }
 
     /// Per-member requests go to every endpoint, cluster-wide ones to the first.
-    fn send_requests(&mut self, endpoints: &[String], call: &Call, host: HostPid, kernel: &mut Kernel<'_>) {
-        let is_for_each = matches!(call, Call::Status | Call::Defragment | Call::Health | Call::MoveLeader(_));
+    fn send_requests(
+        &mut self,
+        endpoints: &[String],
+        call: &Call,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        let is_for_each =
+            matches!(call, Call::Status | Call::Defragment | Call::Health | Call::MoveLeader(_));
         let count = if is_for_each && !self.options.all_members { endpoints.len() } else { 1 };
-        let request = EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
+        let request =
+            EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
         self.calls = endpoints
             .iter()
             .take(count)
@@ -110,16 +126,24 @@ impl Etcdctl {
                 let mut connection = connection_to(endpoint);
                 connection.timeout = self.options.timeout;
                 connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
-                MemberCall { endpoint: endpoint.clone(), connection, call: call.clone(), response: None }
+                MemberCall {
+                    endpoint: endpoint.clone(),
+                    connection,
+                    call: call.clone(),
+                    response: None,
+                }
             })
             .collect();
     }
 
     /// Waits until every member has responded or the timeout expires.
     fn poll_responses(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        let (deadline, has_certificate) = (self.started_at + self.options.timeout, self.options.has_certificate);
+        let (deadline, has_certificate) =
+            (self.started_at + self.options.timeout, self.options.has_certificate);
         let mut wait = None;
-        for member_call in self.calls.iter_mut().filter(|member_call| member_call.response.is_none()) {
+        for member_call in
+            self.calls.iter_mut().filter(|member_call| member_call.response.is_none())
+        {
             match member_call.connection.receive(host, kernel) {
                 Ok(response) => {
                     let result = match &response {
@@ -128,10 +152,12 @@ impl Etcdctl {
                         }
                         Received::TimedOut => Err(CallError::DeadlineExceeded),
                         Received::Closed if !has_certificate => Err(CallError::Unavailable(
-                            "error reading server preface: remote error: tls: certificate required".into(),
+                            "error reading server preface: remote error: tls: certificate required"
+                                .into(),
                         )),
                         other => {
-                            let address = member_call.endpoint.split("://").last().unwrap_or_default();
+                            let address =
+                                member_call.endpoint.split("://").last().unwrap_or_default();
                             let why = other.error_message().to_lowercase();
                             Err(CallError::Unavailable(format!(
                                 "transport: Error while dialing: dial tcp {address}: connect: {why}"
@@ -147,11 +173,14 @@ impl Etcdctl {
             return Err(step);
         }
         // The real client retries unavailable endpoints until the deadline.
-        let is_retrying = self
-            .calls
-            .iter()
-            .any(|member_call| matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _))));
-        if is_retrying && kernel.now < deadline { Err(Step::Wait(WaitReason::Time, Some(deadline))) } else { Ok(()) }
+        let is_retrying = self.calls.iter().any(|member_call| {
+            matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _)))
+        });
+        if is_retrying && kernel.now < deadline {
+            Err(Step::Wait(WaitReason::Time, Some(deadline)))
+        } else {
+            Ok(())
+        }
     }
 
     fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> i32 {
@@ -160,7 +189,13 @@ impl Etcdctl {
             // Followers do nothing.
             calls.retain(|call| !matches!(call.response, Some((Ok(EtcdResponse::Done), _))));
             if calls.is_empty() {
-                print_error(out, &format!("Error: no leader endpoint given at [{}]", self.options.endpoints.join(" ")));
+                print_error(
+                    out,
+                    &format!(
+                        "Error: no leader endpoint given at [{}]",
+                        self.options.endpoints.join(" ")
+                    ),
+                );
                 return 128;
             }
         }
@@ -176,7 +211,9 @@ impl Etcdctl {
         for MemberCall { endpoint, call, response, .. } in &calls {
             let Some((result, at)) = response else { continue };
             match result {
-                Ok(EtcdResponse::Status(status)) => statuses.push((endpoint.clone(), status.clone())),
+                Ok(EtcdResponse::Status(status)) => {
+                    statuses.push((endpoint.clone(), status.clone()))
+                }
                 Ok(EtcdResponse::Failed(_, text)) => {
                     print_error(out, &format!("Error: {text}"));
                     code = 1;
@@ -188,7 +225,8 @@ impl Etcdctl {
                     let text = match call {
                         Call::Compact(revision) => format!("compacted revision {revision}\n"),
                         Call::Defragment => {
-                            let took = printer::format_duration(at.since(self.started_at).as_micros());
+                            let took =
+                                printer::format_duration(at.since(self.started_at).as_micros());
                             format!("Finished defragmenting etcd member[{endpoint}]. took {took}\n")
                         }
                         _ => printer::format_response(call, reply, &self.options),
@@ -201,10 +239,14 @@ impl Etcdctl {
                         out,
                         &match call {
                             Call::Status => {
-                                format!("Failed to get the status of endpoint {endpoint} (context deadline exceeded)")
+                                format!(
+                                    "Failed to get the status of endpoint {endpoint} (context deadline exceeded)"
+                                )
                             }
                             Call::Defragment => {
-                                format!("Failed to defragment etcd member[{endpoint}] (context deadline exceeded)")
+                                format!(
+                                    "Failed to defragment etcd member[{endpoint}] (context deadline exceeded)"
+                                )
                             }
                             _ => "Error: context deadline exceeded".into(),
                         },
@@ -213,7 +255,9 @@ impl Etcdctl {
             }
         }
         if self.call() == Call::Status {
-            out[0].extend_from_slice(printer::format_statuses(&statuses, self.options.format).as_bytes());
+            out[0].extend_from_slice(
+                printer::format_statuses(&statuses, self.options.format).as_bytes(),
+            );
         }
         code
     }
@@ -230,21 +274,31 @@ impl Etcdctl {
             };
             is_healthy &= error.is_none();
             if self.options.format == Format::Table {
-                rows.push(vec![endpoint.clone(), error.is_none().to_string(), took, error.unwrap_or_default()]);
+                rows.push(vec![
+                    endpoint.clone(),
+                    error.is_none().to_string(),
+                    took,
+                    error.unwrap_or_default(),
+                ]);
                 continue;
             }
             match error {
                 None => {
-                    let text = format!("{endpoint} is healthy: successfully committed proposal: took = {took}\n");
+                    let text = format!(
+                        "{endpoint} is healthy: successfully committed proposal: took = {took}\n"
+                    );
                     out[0].extend_from_slice(text.as_bytes());
                 }
-                Some(error) => {
-                    print_error(out, &format!("{endpoint} is unhealthy: failed to commit proposal: {error}"))
-                }
+                Some(error) => print_error(
+                    out,
+                    &format!("{endpoint} is unhealthy: failed to commit proposal: {error}"),
+                ),
             }
         }
         if self.options.format == Format::Table {
-            out[0].extend_from_slice(printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes());
+            out[0].extend_from_slice(
+                printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes(),
+            );
         }
         if !is_healthy {
             print_error(out, "Error: unhealthy cluster");
@@ -270,7 +324,10 @@ impl Etcdctl {
             if rest > 0 { view.write_zeros(full, rest).map(drop) } else { Ok(()) }
         });
         if let Err(error) = written {
-            print_error(out, &format!("Error: could not open {file}.part (open {file}.part: {error})"));
+            print_error(
+                out,
+                &format!("Error: could not open {file}.part (open {file}.part: {error})"),
+            );
             return 5;
         }
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
@@ -281,12 +338,18 @@ impl Etcdctl {
                 "{{\"level\":\"info\",\"ts\":\"{time}\",\"caller\":\"snapshot/v3_snapshot.go:96\",\"msg\":\"fetched snapshot\",\"endpoint\":\"{endpoint}\",\"size\":\"{size}\"}}"
             ),
         );
-        out[0].extend_from_slice(format!("Snapshot saved at {file}\nServer version 3.6.0\n").as_bytes());
+        out[0].extend_from_slice(
+            format!("Snapshot saved at {file}\nServer version 3.6.0\n").as_bytes(),
+        );
         0
     }
 
     /// Runs a command of `etcdutl`, which needs no member.
-    fn run_offline(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Result<String, String>> {
+    fn run_offline(
+        &self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Result<String, String>> {
         match &self.options.subcommand {
             Subcommand::SnapshotStatus(file) => Some(
                 snapshot::read(file, "stat", host, kernel)
@@ -330,7 +393,9 @@ fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> S
     let why = match error {
         CallError::DeadlineExceeded => "context deadline exceeded".to_owned(),
         CallError::Unavailable(why) => {
-            format!("latest balancer error: last connection error: connection error: desc = \\\"{why}\\\"")
+            format!(
+                "latest balancer error: last connection error: connection error: desc = \\\"{why}\\\""
+            )
         }
     };
     format!(

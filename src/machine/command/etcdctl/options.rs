@@ -51,7 +51,8 @@ keepalive-time keepalive-timeout discovery-srv discovery-srv-name data-dir peer-
     initial-cluster-token initial-advertise-peer-urls bump-revision";
 
 /// Subcommands of the real `etcdctl` that podlab lacks.
-const NOT_MODELLED: &str = "put del txn watch lease lock elect user role auth check make-mirror downgrade completion";
+const NOT_MODELLED: &str =
+    "put del txn watch lease lock elect user role auth check make-mirror downgrade completion";
 
 fn usage_error(text: impl Into<String>) -> CommandError {
     (1, text.into())
@@ -62,25 +63,35 @@ impl Options {
         let (mut flags, mut operands) = (Vec::new(), Vec::new());
         let mut rest = context.argv[1..].iter();
         while let Some(arg) = rest.next() {
-            let Some(flag) = arg.strip_prefix("--").or_else(|| (arg == "-w").then_some("write-out")) else {
+            let Some(flag) =
+                arg.strip_prefix("--").or_else(|| (arg == "-w").then_some("write-out"))
+            else {
                 operands.push(arg.as_str());
                 continue;
             };
-            let (name, value) =
-                flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value.to_owned())));
+            let (name, value) = flag
+                .split_once('=')
+                .map_or((flag, None), |(name, value)| (name, Some(value.to_owned())));
             let value = match value {
                 Some(value) => value,
-                None if BOOLEAN_FLAGS.split_whitespace().any(|candidate| candidate == name) => "true".into(),
-                None if VALUE_FLAGS.split_whitespace().any(|candidate| candidate == name) => rest
-                    .next()
-                    .cloned()
-                    .ok_or_else(|| usage_error(format!("Error: flag needs an argument: --{name}")))?,
+                None if BOOLEAN_FLAGS.split_whitespace().any(|candidate| candidate == name) => {
+                    "true".into()
+                }
+                None if VALUE_FLAGS.split_whitespace().any(|candidate| candidate == name) => {
+                    rest.next().cloned().ok_or_else(|| {
+                        usage_error(format!("Error: flag needs an argument: --{name}"))
+                    })?
+                }
                 None => return Err(usage_error(format!("Error: unknown flag: --{name}"))),
             };
             flags.push((name, value));
         }
         let flag = |name: &str| {
-            let given = flags.iter().rev().find(|(candidate, _)| *candidate == name).map(|(_, value)| value.clone());
+            let given = flags
+                .iter()
+                .rev()
+                .find(|(candidate, _)| *candidate == name)
+                .map(|(_, value)| value.clone());
             let variable = format!("ETCDCTL_{}", name.to_uppercase().replace('-', "_"));
             given.or_else(|| context.env.get(&variable).cloned()).filter(|value| !value.is_empty())
         };
@@ -91,7 +102,11 @@ impl Options {
             Some("table") => Format::Table,
             Some("json") => Format::Json,
             Some("fields") => Format::Fields,
-            Some(other) => return Err(usage_error(format!("podlab does not model etcdctl --write-out={other}"))),
+            Some(other) => {
+                return Err(usage_error(format!(
+                    "podlab does not model etcdctl --write-out={other}"
+                )));
+            }
         };
         let range = |key: &str| Call::Range {
             key: key.to_owned(),
@@ -126,15 +141,25 @@ impl Options {
     }
 }
 
-fn parse_subcommand(operands: &[&str], range: impl Fn(&str) -> Call, tool: &str) -> Result<Subcommand, CommandError> {
+fn parse_subcommand(
+    operands: &[&str],
+    range: impl Fn(&str) -> Call,
+    tool: &str,
+) -> Result<Subcommand, CommandError> {
     Ok(match operands {
         ["endpoint", "health"] => Subcommand::Health,
         ["endpoint", "status"] => Subcommand::Request(Call::Status),
         ["member", "list"] => Subcommand::Request(Call::Members),
-        ["member", "remove", ids @ ..] => Subcommand::Request(Call::RemoveMember(membership::id(ids)?)),
-        ["member", "promote", ids @ ..] => Subcommand::Request(Call::PromoteMember(membership::id(ids)?)),
+        ["member", "remove", ids @ ..] => {
+            Subcommand::Request(Call::RemoveMember(membership::id(ids)?))
+        }
+        ["member", "promote", ids @ ..] => {
+            Subcommand::Request(Call::PromoteMember(membership::id(ids)?))
+        }
         ["move-leader", id] => Subcommand::Request(Call::MoveLeader(membership::id(&[id])?)),
-        ["move-leader", ..] => return Err((128, "Error: move-leader command needs 1 argument".into())),
+        ["move-leader", ..] => {
+            return Err((128, "Error: move-leader command needs 1 argument".into()));
+        }
         ["alarm", "list"] => Subcommand::Request(Call::Alarms),
         ["alarm", "disarm"] => Subcommand::Request(Call::Disarm),
         ["defrag"] => Subcommand::Request(Call::Defragment),
@@ -147,13 +172,21 @@ fn parse_subcommand(operands: &[&str], range: impl Fn(&str) -> Call, tool: &str)
         }
         ["compact" | "compaction", revision] => {
             Subcommand::Request(Call::Compact(revision.parse().map_err(|_| {
-                usage_error(format!("Error: strconv.ParseInt: parsing \"{revision}\": invalid syntax"))
+                usage_error(format!(
+                    "Error: strconv.ParseInt: parsing \"{revision}\": invalid syntax"
+                ))
             })?))
         }
-        ["compact" | "compaction"] => return Err((128, "Error: compaction command needs 1 argument".into())),
+        ["compact" | "compaction"] => {
+            return Err((128, "Error: compaction command needs 1 argument".into()));
+        }
         ["snapshot", "save", file] => Subcommand::SnapshotSave((*file).to_owned()),
-        ["snapshot", "save"] => return Err((128, "Error: snapshot save expects one argument".into())),
-        ["snapshot", "status", file] if tool == "etcdutl" => Subcommand::SnapshotStatus((*file).to_owned()),
+        ["snapshot", "save"] => {
+            return Err((128, "Error: snapshot save expects one argument".into()));
+        }
+        ["snapshot", "status", file] if tool == "etcdutl" => {
+            Subcommand::SnapshotStatus((*file).to_owned())
+        }
         ["snapshot", verb @ ("status" | "restore"), ..] if tool == "etcdctl" => {
             return Err(usage_error(format!(
                 "podlab: from etcd 3.6 on it is etcdutl that looks at snapshots: etcdutl snapshot {verb}"
@@ -165,11 +198,19 @@ fn parse_subcommand(operands: &[&str], range: impl Fn(&str) -> Call, tool: &str)
                 "podlab does not model the help of {tool}: https://etcd.io/docs/v3.6/op-guide/"
             )));
         }
-        [name, ..] if NOT_MODELLED.split(' ').any(|candidate| candidate == *name) || operands.len() > 1 => {
-            return Err(usage_error(format!("podlab does not model {tool} {}", operands.join(" "))));
+        [name, ..]
+            if NOT_MODELLED.split(' ').any(|candidate| candidate == *name)
+                || operands.len() > 1 =>
+        {
+            return Err(usage_error(format!(
+                "podlab does not model {tool} {}",
+                operands.join(" ")
+            )));
         }
         [name, ..] => {
-            let text = format!("Error: unknown command \"{name}\" for \"{tool}\"\nRun '{tool} --help' for usage.");
+            let text = format!(
+                "Error: unknown command \"{name}\" for \"{tool}\"\nRun '{tool} --help' for usage."
+            );
             return Err(usage_error(text));
         }
     })

@@ -1,4 +1,5 @@
-//! Formats etcd responses as `etcdctl` prints them. Source: recordings of a real one; for the columns of 3.6 its `printer.go`.
+//! Formats etcd responses as `etcdctl` prints them. Source: recordings of a real one; for the
+//! columns of 3.6 its `printer.go`.
 
 use serde_json::{Value, json};
 
@@ -13,7 +14,11 @@ pub(super) fn human_size(bytes: u64) -> String {
         (size, unit) = (size / 1_000.0, unit + 1);
     }
     let size = libm::floor(size * 10.0 + 0.5) / 10.0;
-    if size < 10.0 && unit > 0 { format!("{size:.1} {}", units[unit]) } else { format!("{size:.0} {}", units[unit]) }
+    if size < 10.0 && unit > 0 {
+        format!("{size:.1} {}", units[unit])
+    } else {
+        format!("{size:.0} {}", units[unit])
+    }
 }
 
 /// Formats like Go's `time.Duration`.
@@ -33,14 +38,21 @@ pub(super) fn format_duration(micros: u64) -> String {
 /// A framed table with centred headers and right-aligned cells.
 pub(super) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
     let widest = |at: usize| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = header.iter().enumerate().map(|(at, name)| name.len().max(widest(at))).collect();
-    let rule: String = widths.iter().map(|width| format!("+{}", "-".repeat(width + 2))).collect::<String>() + "+\n";
+    let widths: Vec<usize> =
+        header.iter().enumerate().map(|(at, name)| name.len().max(widest(at))).collect();
+    let rule: String =
+        widths.iter().map(|width| format!("+{}", "-".repeat(width + 2))).collect::<String>()
+            + "+\n";
     let names = header.iter().zip(&widths).map(|(name, width)| {
         let free = width - name.len();
         format!("| {}{}{} ", " ".repeat(free / 2), name.to_uppercase(), " ".repeat(free - free / 2))
     });
     let line = |row: &Vec<String>| {
-        row.iter().zip(&widths).map(|(cell, width)| format!("| {cell:>width$} ")).collect::<String>() + "|\n"
+        row.iter()
+            .zip(&widths)
+            .map(|(cell, width)| format!("| {cell:>width$} "))
+            .collect::<String>()
+            + "|\n"
     };
     let names = names.collect::<String>() + "|\n";
     format!("{rule}{names}{rule}{}{rule}", rows.iter().map(line).collect::<String>())
@@ -114,8 +126,12 @@ pub(super) fn format_response(call: &Call, said: &EtcdResponse, options: &Option
         EtcdResponse::MemberChanged { id, cluster, members } => {
             super::membership::format_change(call, *id, *cluster, members)
         }
-        EtcdResponse::LeaderMoved { from, to } => format!("Leadership transferred from {from:x} to {to:x}\n"),
-        EtcdResponse::Range { revision, count, entries } => format_entries(entries, *count, *revision, options),
+        EtcdResponse::LeaderMoved { from, to } => {
+            format!("Leadership transferred from {from:x} to {to:x}\n")
+        }
+        EtcdResponse::Range { revision, count, entries } => {
+            format_entries(entries, *count, *revision, options)
+        }
         EtcdResponse::Alarms(alarms) => alarms.iter().map(|alarm| format!("{alarm}\n")).collect(),
         EtcdResponse::Snapshot(item) => format_snapshot(item, options.format),
         EtcdResponse::Status(_) | EtcdResponse::Done | EtcdResponse::Failed(..) => String::new(),
@@ -132,9 +148,19 @@ fn members(members: &[Member], format: Format) -> String {
     let header = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
     let row = |item: &Member| {
         let id = format!("{:x}", item.id);
-        let (status, clients) =
-            if item.name.is_empty() { ("unstarted", String::new()) } else { ("started", clients(item)) };
-        vec![id, status.into(), item.name.clone(), peers(item), clients, item.is_learner.to_string()]
+        let (status, clients) = if item.name.is_empty() {
+            ("unstarted", String::new())
+        } else {
+            ("started", clients(item))
+        };
+        vec![
+            id,
+            status.into(),
+            item.name.clone(),
+            peers(item),
+            clients,
+            item.is_learner.to_string(),
+        ]
     };
     format_rows(&header, &members.iter().map(row).collect::<Vec<_>>(), format)
 }
@@ -148,7 +174,8 @@ fn format_entries(entries: &[Entry], count: usize, revision: u64, options: &Opti
                 json!({"key": encoded(&item.key), "create_revision": item.revisions.0, "mod_revision": item.revisions.1,
                     "version": item.version, "value": encoded(&item.value)})
             };
-            let all: Vec<Value> = if options.only_count { Vec::new() } else { entries.iter().map(one).collect() };
+            let all: Vec<Value> =
+                if options.only_count { Vec::new() } else { entries.iter().map(one).collect() };
             format!("{}\n", json!({"header": {"revision": revision}, "kvs": all, "count": count}))
         }
         Format::Fields => {
@@ -158,8 +185,12 @@ fn format_entries(entries: &[Entry], count: usize, revision: u64, options: &Opti
                     item.key, item.revisions.0, item.revisions.1, item.version, item.value
                 )
             };
-            let all: String = if options.only_count { String::new() } else { entries.iter().map(one).collect() };
-            format!("\"Revision\" : {revision}\n{all}\"More\" : {}\n\"Count\" : {count}\n", count > entries.len())
+            let all: String =
+                if options.only_count { String::new() } else { entries.iter().map(one).collect() };
+            format!(
+                "\"Revision\" : {revision}\n{all}\"More\" : {}\n\"Count\" : {count}\n",
+                count > entries.len()
+            )
         }
         _ if options.only_count => String::new(),
         _ => {

@@ -18,22 +18,37 @@ pub(super) struct RestoreOptions {
 }
 
 impl RestoreOptions {
-    pub(super) fn parse(files: &[&str], flag: impl Fn(&str) -> Option<String>) -> Result<Self, CommandError> {
-        let [file] = files else { return Err((128, "Error: snapshot restore requires exactly one argument".into())) };
-        let bump =
-            flag("bump-revision").map_or(Some(0), |text| text.parse().ok()).filter(|bump| *bump <= Restore::BUMP_MAX);
-        let bump =
-            bump.ok_or_else(|| (1, format!("podlab: --bump-revision takes a number up to {}", Restore::BUMP_MAX)))?;
+    pub(super) fn parse(
+        files: &[&str],
+        flag: impl Fn(&str) -> Option<String>,
+    ) -> Result<Self, CommandError> {
+        let [file] = files else {
+            return Err((128, "Error: snapshot restore requires exactly one argument".into()));
+        };
+        let bump = flag("bump-revision")
+            .map_or(Some(0), |text| text.parse().ok())
+            .filter(|bump| *bump <= Restore::BUMP_MAX);
+        let bump = bump.ok_or_else(|| {
+            (1, format!("podlab: --bump-revision takes a number up to {}", Restore::BUMP_MAX))
+        })?;
         if (bump > 0) != flag("mark-compacted").is_some_and(|value| value != "false") {
             return Err((128, "Error: --mark-compacted required if --revision-bump > 0".into()));
         }
         let name = flag("name").unwrap_or_else(|| "default".into());
-        let cluster = flag("initial-cluster").unwrap_or_else(|| "default=http://localhost:2380".into());
-        let members = || cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
+        let cluster =
+            flag("initial-cluster").unwrap_or_else(|| "default=http://localhost:2380".into());
+        let members =
+            || cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
         if members().all(|(member, _)| member != name) {
-            return Err((1, format!("Error: couldn't find local name {name:?} in the initial cluster configuration")));
+            return Err((
+                1,
+                format!(
+                    "Error: couldn't find local name {name:?} in the initial cluster configuration"
+                ),
+            ));
         }
-        let mut peers = members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
+        let mut peers =
+            members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
         peers.sort();
         peers.dedup();
         let data_dir = flag("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
@@ -43,25 +58,42 @@ impl RestoreOptions {
     /// Returns the last line of etcdutl's log.
     pub(super) fn restore(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<String, String> {
         let Self { file, data_dir, .. } = self;
-        if with_view(host, kernel, data_dir, |view, full| view.list(full)).is_ok_and(|names| !names.is_empty()) {
+        if with_view(host, kernel, data_dir, |view, full| view.list(full))
+            .is_ok_and(|names| !names.is_empty())
+        {
             return Err(format!("data-dir {data_dir:?} not empty or could not be read"));
         }
-        let restore =
-            Restore { snapshot: read(file, "open", host, kernel)?, peers: self.peers.clone(), bump: self.bump };
-        let bytes = serde_json::to_vec(&Database::Restored(restore)).expect("plain data is valid JSON");
-        with_view(host, kernel, &format!("{data_dir}/{DATABASE_FILE}"), |view, full| create(view, full, &bytes))
-            .map_err(|error| format!("mkdir {data_dir}: {}", error.to_string().to_lowercase()))?;
+        let restore = Restore {
+            snapshot: read(file, "open", host, kernel)?,
+            peers: self.peers.clone(),
+            bump: self.bump,
+        };
+        let bytes =
+            serde_json::to_vec(&Database::Restored(restore)).expect("plain data is valid JSON");
+        with_view(host, kernel, &format!("{data_dir}/{DATABASE_FILE}"), |view, full| {
+            create(view, full, &bytes)
+        })
+        .map_err(|error| format!("mkdir {data_dir}: {}", error.to_string().to_lowercase()))?;
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%SZ");
-        Ok(format!("{time}\tinfo\trestored snapshot\t{{\"path\": {file:?}, \"data-dir\": {data_dir:?}}}\n"))
+        Ok(format!(
+            "{time}\tinfo\trestored snapshot\t{{\"path\": {file:?}, \"data-dir\": {data_dir:?}}}\n"
+        ))
     }
 }
 
 /// `operation` is the system call that an error names.
-pub(super) fn read(file: &str, operation: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Snapshot, String> {
+pub(super) fn read(
+    file: &str,
+    operation: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<Snapshot, String> {
     let bytes = with_view(host, kernel, file, |view, full| view.read(full));
-    let bytes = bytes.map_err(|error| format!("{operation} {file}: {}", error.to_string().to_lowercase()))?;
+    let bytes = bytes
+        .map_err(|error| format!("{operation} {file}: {}", error.to_string().to_lowercase()))?;
     let text = bytes.split(|byte| *byte == 0).next().unwrap_or_default();
-    serde_json::from_slice(text).map_err(|_| "snapshot file integrity check failed. invalid database".into())
+    serde_json::from_slice(text)
+        .map_err(|_| "snapshot file integrity check failed. invalid database".into())
 }
 
 fn create(view: &mut View<'_>, file: &str, bytes: &[u8]) -> Result<(), Errno> {

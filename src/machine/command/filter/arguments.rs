@@ -10,8 +10,8 @@ pub struct Arguments {
     pub operands: Vec<String>,
 }
 
-/// Long options and their short equivalents, for all tools. Unlisted ones are ignored, as they change nothing that podlab
-/// shows. Punctuation stands in for options without a short form.
+/// Long options and their short equivalents, for all tools. Unlisted ones are ignored, as they
+/// change nothing that podlab shows. Punctuation stands in for options without a short form.
 const LONG_OPTIONS: &[(&str, char)] = &[
     ("after-context", 'A'),
     ("all", 'a'),
@@ -82,12 +82,15 @@ impl Arguments {
                 break;
             }
             if let Some(long) = option.strip_prefix('-') {
-                let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
+                let (name, value) =
+                    long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
                 if let Some((_, letter)) = LONG_OPTIONS.iter().find(|(known, _)| *known == name) {
                     match value.map(str::to_owned) {
                         Some(value) => {
                             // `tail --follow=name` also counts as a flag.
-                            parsed.letters.extend((!with_value.contains(*letter)).then_some(*letter));
+                            parsed
+                                .letters
+                                .extend((!with_value.contains(*letter)).then_some(*letter));
                             parsed.values.push((*letter, value));
                         }
                         None if with_value.contains(*letter) => {
@@ -107,8 +110,11 @@ impl Arguments {
             while let Some(letter) = letters.next() {
                 if with_value.contains(letter) {
                     let rest = letters.as_str();
-                    let value =
-                        if rest.is_empty() { args.next().cloned().unwrap_or_default() } else { rest.to_owned() };
+                    let value = if rest.is_empty() {
+                        args.next().cloned().unwrap_or_default()
+                    } else {
+                        rest.to_owned()
+                    };
                     parsed.values.push((letter, value));
                     break;
                 }

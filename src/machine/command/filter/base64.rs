@@ -27,7 +27,8 @@ impl Base64 {
     /// Writes the result and returns the exit code.
     pub fn finish(&self, out: &mut Vec<u8>) -> i32 {
         if self.decodes {
-            let encoded: Vec<u8> = self.bytes.iter().copied().filter(|byte| *byte != b'\n').collect();
+            let encoded: Vec<u8> =
+                self.bytes.iter().copied().filter(|byte| *byte != b'\n').collect();
             let decoded = STANDARD.decode(encoded);
             out.extend(decoded.iter().flatten());
             return i32::from(decoded.is_err());

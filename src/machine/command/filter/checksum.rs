@@ -69,7 +69,8 @@ impl Checksum {
     /// Writes the digest and the file name.
     pub fn finish(&mut self, out: &mut Vec<u8>) {
         let Some((file, digest)) = self.current.take() else { return };
-        let hex = digest.finish().iter().fold(String::new(), |hex, byte| hex + &format!("{byte:02x}"));
+        let hex =
+            digest.finish().iter().fold(String::new(), |hex, byte| hex + &format!("{byte:02x}"));
         out.extend_from_slice(format!("{hex}  {file}\n").as_bytes());
     }
 }

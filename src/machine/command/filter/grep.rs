@@ -50,8 +50,12 @@ pub struct Grep {
 impl Grep {
     /// Without `-e`, the pattern is removed from the front of `files`.
     pub fn new(arguments: &Arguments, files: &mut Vec<String>) -> Result<Self, String> {
-        let mut patterns: Vec<String> =
-            arguments.values.iter().filter(|(letter, _)| *letter == 'e').map(|(_, text)| text.clone()).collect();
+        let mut patterns: Vec<String> = arguments
+            .values
+            .iter()
+            .filter(|(letter, _)| *letter == 'e')
+            .map(|(_, text)| text.clone())
+            .collect();
         if patterns.is_empty() {
             patterns.extend((!files.is_empty()).then(|| files.remove(0)));
         }
@@ -74,8 +78,8 @@ impl Grep {
             pattern = format!("^(?:{pattern})$");
         }
         let case = if has('i') { "(?i)" } else { "" };
-        let regex =
-            Regex::new(&format!("{case}{pattern}")).map_err(|_| format!("bad regex '{}'", patterns.join("\n")))?;
+        let regex = Regex::new(&format!("{case}{pattern}"))
+            .map_err(|_| format!("bad regex '{}'", patterns.join("\n")))?;
         let around = arguments.number('C').unwrap_or(0);
         let mode = match () {
             () if has('q') => OutputMode::Quiet,
@@ -109,7 +113,8 @@ impl Grep {
         self.end_file(out);
         self.has_file = true;
         self.file = file.unwrap_or("(standard input)").to_owned();
-        (self.line_number, self.match_count, self.after_context_left, self.last_shown) = (0, 0, 0, 0);
+        (self.line_number, self.match_count, self.after_context_left, self.last_shown) =
+            (0, 0, 0, 0);
         self.before_context.clear();
     }
 
@@ -119,7 +124,9 @@ impl Grep {
         }
         let name = if self.shows_file_names { format!("{}:", self.file) } else { String::new() };
         match self.mode {
-            OutputMode::Count => out.extend_from_slice(format!("{name}{}\n", self.match_count).as_bytes()),
+            OutputMode::Count => {
+                out.extend_from_slice(format!("{name}{}\n", self.match_count).as_bytes())
+            }
             OutputMode::FilesWithoutMatch if self.match_count == 0 => {
                 out.extend_from_slice(format!("{}\n", self.file).as_bytes())
             }
@@ -172,7 +179,9 @@ impl Grep {
                 if (self.before > 0 || self.after > 0) && has_gap {
                     out.extend_from_slice(b"--\n");
                 }
-                before_context.iter().for_each(|(number, line)| self.print_line(*number, line, '-', out));
+                before_context
+                    .iter()
+                    .for_each(|(number, line)| self.print_line(*number, line, '-', out));
                 self.print_line(self.line_number, line, ':', out);
                 self.after_context_left = self.after;
             }
@@ -193,8 +202,10 @@ impl Grep {
 
     fn print_line(&mut self, number: u64, line: &str, mark: char, out: &mut Vec<u8>) {
         self.last_shown = number;
-        let name = if self.shows_file_names { format!("{}{mark}", self.file) } else { String::new() };
-        let number = if self.shows_line_numbers { format!("{number}{mark}") } else { String::new() };
+        let name =
+            if self.shows_file_names { format!("{}{mark}", self.file) } else { String::new() };
+        let number =
+            if self.shows_line_numbers { format!("{number}{mark}") } else { String::new() };
         out.extend_from_slice(format!("{name}{number}{line}\n").as_bytes());
     }
 }

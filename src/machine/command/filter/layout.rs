@@ -45,8 +45,12 @@ impl Layout {
             None => Ok(fallback),
             Some(text) => match (text.parse::<usize>(), flavour) {
                 (Ok(number @ 1..=WIDTH_MAX), _) => Ok(number),
-                (Ok(number), Flavour::Busybox) => Err(format!("number {number} is not in 1..{WIDTH_MAX} range")),
-                (Ok(_), _) => Err(format!("invalid {what}: '{text}': Numerical result out of range")),
+                (Ok(number), Flavour::Busybox) => {
+                    Err(format!("number {number} is not in 1..{WIDTH_MAX} range"))
+                }
+                (Ok(_), _) => {
+                    Err(format!("invalid {what}: '{text}': Numerical result out of range"))
+                }
                 (Err(_), Flavour::Busybox) => Err(format!("invalid number '{text}'")),
                 (Err(_), _) => Err(format!("invalid {what}: '{text}'")),
             },
@@ -55,15 +59,19 @@ impl Layout {
             arguments.value(letter).and_then(|text| text.parse().ok()).unwrap_or(fallback)
         };
         let mode = match name {
-            "fold" => {
-                Mode::Fold { width: number('w', 80, "number of columns")?, at_spaces: arguments.letters.contains('s') }
-            }
+            "fold" => Mode::Fold {
+                width: number('w', 80, "number of columns")?,
+                at_spaces: arguments.letters.contains('s'),
+            },
             "nl" => Mode::Nl {
                 next: integer('v', 1),
                 step: integer('i', 1),
                 width: number('w', 6, "line number field width")?,
                 separator: arguments.value('s').unwrap_or_else(|| "\t".to_owned()),
-                body_style: arguments.value('b').and_then(|text| text.chars().next()).unwrap_or('t'),
+                body_style: arguments
+                    .value('b')
+                    .and_then(|text| text.chars().next())
+                    .unwrap_or('t'),
                 format: arguments.value('n').unwrap_or_else(|| "rn".to_owned()),
             },
             "rev" => Mode::Rev,
@@ -88,7 +96,8 @@ impl Layout {
         if let Mode::Tac = self.mode {
             return;
         }
-        let complete_len = self.buffer.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
+        let complete_len =
+            self.buffer.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
         let lines: Vec<u8> = self.buffer.drain(..complete_len).collect();
         for line in lines.split_inclusive(|byte| *byte == b'\n') {
             self.write_line(line, out);
@@ -99,16 +108,18 @@ impl Layout {
     pub(super) fn finish(&mut self, out: &mut Vec<u8>) {
         let buffer = std::mem::take(&mut self.buffer);
         match self.mode {
-            Mode::Tac => {
-                buffer.split_inclusive(|byte| *byte == b'\n').rev().for_each(|line| out.extend_from_slice(line))
-            }
+            Mode::Tac => buffer
+                .split_inclusive(|byte| *byte == b'\n')
+                .rev()
+                .for_each(|line| out.extend_from_slice(line)),
             _ if buffer.is_empty() => {}
             _ => self.write_line(&buffer, out),
         }
     }
 
     fn write_line(&mut self, line: &[u8], out: &mut Vec<u8>) {
-        let (text, end) = line.strip_suffix(b"\n").map_or((line, &b""[..]), |text| (text, &b"\n"[..]));
+        let (text, end) =
+            line.strip_suffix(b"\n").map_or((line, &b""[..]), |text| (text, &b"\n"[..]));
         match &mut self.mode {
             Mode::Fold { width, at_spaces } => fold_line(text, *width, *at_spaces, out),
             Mode::Nl { next, step, width, separator, body_style, format } => {
@@ -129,7 +140,9 @@ impl Layout {
                 // `nl` adds a missing final newline.
                 return out.push(b'\n');
             }
-            Mode::Rev => out.extend(String::from_utf8_lossy(text).chars().rev().collect::<String>().into_bytes()),
+            Mode::Rev => out.extend(
+                String::from_utf8_lossy(text).chars().rev().collect::<String>().into_bytes(),
+            ),
             Mode::Tac => {}
         }
         out.extend_from_slice(end);
@@ -153,7 +166,10 @@ fn fold_line(text: &[u8], width: usize, at_spaces: bool, out: &mut Vec<u8>) {
             (column, at) = (next, at + 1);
             continue;
         }
-        let space = text[from..at].iter().rposition(|byte| matches!(byte, b' ' | b'\t')).filter(|_| at_spaces);
+        let space = text[from..at]
+            .iter()
+            .rposition(|byte| matches!(byte, b' ' | b'\t'))
+            .filter(|_| at_spaces);
         let to = space.map_or(at, |space| from + space + 1);
         out.extend_from_slice(&text[from..to]);
         out.push(b'\n');

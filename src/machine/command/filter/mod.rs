@@ -1,5 +1,5 @@
-//! Tools that read input and write output: `cat`, `head`, `tail`, `grep`, `wc`, `sort`, `uniq`, `cut`, `tr`, `sed`, `tee`, `od`,
-//! `base64`, `sha256sum`, `fold`, `nl`, `rev`, `tac`.
+//! Tools that read input and write output: `cat`, `head`, `tail`, `grep`, `wc`, `sort`, `uniq`,
+//! `cut`, `tr`, `sed`, `tee`, `od`, `base64`, `sha256sum`, `fold`, `nl`, `rev`, `tac`.
 
 pub mod arguments;
 pub mod base64;
@@ -147,7 +147,9 @@ impl Filter {
     /// The bytes that `head` and `tail` hold back.
     pub(super) fn held_bytes(&self) -> usize {
         match self {
-            Self::HeadExceptLast(_, lines) => lines.iter().map(|line| line.len() + LINE_BYTES).sum(),
+            Self::HeadExceptLast(_, lines) => {
+                lines.iter().map(|line| line.len() + LINE_BYTES).sum()
+            }
             Self::Tail(_, lines) => lines.iter().map(|line| line.len() + LINE_BYTES).sum(),
             Self::TailBytes(_, bytes) => bytes.len(),
             _ => 0,
@@ -168,7 +170,9 @@ impl Filter {
     /// Input for filters that are not line-oriented.
     pub fn feed_bytes(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
         let (from, to, deletes, squeezes, is_inverted) = match self {
-            Self::Tr { from, to, deletes, squeezes, is_inverted } => (from, to, deletes, squeezes, is_inverted),
+            Self::Tr { from, to, deletes, squeezes, is_inverted } => {
+                (from, to, deletes, squeezes, is_inverted)
+            }
             Self::Wc(wc) => return wc.feed(bytes),
             Self::Od(od) => return od.feed(bytes),
             Self::Base64(base64) => return base64.feed(bytes),
@@ -190,7 +194,11 @@ impl Filter {
             .chars()
             .filter_map(|c| {
                 let found = from.iter().position(|from| *from == c);
-                let found = if *is_inverted { if found.is_none() { Some(usize::MAX) } else { None } } else { found };
+                let found = if *is_inverted {
+                    if found.is_none() { Some(usize::MAX) } else { None }
+                } else {
+                    found
+                };
                 let translated = match found {
                     Some(_) if *deletes => return None,
                     Some(at) => to.get(at).or(to.last()).copied().unwrap_or(c),
@@ -261,7 +269,8 @@ impl Filter {
                     print(&(1..).zip(text.chars()).filter_map(wanted).collect::<String>());
                 } else if text.contains(*delimiter) {
                     let parts = (1..).zip(text.split(*delimiter));
-                    let parts: Vec<&str> = parts.filter_map(|(at, part)| is_in(at).then_some(part)).collect();
+                    let parts: Vec<&str> =
+                        parts.filter_map(|(at, part)| is_in(at).then_some(part)).collect();
                     print(&parts.join(&delimiter.to_string()));
                 } else if !*only_delimited {
                     // A line without a delimiter is one whole field.
@@ -282,7 +291,9 @@ impl Filter {
             out.push(b'\n');
         };
         match self {
-            Self::Tail(_, buffered) => buffered.drain(..).for_each(|line| print(&String::from_utf8_lossy(&line))),
+            Self::Tail(_, buffered) => {
+                buffered.drain(..).for_each(|line| print(&String::from_utf8_lossy(&line)))
+            }
             Self::Grep(grep) => return grep.finish(out),
             Self::Wc(wc) => out.extend_from_slice(wc.render().as_bytes()),
             Self::Od(od) => out.extend_from_slice(od.render().as_bytes()),
@@ -303,7 +314,13 @@ impl Filter {
     }
 }
 
-fn print_uniq_line(line: &str, count: u64, shows_count: bool, only_repeated: Option<bool>, out: &mut Vec<u8>) {
+fn print_uniq_line(
+    line: &str,
+    count: u64,
+    shows_count: bool,
+    only_repeated: Option<bool>,
+    out: &mut Vec<u8>,
+) {
     if only_repeated.is_none_or(|is_repeated| is_repeated == (count > 1)) {
         let text = if shows_count { format!("{count:>7} {line}\n") } else { format!("{line}\n") };
         out.extend_from_slice(text.as_bytes());

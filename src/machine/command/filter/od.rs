@@ -95,25 +95,34 @@ impl Od {
 
     fn write_row(&self, row: &[u8], text: &mut String) {
         match self.format {
-            Format::Characters => {
-                row.iter().for_each(|byte| write!(text, " {:>3}", escape_byte(*byte)).unwrap_or_default())
+            Format::Characters => row
+                .iter()
+                .for_each(|byte| write!(text, " {:>3}", escape_byte(*byte)).unwrap_or_default()),
+            Format::Hexadecimal => {
+                row.iter().for_each(|byte| write!(text, " {byte:02x}").unwrap_or_default())
             }
-            Format::Hexadecimal => row.iter().for_each(|byte| write!(text, " {byte:02x}").unwrap_or_default()),
             Format::HexadecimalWords => {
-                let words: String =
-                    row.chunks(2).map(|pair| format!(" {:02x}{:02x}", pair.get(1).unwrap_or(&0), pair[0])).collect();
+                let words: String = row
+                    .chunks(2)
+                    .map(|pair| format!(" {:02x}{:02x}", pair.get(1).unwrap_or(&0), pair[0]))
+                    .collect();
                 write!(text, "{words:<40}").unwrap_or_default();
             }
             Format::Canonical => {
-                let halves: Vec<String> =
-                    row.chunks(8).map(|half| half.iter().map(|byte| format!(" {byte:02x}")).collect()).collect();
-                let shown: String =
-                    row.iter().map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' }).collect();
+                let halves: Vec<String> = row
+                    .chunks(8)
+                    .map(|half| half.iter().map(|byte| format!(" {byte:02x}")).collect())
+                    .collect();
+                let shown: String = row
+                    .iter()
+                    .map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' })
+                    .collect();
                 write!(text, " {:<49}  |{shown}|", halves.join(" ")).unwrap_or_default();
             }
             Format::Octal => {
                 for pair in row.chunks(2) {
-                    let word = u16::from(pair[0]) | u16::from(pair.get(1).copied().unwrap_or(0)) << 8;
+                    let word =
+                        u16::from(pair[0]) | u16::from(pair.get(1).copied().unwrap_or(0)) << 8;
                     write!(text, " {word:06o}").unwrap_or_default();
                 }
             }

@@ -50,7 +50,11 @@ impl FileSelection {
             let own = arguments.values.iter().filter(|(own, _)| *own == letter);
             own.map(|(_, pattern)| pattern.trim_end_matches('/').to_owned()).collect()
         };
-        Self { include: patterns_of('&'), exclude: patterns_of('!'), exclude_directories: patterns_of('/') }
+        Self {
+            include: patterns_of('&'),
+            exclude: patterns_of('!'),
+            exclude_directories: patterns_of('/'),
+        }
     }
 
     #[must_use]
@@ -59,7 +63,9 @@ impl FileSelection {
         let is_one_of = |patterns: &[String]| patterns.iter().any(|pattern| matches(pattern, name));
         match is_directory {
             true => !is_one_of(&self.exclude_directories),
-            false => !is_one_of(&self.exclude) && (self.include.is_empty() || is_one_of(&self.include)),
+            false => {
+                !is_one_of(&self.exclude) && (self.include.is_empty() || is_one_of(&self.include))
+            }
         }
     }
 }
@@ -91,7 +97,9 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
                 "fgrep" => "F",
                 _ => "",
             });
-            let gnu_only = argv.iter().find(|word| word.starts_with("--include") || word.starts_with("--exclude"));
+            let gnu_only = argv
+                .iter()
+                .find(|word| word.starts_with("--include") || word.starts_with("--exclude"));
             if let (Flavour::Busybox, Some(word)) = (flavour, gnu_only) {
                 return Err(format!("unrecognized option '{word}'"));
             }
@@ -99,10 +107,15 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
         }
         "wc" => Filter::Wc(Wc::new(&arguments.letters, flavour)),
         "hexdump" => Filter::Od(Od::hexdump(&arguments.letters)?),
-        "od" => {
-            Filter::Od(Od::new(&arguments.letters, arguments.value('t').as_deref(), arguments.value('A').as_deref())?)
-        }
-        "base64" => Filter::Base64(Base64::new(arguments.letters.contains(['d', 'D']), arguments.number('w'))),
+        "od" => Filter::Od(Od::new(
+            &arguments.letters,
+            arguments.value('t').as_deref(),
+            arguments.value('A').as_deref(),
+        )?),
+        "base64" => Filter::Base64(Base64::new(
+            arguments.letters.contains(['d', 'D']),
+            arguments.number('w'),
+        )),
         "md5sum" | "sha1sum" | "sha256sum" | "sha512sum" if arguments.letters.contains('c') => {
             return Err("podlab does not model --check".to_owned());
         }
@@ -112,12 +125,18 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
         "uniq" => {
             let only = if arguments.letters.contains('d') { Some(true) } else { None };
             let only = if arguments.letters.contains('u') { Some(false) } else { only };
-            Filter::Uniq { last: None, count: 0, shows_count: arguments.letters.contains('c'), only_repeated: only }
+            Filter::Uniq {
+                last: None,
+                count: 0,
+                shows_count: arguments.letters.contains('c'),
+                only_repeated: only,
+            }
         }
         "cut" => {
             let is_chars = arguments.value('c').is_some();
             let list = arguments.value('f').or(arguments.value('c')).ok_or("no fields given")?;
-            let delimiter = arguments.value('d').and_then(|text| text.chars().next()).unwrap_or('\t');
+            let delimiter =
+                arguments.value('d').and_then(|text| text.chars().next()).unwrap_or('\t');
             Filter::Cut {
                 delimiter,
                 ranges: parse_ranges(&list),
@@ -128,7 +147,12 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
         "tr" => tr(&arguments.letters, &std::mem::take(&mut files))?,
         "sed" => {
             let (script, is_extended) = sed_script(&arguments, &mut files)?;
-            Filter::Sed(Box::new(Sed::new(&script, is_extended, arguments.letters.contains('n'), flavour)?))
+            Filter::Sed(Box::new(Sed::new(
+                &script,
+                is_extended,
+                arguments.letters.contains('n'),
+                flavour,
+            )?))
         }
         _ => return Ok(None),
     };
@@ -143,13 +167,21 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
     Ok(Some(FilterCommand { filter, files, follows, is_recursive, selection, is_silent }))
 }
 
-/// The script of `sed` and whether it is written with extended patterns; without `-e` it is the first operand.
+/// The script of `sed` and whether it is written with extended patterns; without `-e` it is the
+/// first operand.
 ///
 /// # Errors
 /// No script is given.
-pub fn sed_script(arguments: &Arguments, files: &mut Vec<String>) -> Result<(String, bool), String> {
-    let given: Vec<&str> =
-        arguments.values.iter().filter(|(letter, _)| *letter == 'e').map(|(_, text)| text.as_str()).collect();
+pub fn sed_script(
+    arguments: &Arguments,
+    files: &mut Vec<String>,
+) -> Result<(String, bool), String> {
+    let given: Vec<&str> = arguments
+        .values
+        .iter()
+        .filter(|(letter, _)| *letter == 'e')
+        .map(|(_, text)| text.as_str())
+        .collect();
     let script = match given.is_empty() {
         false => given.join("\n"),
         true if files.is_empty() => return Err("no script".to_owned()),
@@ -169,7 +201,9 @@ fn head_or_tail(is_head: bool, arguments: &Arguments) -> Filter {
         }
         (true, None, _) => Filter::Head(arguments.number('n').unwrap_or(10)),
         (false, Some(count), _) => Filter::TailBytes(count, VecDeque::new()),
-        (false, None, Some(text)) if text.starts_with('+') => Filter::TailFrom(text[1..].parse().unwrap_or(1), 0),
+        (false, None, Some(text)) if text.starts_with('+') => {
+            Filter::TailFrom(text[1..].parse().unwrap_or(1), 0)
+        }
         _ => Filter::Tail(arguments.number('n').unwrap_or(10), VecDeque::new()),
     }
 }

@@ -24,13 +24,23 @@ impl Sort {
     #[must_use]
     pub fn new(arguments: &Arguments) -> Self {
         let key = |text: &str| {
-            let flags = |part: &str| part.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').to_owned();
-            let field = |part: &str| part.split(|c: char| !c.is_ascii_digit()).next().and_then(|it| it.parse().ok());
-            let (first, last) = text.split_once(',').map_or((text, None), |(first, last)| (first, Some(last)));
+            let flags = |part: &str| {
+                part.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').to_owned()
+            };
+            let field = |part: &str| {
+                part.split(|c: char| !c.is_ascii_digit()).next().and_then(|it| it.parse().ok())
+            };
+            let (first, last) =
+                text.split_once(',').map_or((text, None), |(first, last)| (first, Some(last)));
             let key_flags = flags(first) + &last.map(flags).unwrap_or_default();
             Key { first: field(first).unwrap_or(1), last: last.and_then(field), flags: key_flags }
         };
-        let keys = arguments.values.iter().filter(|(letter, _)| *letter == 'k').map(|(_, text)| key(text)).collect();
+        let keys = arguments
+            .values
+            .iter()
+            .filter(|(letter, _)| *letter == 'k')
+            .map(|(_, text)| key(text))
+            .collect();
         let separator = arguments.value('t').and_then(|text| text.chars().next());
         Self { lines: Vec::new(), flags: arguments.letters.clone(), separator, keys }
     }
@@ -46,7 +56,11 @@ impl Sort {
         lines.sort_by(|left, right| {
             let order = self.compare(left, right);
             // Lines with equal keys are compared as a whole.
-            let tie_break = if is_unique || self.flags.contains('s') { Ordering::Equal } else { left.cmp(right) };
+            let tie_break = if is_unique || self.flags.contains('s') {
+                Ordering::Equal
+            } else {
+                left.cmp(right)
+            };
             order.then(if self.flags.contains('r') { tie_break.reverse() } else { tie_break })
         });
         if is_unique {
@@ -88,7 +102,10 @@ impl Sort {
         }
         fields.push((from, line.len()));
         let Some((start, _)) = fields.get(key.first.saturating_sub(1)) else { return "" };
-        let end = key.last.and_then(|last| fields.get(last.saturating_sub(1))).map_or(line.len(), |(_, end)| *end);
+        let end = key
+            .last
+            .and_then(|last| fields.get(last.saturating_sub(1)))
+            .map_or(line.len(), |(_, end)| *end);
         line.get(*start..end).unwrap_or("")
     }
 }
@@ -122,14 +139,15 @@ fn leading_number(text: &str) -> f64 {
 
 /// `-h`: `2K` is less than `1M`.
 fn human_number(text: &str) -> f64 {
-    let unit =
-        text.trim_start()[number_length(text)..].chars().next().map_or(0, |unit| match unit.to_ascii_uppercase() {
-            'K' => 1,
-            'M' => 2,
-            'G' => 3,
-            'T' => 4,
-            _ => 0,
-        });
+    let unit = text.trim_start()[number_length(text)..].chars().next().map_or(0, |unit| match unit
+        .to_ascii_uppercase()
+    {
+        'K' => 1,
+        'M' => 2,
+        'G' => 3,
+        'T' => 4,
+        _ => 0,
+    });
     leading_number(text) * [1.0, 1e3, 1e6, 1e9, 1e12][unit]
 }
 
@@ -148,7 +166,9 @@ fn compare_versions(mut left: &str, mut right: &str) -> Ordering {
             continue;
         }
         match (left.chars().next(), right.chars().next()) {
-            (Some(a), Some(b)) if a == b => (left, right) = (&left[a.len_utf8()..], &right[b.len_utf8()..]),
+            (Some(a), Some(b)) if a == b => {
+                (left, right) = (&left[a.len_utf8()..], &right[b.len_utf8()..])
+            }
             (a, b) => return a.cmp(&b),
         }
     }

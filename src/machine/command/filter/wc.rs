@@ -4,7 +4,8 @@ use crate::image::executable::Flavour;
 
 /// Width of a column of BusyBox. Source: `coreutils/wc.c`, `COUNT_FMT`.
 const BUSYBOX_WIDTH: usize = 9;
-/// Width of a column of GNU when the size of an input is not known beforehand. Source: `src/wc.c`, `compute_number_width`.
+/// Width of a column of GNU when the size of an input is not known beforehand. Source: `src/wc.c`,
+/// `compute_number_width`.
 const GNU_WIDTH: usize = 7;
 
 #[derive(Clone, Debug)]
@@ -64,7 +65,8 @@ impl Wc {
     fn format_row(&self, name: Option<&str>, counts: &Counts) -> String {
         let wanted = |letter| self.flags.is_empty() || self.flags.contains(letter);
         let all = [('l', counts.lines), ('w', counts.words), ('c', counts.bytes)];
-        let shown: Vec<u64> = all.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, count)| count).collect();
+        let shown: Vec<u64> =
+            all.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, count)| count).collect();
         let width = self.width(shown.len());
         let columns: Vec<String> = shown.iter().map(|count| format!("{count:>width$}")).collect();
         let name = name.map(|name| format!(" {name}")).unwrap_or_default();
@@ -82,7 +84,9 @@ impl Wc {
                 }
             }
             Flavour::Gnu if self.counted.iter().any(|(name, _)| name.is_none()) => GNU_WIDTH,
-            Flavour::Gnu => self.counted.iter().map(|(_, counts)| counts.bytes).sum::<u64>().to_string().len(),
+            Flavour::Gnu => {
+                self.counted.iter().map(|(_, counts)| counts.bytes).sum::<u64>().to_string().len()
+            }
         }
     }
 }
@@ -103,7 +107,10 @@ mod tests {
     #[test]
     fn an_unterminated_line_counts_as_bytes_only() {
         assert_eq!(wc("c", Flavour::Busybox, &[(None, "tulip")]), "5\n");
-        assert_eq!(wc("c", Flavour::Busybox, &[(Some("/etc/db/password"), "tulip\n")]), "6 /etc/db/password\n");
+        assert_eq!(
+            wc("c", Flavour::Busybox, &[(Some("/etc/db/password"), "tulip\n")]),
+            "6 /etc/db/password\n"
+        );
         assert_eq!(wc("l", Flavour::Gnu, &[(None, "a\nb")]), "1\n");
     }
 

@@ -64,7 +64,8 @@ struct Evaluation<'l, 'm> {
 
 impl Find {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        let options = parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
+        let options =
+            parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
         Ok(Self {
             flavour: context.flavour,
             pending: VecDeque::new(),
@@ -78,7 +79,12 @@ impl Find {
         })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         loop {
             for _ in 0..FILES_PER_SLICE {
                 if self.is_done {
@@ -94,7 +100,8 @@ impl Find {
                     return Err(step);
                 }
             }
-            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS) {
+            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS)
+            {
                 return Err(Step::Wait(WaitReason::Time, Some(until)));
             }
         }
@@ -106,9 +113,11 @@ impl Find {
             return;
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
-        let (container, user, file) = (process.container, process.user, path::absolute(&process.cwd, &root));
+        let (container, user, file) =
+            (process.container, process.user, path::absolute(&process.cwd, &root));
         let view = container.and_then(|container| kernel.view(container, user));
-        match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0)) {
+        match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0))
+        {
             Ok(entry) => self.pending.push_front(entry),
             Err(error) => {
                 let root = if self.flavour == Flavour::Gnu { format!("'{root}'") } else { root };
@@ -134,7 +143,8 @@ impl Find {
         }
         let mut prunes = false;
         if entry.depth >= options.min_depth {
-            let mut evaluation = Evaluation { find: self, entry, host, kernel, out, actions_seen: 0, prunes: false };
+            let mut evaluation =
+                Evaluation { find: self, entry, host, kernel, out, actions_seen: 0, prunes: false };
             evaluation.evaluate(&options.expression)?;
             prunes = evaluation.prunes;
         }
@@ -145,7 +155,13 @@ impl Find {
         Ok(())
     }
 
-    fn queue_children(&mut self, directory: &Entry, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn queue_children(
+        &mut self,
+        directory: &Entry,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) {
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
         let (Some(container), user) = (process.container, process.user) else { return };
         let Some(view) = kernel.view(container, user) else { return };
@@ -161,7 +177,8 @@ impl Find {
             }
             Err(error) => {
                 let shown = &directory.display_path;
-                let shown = if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
+                let shown =
+                    if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
                 print_error(out, &format!("find: {shown}: {error}\n"));
                 self.status = 1;
             }
@@ -169,7 +186,12 @@ impl Find {
     }
 
     /// `-exec … +`: all at once, when the walk is over.
-    fn run_batches(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<(), Step> {
+    fn run_batches(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<(), Step> {
         let options = Arc::clone(&self.options);
         let mut commands = Vec::new();
         collect_batch_commands(&options.expression, &mut commands);
@@ -178,8 +200,10 @@ impl Find {
                 continue;
             }
             let files = self.batches[number].clone();
-            let argv: Vec<String> =
-                argv.iter().flat_map(|arg| if arg == "{}" { files.clone() } else { vec![arg.clone()] }).collect();
+            let argv: Vec<String> = argv
+                .iter()
+                .flat_map(|arg| if arg == "{}" { files.clone() } else { vec![arg.clone()] })
+                .collect();
             let exit_status = self.run(&argv, host, kernel, out)?;
             self.batches[number].clear();
             if exit_status != ExitStatus::Code(0) {
@@ -206,7 +230,8 @@ impl Find {
             // Pending output must be written before the command's own.
             return Err(Step::Exec);
         }
-        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)) else {
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
+        else {
             return Ok(ExitStatus::Code(1));
         };
         match kernel.start_child(host, argv, env, &[]) {
@@ -215,7 +240,11 @@ impl Find {
                 Err(Step::Wait(WaitReason::Child, None))
             }
             Err(error) => {
-                let name = if self.flavour == Flavour::Gnu { format!("'{}'", argv[0]) } else { argv[0].clone() };
+                let name = if self.flavour == Flavour::Gnu {
+                    format!("'{}'", argv[0])
+                } else {
+                    argv[0].clone()
+                };
                 print_error(out, &format!("find: {name}: {error}\n"));
                 Ok(ExitStatus::Code(1))
             }
@@ -225,7 +254,9 @@ impl Find {
 
 fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize, &'c [String])>) {
     match expression {
-        Expression::And(all) | Expression::Or(all) => all.iter().for_each(|one| collect_batch_commands(one, found)),
+        Expression::And(all) | Expression::Or(all) => {
+            all.iter().for_each(|one| collect_batch_commands(one, found))
+        }
         Expression::Not(inner) => collect_batch_commands(inner, found),
         Expression::ExecBatch(number, argv) => found.push((*number, argv)),
         _ => {}
@@ -272,7 +303,9 @@ impl Evaluation<'_, '_> {
             Expression::Path(pattern) => matches(pattern, &entry.display_path),
             Expression::IgnoreCase(inner) => match &**inner {
                 Expression::Path(pattern) => matches(pattern, &entry.display_path.to_lowercase()),
-                Expression::Name(pattern) => matches(pattern, &path::base_name(&entry.display_path).to_lowercase()),
+                Expression::Name(pattern) => {
+                    matches(pattern, &path::base_name(&entry.display_path).to_lowercase())
+                }
                 _ => false,
             },
             Expression::Regex(pattern) => pattern.is_match(&entry.display_path),
@@ -282,7 +315,9 @@ impl Evaluation<'_, '_> {
             Expression::Size(comparison, wanted, unit) if self.find.flavour == Flavour::Busybox => {
                 comparison.holds(entry.size, wanted.saturating_mul(*unit))
             }
-            Expression::Size(comparison, wanted, unit) => comparison.holds(entry.size.div_ceil(*unit), *wanted),
+            Expression::Size(comparison, wanted, unit) => {
+                comparison.holds(entry.size.div_ceil(*unit), *wanted)
+            }
             Expression::Permissions(Comparison::Equal, bits) => entry.meta.mode & 0o7777 == *bits,
             Expression::Permissions(Comparison::Greater, bits) => entry.meta.mode & bits == *bits,
             Expression::Permissions(Comparison::Less, bits) => entry.meta.mode & bits != 0,
@@ -302,8 +337,11 @@ impl Evaluation<'_, '_> {
     }
 
     fn mtime(&mut self, file: &str) -> SimTime {
-        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return SimTime::ZERO };
-        let (container, user, file) = (process.container, process.user, path::absolute(&process.cwd, file));
+        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else {
+            return SimTime::ZERO;
+        };
+        let (container, user, file) =
+            (process.container, process.user, path::absolute(&process.cwd, file));
         let view = container.and_then(|container| self.kernel.view(container, user));
         view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok())
             .map_or(SimTime::ZERO, |entry| entry.meta.modified)
@@ -343,10 +381,18 @@ impl Evaluation<'_, '_> {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
         let (Some(container), user) = (process.container, process.user) else { return false };
         let Some(mut view) = self.kernel.view(container, user) else { return false };
-        let has_children = self.entry.kind == 'd' && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
-        let result = if has_children { Err(Errno::NotEmpty) } else { view.remove(&self.entry.path).map(drop) };
+        let has_children = self.entry.kind == 'd'
+            && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
+        let result = if has_children {
+            Err(Errno::NotEmpty)
+        } else {
+            view.remove(&self.entry.path).map(drop)
+        };
         if let Err(error) = result {
-            print_error(self.out, &format!("find: cannot delete '{}': {error}\n", self.entry.display_path));
+            print_error(
+                self.out,
+                &format!("find: cannot delete '{}': {error}\n", self.entry.display_path),
+            );
             self.find.status = 1;
             return false;
         }

@@ -79,13 +79,17 @@ pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options
         batch_count: 0,
     };
     let mut parser = Parser { args: &args[count..], flavour, options, has_action: false, depth: 0 };
-    let expression = if parser.args.is_empty() { Expression::True } else { parser.or_expression()? };
+    let expression =
+        if parser.args.is_empty() { Expression::True } else { parser.or_expression()? };
     if let Some(word) = parser.args.first() {
         return Err(parser.unknown_predicate(word));
     }
     let Parser { has_action, mut options, .. } = parser;
-    options.expression =
-        if has_action { expression } else { Expression::And(vec![expression, Expression::Print('\n')]) };
+    options.expression = if has_action {
+        expression
+    } else {
+        Expression::And(vec![expression, Expression::Print('\n')])
+    };
     Ok(options)
 }
 
@@ -198,8 +202,12 @@ impl<'w> Parser<'w> {
             return Err(self.unknown_predicate(word));
         }
         let Some(value) = self.next() else { return Err(format!("missing argument to `{word}'")) };
-        let number = || parse_comparison(value).ok_or_else(|| format!("invalid argument `{value}' to `{word}'"));
-        let plain = || value.parse::<usize>().map_err(|_| format!("invalid argument `{value}' to `{word}'"));
+        let number = || {
+            parse_comparison(value).ok_or_else(|| format!("invalid argument `{value}' to `{word}'"))
+        };
+        let plain = || {
+            value.parse::<usize>().map_err(|_| format!("invalid argument `{value}' to `{word}'"))
+        };
         let owner = || if value == "root" { 0 } else { value.parse().unwrap_or(u32::MAX) };
         Ok(match word {
             "-name" => Expression::Name(value.clone()),
@@ -208,11 +216,15 @@ impl<'w> Parser<'w> {
             "-ipath" => Expression::IgnoreCase(Box::new(Expression::Path(value.to_lowercase()))),
             "-regex" => {
                 let pattern = format!("^(?:{})$", translate_regex(value, Syntax::Basic));
-                Expression::Regex(Regex::new(&pattern).map_err(|_| format!("invalid regular expression `{value}'"))?)
+                Expression::Regex(
+                    Regex::new(&pattern)
+                        .map_err(|_| format!("invalid regular expression `{value}'"))?,
+                )
             }
             "-type" => Expression::Kind(value.chars().next().unwrap_or('f')),
             "-size" => {
-                let (digits, unit) = value.split_at(value.trim_end_matches(|c: char| c.is_ascii_alphabetic()).len());
+                let (digits, unit) =
+                    value.split_at(value.trim_end_matches(|c: char| c.is_ascii_alphabetic()).len());
                 let unit = match unit {
                     "c" => 1,
                     "k" => 1 << 10,
@@ -220,8 +232,8 @@ impl<'w> Parser<'w> {
                     "G" => 1 << 30,
                     _ => 512,
                 };
-                let (comparison, count) =
-                    parse_comparison(digits).ok_or_else(|| format!("Invalid argument `{value}' to -size"))?;
+                let (comparison, count) = parse_comparison(digits)
+                    .ok_or_else(|| format!("Invalid argument `{value}' to -size"))?;
                 Expression::Size(comparison, count, unit)
             }
             "-perm" => {
@@ -230,16 +242,18 @@ impl<'w> Parser<'w> {
                     Some(digits) => (Comparison::Less, digits),
                     None => (Comparison::Equal, value.as_str()),
                 };
-                let bits = u16::from_str_radix(digits, 8).map_err(|_| format!("invalid mode '{value}'"))?;
+                let bits = u16::from_str_radix(digits, 8)
+                    .map_err(|_| format!("invalid mode '{value}'"))?;
                 Expression::Permissions(comparison, bits)
             }
             "-user" | "-uid" => Expression::Owner(owner()),
             "-group" | "-gid" => Expression::Group(owner()),
-            "-mtime" => {
-                number().map(|(comparison, days)| Expression::Age(comparison, days, SimDuration::from_secs(86_400)))?
-            }
-            "-mmin" => number()
-                .map(|(comparison, minutes)| Expression::Age(comparison, minutes, SimDuration::from_secs(60)))?,
+            "-mtime" => number().map(|(comparison, days)| {
+                Expression::Age(comparison, days, SimDuration::from_secs(86_400))
+            })?,
+            "-mmin" => number().map(|(comparison, minutes)| {
+                Expression::Age(comparison, minutes, SimDuration::from_secs(60))
+            })?,
             "-newer" => Expression::Newer(value.clone()),
             "-maxdepth" => {
                 self.options.max_depth = plain()?;
@@ -258,7 +272,9 @@ impl<'w> Parser<'w> {
         // `+` is a terminator only after `{}`.
         let is_batch = |at: usize| self.args[at] == "+" && at > 0 && self.args[at - 1] == "{}";
         let end = (0..self.args.len()).find(|at| self.args[*at] == ";" || is_batch(*at));
-        let Some(end) = end.filter(|end| *end > 0) else { return Err("missing argument to `-exec'".to_owned()) };
+        let Some(end) = end.filter(|end| *end > 0) else {
+            return Err("missing argument to `-exec'".to_owned());
+        };
         let argv = self.args[..end].to_vec();
         let is_batch = self.args[end] == "+";
         self.args = &self.args[end + 1..];

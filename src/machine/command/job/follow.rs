@@ -26,17 +26,29 @@ pub(in crate::command) struct Follow {
 }
 
 impl Follow {
-    pub(in crate::command) fn new(files: Vec<String>, filter: Filter, args: &[String], flavour: Flavour) -> Self {
+    pub(in crate::command) fn new(
+        files: Vec<String>,
+        filter: Filter,
+        args: &[String],
+        flavour: Flavour,
+    ) -> Self {
         Self {
             files: files.into_iter().map(|file| (file, None)).collect(),
             filter: Some(Box::new(filter)),
-            retries: args.iter().any(|arg| arg == "--retry" || arg.starts_with('-') && arg.contains('F')),
+            retries: args
+                .iter()
+                .any(|arg| arg == "--retry" || arg.starts_with('-') && arg.contains('F')),
             is_gnu: flavour == Flavour::Gnu,
             last_printed: None,
         }
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let (filter, has_titles) = (self.filter.take(), self.files.len() > 1);
         for (index, (file, seen)) in self.files.iter_mut().enumerate() {
             if seen.is_none() && filter.is_none() && !self.retries {
@@ -62,7 +74,10 @@ impl Follow {
             }
             // A file that has shrunk is read from its beginning.
             let new = bytes.get(seen.replace(bytes.len()).unwrap_or(0)..).unwrap_or(&bytes);
-            if has_titles && (filter.is_some() || !new.is_empty()) && self.last_printed != Some(index) {
+            if has_titles
+                && (filter.is_some() || !new.is_empty())
+                && self.last_printed != Some(index)
+            {
                 let gap = if self.last_printed.replace(index).is_some() { "\n" } else { "" };
                 print(out, &format!("{gap}==> {file} <==\n"));
             }
@@ -72,7 +87,10 @@ impl Follow {
             }
         }
         if !self.retries && self.files.iter().all(|(_, seen)| seen.is_none()) {
-            print_error(out, if self.is_gnu { "tail: no files remaining\n" } else { "tail: no files\n" });
+            print_error(
+                out,
+                if self.is_gnu { "tail: no files remaining\n" } else { "tail: no files\n" },
+            );
             return Ok(1);
         }
         Err(Step::Wait(WaitReason::Time, Some(kernel.now + PERIOD)))

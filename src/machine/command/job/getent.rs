@@ -35,25 +35,45 @@ impl Getent {
                 Ok(Self::Resolving { name: (*name).to_owned(), is_ahosts, resolver })
             }
             ("hosts", None) => Ok(lookup_in_file("/etc/hosts", &[], context)),
-            ("passwd" | "group", _) => Ok(lookup_in_file(&format!("/etc/{database}"), keys, context)),
+            ("passwd" | "group", _) => {
+                Ok(lookup_in_file(&format!("/etc/{database}"), keys, context))
+            }
             (other, _) => Err((
                 1,
-                format!("Unknown database: {other}\nTry `getent --help' or `getent --usage' for more information."),
+                format!(
+                    "Unknown database: {other}\nTry `getent --help' or `getent --usage' for more information."
+                ),
             )),
         }
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         match self {
             Self::Done(text, code) => {
                 print(out, text);
                 Ok(*code)
             }
             Self::Resolving { name, is_ahosts, resolver } => match resolver.step(host, kernel) {
-                Resolution::Waiting(request, until) => Err(Step::Wait(WaitReason::Response(request), Some(until))),
+                Resolution::Waiting(request, until) => {
+                    Err(Step::Wait(WaitReason::Response(request), Some(until)))
+                }
                 Resolution::Records(full, records) => {
-                    let Some(address) = resolved_address(&full, &records) else { return Ok(EXIT_NOT_FOUND) };
-                    print(out, &format_host(&address.to_string(), if *is_ahosts { name } else { &full }, *is_ahosts));
+                    let Some(address) = resolved_address(&full, &records) else {
+                        return Ok(EXIT_NOT_FOUND);
+                    };
+                    print(
+                        out,
+                        &format_host(
+                            &address.to_string(),
+                            if *is_ahosts { name } else { &full },
+                            *is_ahosts,
+                        ),
+                    );
                     Ok(0)
                 }
                 _ => Ok(EXIT_NOT_FOUND),
@@ -64,7 +84,9 @@ impl Getent {
 
 fn format_host(address: &str, name: &str, is_ahosts: bool) -> String {
     if is_ahosts {
-        return format!("{address:<15} STREAM {name}\n{address:<15} DGRAM  \n{address:<15} RAW    \n");
+        return format!(
+            "{address:<15} STREAM {name}\n{address:<15} DGRAM  \n{address:<15} RAW    \n"
+        );
     }
     format!("{address:<15} {name}\n")
 }
@@ -75,10 +97,15 @@ fn lookup_in_file(file: &str, keys: &[&str], context: &mut Context<'_, '_>) -> G
     let text = String::from_utf8_lossy(&text);
     let is_wanted = |line: &&str| {
         let fields: Vec<&str> = line.split(':').collect();
-        keys.is_empty() || keys.iter().any(|key| fields.first() == Some(key) || fields.get(2) == Some(key))
+        keys.is_empty()
+            || keys.iter().any(|key| fields.first() == Some(key) || fields.get(2) == Some(key))
     };
-    let found: String =
-        text.lines().filter(|line| !line.starts_with('#')).filter(is_wanted).map(|line| format!("{line}\n")).collect();
+    let found: String = text
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .filter(is_wanted)
+        .map(|line| format!("{line}\n"))
+        .collect();
     let code = if found.is_empty() { EXIT_NOT_FOUND } else { 0 };
     Getent::Done(found, code)
 }

@@ -17,22 +17,40 @@ pub(in crate::command) struct HostTool {
 
 impl HostTool {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        if !context.kernel.sandbox.config.host_pid || !context.view().is_ok_and(|view| view.user == 0) {
-            return Err((1, "podlab runs this tool only as root on a machine: use ssh or kubectl debug node".into()));
+        if !context.kernel.sandbox.config.host_pid
+            || !context.view().is_ok_and(|view| view.user == 0)
+        {
+            return Err((
+                1,
+                "podlab runs this tool only as root on a machine: use ssh or kubectl debug node"
+                    .into(),
+            ));
         }
         let (tool, args) = (context.name().to_owned(), context.argv[1..].to_vec());
-        Ok(Self { call: HostCall { tool, args, stage: 0, elapsed: SimDuration::ZERO }, pending: None })
+        Ok(Self {
+            call: HostCall { tool, args, stage: 0, elapsed: SimDuration::ZERO },
+            pending: None,
+        })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         self.call.elapsed = kernel.now.since(kernel.process_start_time(host));
-        let request = *self.pending.get_or_insert_with(|| kernel.send_request(host, Outgoing::Host(self.call.clone())));
+        let request = *self
+            .pending
+            .get_or_insert_with(|| kernel.send_request(host, Outgoing::Host(self.call.clone())));
         let reply = match kernel.take_response(request) {
             None => return Err(Step::Wait(WaitReason::Response(request), None)),
             Some(OutgoingResult::Http(response)) => serde_json::from_slice(&response.body).ok(),
             Some(_) => None,
         };
-        let reply = reply.unwrap_or_else(|| HostReply::failed(1, "podlab: this machine is not part of a cluster"));
+        let reply = reply.unwrap_or_else(|| {
+            HostReply::failed(1, "podlab: this machine is not part of a cluster")
+        });
         print(out, &reply.stdout);
         print_error(out, &reply.stderr);
         let Some(stage) = reply.next_stage else { return Ok(reply.exit_code) };

@@ -37,8 +37,8 @@ use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
 use crate::signal::Signal;
 
-/// The exit code, or as `Err` what an unfinished job waits for. [`Step::Exec`] requests another step once the output is
-/// written.
+/// The exit code, or as `Err` what an unfinished job waits for. [`Step::Exec`] requests another
+/// step once the output is written.
 pub(super) type Progress = Result<i32, Step>;
 
 /// The state of a running tool.
@@ -74,24 +74,27 @@ impl Job {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Option<Result<Self, CommandError>> {
         Some(match context.name() {
             "awk" => Awk::new(context).map(Self::Awk),
-            "etcdctl" | "etcdutl" => {
-                Ok(Etcdctl::new(context).map_or_else(Self::Message, |etcdctl| Self::Etcdctl(Box::new(etcdctl))))
-            }
+            "etcdctl" | "etcdutl" => Ok(Etcdctl::new(context)
+                .map_or_else(Self::Message, |etcdctl| Self::Etcdctl(Box::new(etcdctl)))),
             "find" => Find::new(context).map(Self::Find),
             "getent" => Getent::new(context).map(Self::Getent),
             name if crate::data::host::TOOLS.contains(&name) => {
                 HostTool::new(context).map(|tool| Self::HostTool(Box::new(tool)))
             }
             "mysql" | "mysqladmin" | "mysqldump" | "mariadb" | "mariadb-admin" | "mariadb-dump" => {
-                Ok(Mysql::new(context).map_or_else(Self::Message, |mysql| Self::Mysql(Box::new(mysql))))
+                Ok(Mysql::new(context)
+                    .map_or_else(Self::Message, |mysql| Self::Mysql(Box::new(mysql))))
             }
             "nc" | "ncat" => match Listener::new(context) {
                 Some(listener) => listener.map(Self::Listener),
                 None => Netcat::new(context).map(Self::Netcat),
             },
             "ping" => Ping::new(context).map(Self::Ping),
-            "psql" => Ok(Psql::new(context).map_or_else(Self::Message, |psql| Self::Psql(Box::new(psql)))),
-            "redis-cli" => Ok(RedisCli::new(context).map_or_else(Self::Message, |cli| Self::RedisCli(Box::new(cli)))),
+            "psql" => {
+                Ok(Psql::new(context).map_or_else(Self::Message, |psql| Self::Psql(Box::new(psql))))
+            }
+            "redis-cli" => Ok(RedisCli::new(context)
+                .map_or_else(Self::Message, |cli| Self::RedisCli(Box::new(cli)))),
             "stress" => Stress::new(context).map(Self::Stress),
             "paste" | "comm" | "join" | "cmp" | "diff" | "split" => {
                 TextTool::new(context).map(|tool| Self::TextTool(Box::new(tool)))
@@ -101,14 +104,20 @@ impl Job {
             "xargs" => Xargs::new(context).map(Self::Xargs),
             "zkCli.sh" => Ok(Self::ZkCli(ZkCli::new(context))),
             "wget" | "curl" | "nslookup" | "dig" | "host" | "conntrack" | "dmesg" => {
-                NetTool::new(context.argv, context.flavour, context.host, context.kernel).map(Self::Net)
+                NetTool::new(context.argv, context.flavour, context.host, context.kernel)
+                    .map(Self::Net)
             }
             _ => return None,
         })
     }
 
     /// Runs until the job blocks or exits, and appends its stdout and stderr to `out`.
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         match self {
             Self::Awk(awk) => awk.step(host, kernel, out),
             Self::Etcdctl(etcdctl) => etcdctl.step(host, kernel, out),

@@ -41,8 +41,10 @@ pub(in crate::command) struct Ping {
 
 fn is_plain_busybox(context: &Context<'_, '_>) -> bool {
     let sandbox = &context.kernel.sandbox;
-    let container =
-        sandbox.processes.get(&context.host).and_then(|process| sandbox.containers.get(&process.container?));
+    let container = sandbox
+        .processes
+        .get(&context.host)
+        .and_then(|process| sandbox.containers.get(&process.container?));
     container.is_some_and(|container| container.image.spec.name.ends_with("busybox"))
 }
 
@@ -54,23 +56,31 @@ impl Ping {
         let name = arguments.operands.first().cloned().ok_or_else(|| {
             (
                 usage_code,
-                if flavour == Flavour::Gnu { "usage error: Destination address required" } else { "missing HOST" }
-                    .to_owned(),
+                if flavour == Flavour::Gnu {
+                    "usage error: Destination address required"
+                } else {
+                    "missing HOST"
+                }
+                .to_owned(),
             )
         })?;
-        // Only plain busybox needs a raw socket: iputils and Alpine's build fall back to an ICMP socket.
+        // Only plain busybox needs a raw socket: iputils and Alpine's build fall back to an ICMP
+        // socket.
         if !context.kernel.is_capable(context.host, "NET_RAW") && is_plain_busybox(context) {
             return Err((1, "permission denied (are you root?)".into()));
         }
         let duration = |letter| arguments.value(letter).and_then(|text| parse_duration(&text));
         let address = resolve_locally(&name, context.kernel);
-        let resolver = address.is_none().then(|| Resolver::new(&name, context.host, context.kernel));
+        let resolver =
+            address.is_none().then(|| Resolver::new(&name, context.host, context.kernel));
         let now = context.kernel.now;
         Ok(Self {
             flavour,
             name,
             count: arguments.number('c'),
-            interval: duration('i').unwrap_or(SimDuration::from_secs(1)).max(SimDuration::from_millis(2)),
+            interval: duration('i')
+                .unwrap_or(SimDuration::from_secs(1))
+                .max(SimDuration::from_millis(2)),
             reply_timeout: duration('W').or(duration('w')).unwrap_or(REPLY_TIMEOUT),
             is_quiet: arguments.letters.contains('q'),
             resolver,
@@ -89,7 +99,12 @@ impl Ping {
         self.is_interrupted = true;
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let Some(address) = self.address else { return self.resolve(host, kernel, out) };
         loop {
             if self.is_interrupted {
@@ -100,7 +115,9 @@ impl Ping {
                 let until = if is_last { sent_at + self.reply_timeout } else { self.next_at };
                 match kernel.take_response(request) {
                     Some(result) => self.on_reply(&result, sent_at, address, kernel, out),
-                    None if kernel.now < until => return Err(Step::Wait(WaitReason::Response(request), Some(until))),
+                    None if kernel.now < until => {
+                        return Err(Step::Wait(WaitReason::Response(request), Some(until)));
+                    }
                     None => kernel.cancel_request(request),
                 }
                 self.pending = None;
@@ -116,14 +133,22 @@ impl Ping {
             }
             self.sent += 1;
             self.next_at = kernel.now + self.interval;
-            self.pending = Some((kernel.send_request(host, Outgoing::Echo { to: address }), kernel.now));
+            self.pending =
+                Some((kernel.send_request(host, Outgoing::Echo { to: address }), kernel.now));
         }
     }
 
-    fn resolve(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    fn resolve(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let Some(resolver) = &mut self.resolver else { return Ok(1) };
         match resolver.step(host, kernel) {
-            Resolution::Waiting(request, until) => return Err(Step::Wait(WaitReason::Response(request), Some(until))),
+            Resolution::Waiting(request, until) => {
+                return Err(Step::Wait(WaitReason::Response(request), Some(until)));
+            }
             Resolution::Records(name, records) => self.address = resolved_address(&name, &records),
             _ => {}
         }
@@ -160,8 +185,12 @@ impl Ping {
     ) {
         let OutgoingResult::Echo { routers } = result else {
             self.errors += 1;
-            if let Some(pod_ip) = kernel.sandbox.config.ip.filter(|_| self.flavour == Flavour::Gnu) {
-                print(out, &format!("From {pod_ip} icmp_seq={} Destination Host Unreachable\n", self.sent));
+            if let Some(pod_ip) = kernel.sandbox.config.ip.filter(|_| self.flavour == Flavour::Gnu)
+            {
+                print(
+                    out,
+                    &format!("From {pod_ip} icmp_seq={} Destination Host Unreachable\n", self.sent),
+                );
             }
             return;
         };
@@ -174,9 +203,15 @@ impl Ping {
         print(
             out,
             &match self.flavour {
-                Flavour::Gnu => format!("64 bytes from {address}: icmp_seq={} ttl={ttl} time={time} ms\n", self.sent),
+                Flavour::Gnu => format!(
+                    "64 bytes from {address}: icmp_seq={} ttl={ttl} time={time} ms\n",
+                    self.sent
+                ),
                 Flavour::Busybox => {
-                    format!("64 bytes from {address}: seq={} ttl={ttl} time={time} ms\n", self.sent - 1)
+                    format!(
+                        "64 bytes from {address}: seq={} ttl={ttl} time={time} ms\n",
+                        self.sent - 1
+                    )
                 }
             },
         );
@@ -186,7 +221,8 @@ impl Ping {
         let (sent, received) = (self.sent, self.round_trip_micros.len());
         let lost = ((sent - received) * 100).checked_div(sent).unwrap_or(0);
         print(out, &format!("\n--- {} ping statistics ---\n", self.name));
-        let errors = if self.errors > 0 { format!("+{} errors, ", self.errors) } else { String::new() };
+        let errors =
+            if self.errors > 0 { format!("+{} errors, ", self.errors) } else { String::new() };
         print(
             out,
             &match self.flavour {
@@ -197,11 +233,15 @@ impl Ping {
                     )
                 }
                 Flavour::Busybox => {
-                    format!("{sent} packets transmitted, {received} packets received, {lost}% packet loss\n")
+                    format!(
+                        "{sent} packets transmitted, {received} packets received, {lost}% packet loss\n"
+                    )
                 }
             },
         );
-        let (Some(min), Some(max)) = (self.round_trip_micros.iter().min(), self.round_trip_micros.iter().max()) else {
+        let (Some(min), Some(max)) =
+            (self.round_trip_micros.iter().min(), self.round_trip_micros.iter().max())
+        else {
             return 1;
         };
         let mean = self.round_trip_micros.iter().sum::<u64>() / received as u64;
@@ -211,14 +251,17 @@ impl Ping {
             &match self.flavour {
                 Flavour::Gnu => {
                     let deviation =
-                        self.round_trip_micros.iter().map(|time| time.abs_diff(mean)).sum::<u64>() / received as u64;
+                        self.round_trip_micros.iter().map(|time| time.abs_diff(mean)).sum::<u64>()
+                            / received as u64;
                     format!(
                         "rtt min/avg/max/mdev = {min}/{}/{max}/{} ms\n",
                         format_millis(mean),
                         format_millis(deviation)
                     )
                 }
-                Flavour::Busybox => format!("round-trip min/avg/max = {min}/{}/{max} ms\n", format_millis(mean)),
+                Flavour::Busybox => {
+                    format!("round-trip min/avg/max = {min}/{}/{max} ms\n", format_millis(mean))
+                }
             },
         );
         0

@@ -1,4 +1,5 @@
-//! `stress`: processes that use up processors and memory, as in the Kubernetes tasks about resources.
+//! `stress`: processes that use up processors and memory, as in the Kubernetes tasks about
+//! resources.
 //!
 //! Messages are those of stress 1.0.4. **Not modelled.** `--io` and `--hdd` workers only wait.
 
@@ -44,18 +45,28 @@ impl Stress {
         let (mut bytes, mut hang, mut timeout) = (DEFAULT_VM_BYTES, None, None);
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
-            let (name, value) = word.split_once('=').map_or((word.as_str(), None), |(name, value)| (name, Some(value)));
-            if matches!(name, "-v" | "--verbose" | "-q" | "--quiet" | "-n" | "--dry-run" | "--vm-keep") {
+            let (name, value) = word
+                .split_once('=')
+                .map_or((word.as_str(), None), |(name, value)| (name, Some(value)));
+            if matches!(
+                name,
+                "-v" | "--verbose" | "-q" | "--quiet" | "-n" | "--dry-run" | "--vm-keep"
+            ) {
                 continue;
             }
-            let value = value.map(str::to_owned).or_else(|| args.next().cloned()).unwrap_or_default();
-            let count = || value.parse().map_err(|_| (1, format!("FAIL: [1] ({word}) unrecognized option")));
+            let value =
+                value.map(str::to_owned).or_else(|| args.next().cloned()).unwrap_or_default();
+            let count = || {
+                value.parse().map_err(|_| (1, format!("FAIL: [1] ({word}) unrecognized option")))
+            };
             match name {
                 "-c" | "--cpu" => counts[0] = count()?,
                 "-i" | "--io" => counts[1] = count()?,
                 "-m" | "--vm" => counts[2] = count()?,
                 "-d" | "--hdd" => counts[3] = count()?,
-                "--vm-bytes" => bytes = parse_bytes(&to_binary_suffix(&value)).unwrap_or(DEFAULT_VM_BYTES),
+                "--vm-bytes" => {
+                    bytes = parse_bytes(&to_binary_suffix(&value)).unwrap_or(DEFAULT_VM_BYTES)
+                }
                 "--vm-hang" => hang = parse_duration(&value),
                 "-t" | "--timeout" => timeout = parse_duration(&value),
                 "--vm-stride" | "--backoff" | "--hdd-bytes" => {}
@@ -63,11 +74,26 @@ impl Stress {
             }
         }
         let work = [Work::Cpu, Work::Idle, Work::Memory(bytes, hang), Work::Idle];
-        let hogs = work.into_iter().zip(counts).flat_map(|(work, count)| std::iter::repeat_n(work, count.min(64)));
-        Ok(Self { hogs: hogs.collect(), counts, timeout, started_at: None, workers: Vec::new(), own_work: None })
+        let hogs = work
+            .into_iter()
+            .zip(counts)
+            .flat_map(|(work, count)| std::iter::repeat_n(work, count.min(64)));
+        Ok(Self {
+            hogs: hogs.collect(),
+            counts,
+            timeout,
+            started_at: None,
+            workers: Vec::new(),
+            own_work: None,
+        })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         if let Some(work) = self.own_work {
             return Err(worker_step(work, host, kernel));
         }
@@ -78,7 +104,12 @@ impl Stress {
                 return Ok(0);
             }
             let [cpu, io, vm, hdd] = self.counts;
-            print(out, &format!("stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"));
+            print(
+                out,
+                &format!(
+                    "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
+                ),
+            );
             self.started_at = Some(kernel.now);
             self.spawn_workers(host, kernel);
             return Err(Step::Exec);
@@ -88,7 +119,9 @@ impl Stress {
             let number = kernel.sandbox.processes.get(&worker).map_or(0, |process| process.pid);
             match kernel.try_wait(worker) {
                 None => self.workers.push(worker),
-                Some(exit_status) => return Ok(self.fail((number, exit_status), pid, host, kernel, out)),
+                Some(exit_status) => {
+                    return Ok(self.fail((number, exit_status), pid, host, kernel, out));
+                }
             }
         }
         let passed = kernel.now.since(started_at).as_secs();
@@ -109,7 +142,9 @@ impl Stress {
     }
 
     fn kill_workers(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
-        let Some((pid, cause)) = kernel.sandbox.processes.get(&host).map(|process| (process.pid, process.cause)) else {
+        let Some((pid, cause)) =
+            kernel.sandbox.processes.get(&host).map(|process| (process.pid, process.cause))
+        else {
             return;
         };
         for worker in std::mem::take(&mut self.workers) {

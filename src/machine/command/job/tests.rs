@@ -8,7 +8,10 @@ use crate::runtime::tests::Bench;
 fn transcript(image: &str, commands: &[&str]) -> String {
     let mut bench = Bench::new();
     let sandbox = bench.sandbox(pod());
-    bench.start_in(sandbox, config("hashicorp/http-echo", &["/http-echo", "-text=hi", "-listen=:80"]));
+    bench.start_in(
+        sandbox,
+        config("hashicorp/http-echo", &["/http-echo", "-text=hi", "-listen=:80"]),
+    );
     let limits = ContainerConfig {
         memory_limit: Some(256 << 20),
         cpu_limit_milli: Some(500),
@@ -16,7 +19,8 @@ fn transcript(image: &str, commands: &[&str]) -> String {
     };
     let id = bench.start_in(sandbox, limits);
     bench.seconds(10);
-    let run = |command: &&str| format!("$ {command}\n{}\n", exec(&mut bench, id, &["sh", "-c", command]));
+    let run =
+        |command: &&str| format!("$ {command}\n{}\n", exec(&mut bench, id, &["sh", "-c", command]));
     commands.iter().map(run).collect()
 }
 
@@ -171,7 +175,12 @@ fn du_adds_up_folder_by_folder() {
 
 #[test]
 fn du_and_ls_differ_between_busybox_and_gnu() {
-    let commands = ["mkdir -p /d/a; head -c 9000 /dev/zero > /d/a/f", "du -sh /d/*", "du -s /nope", "ls -la /d"];
+    let commands = [
+        "mkdir -p /d/a; head -c 9000 /dev/zero > /d/a/f",
+        "du -sh /d/*",
+        "du -s /nope",
+        "ls -la /d",
+    ];
     insta::assert_snapshot!(transcript("busybox", &commands), @"
     $ mkdir -p /d/a; head -c 9000 /dev/zero > /d/a/f
     [exit 0]
@@ -208,7 +217,8 @@ fn du_and_ls_differ_between_busybox_and_gnu() {
 
 #[test]
 fn ping_counts_answers_and_waits_for_those_that_never_come() {
-    let there = ["ping -c 2 -i 3 10.244.1.9", "ping -c 1 -W 1 10.244.1.10", "ping -c 1 nosuch.invalid"];
+    let there =
+        ["ping -c 2 -i 3 10.244.1.9", "ping -c 1 -W 1 10.244.1.10", "ping -c 1 nosuch.invalid"];
     insta::assert_snapshot!(transcript("busybox", &there), @"
     $ ping -c 2 -i 3 10.244.1.9
     PING 10.244.1.9 (10.244.1.9): 56 data bytes

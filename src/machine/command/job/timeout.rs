@@ -1,7 +1,7 @@
 //! `timeout`: runs a command with a time limit.
 //!
-//! GNU's waits for the command and signals its whole process group. busybox's execs the command and forks a watchdog that polls
-//! every second, so the exit code is that of the command.
+//! GNU's waits for the command and signals its whole process group. busybox's execs the command and
+//! forks a watchdog that polls every second, so the exit code is that of the command.
 
 use std::sync::Arc;
 
@@ -58,14 +58,26 @@ impl Timeout {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let is_busybox = context.flavour == Flavour::Busybox;
         let options = parse_options(&context.argv[1..], is_busybox)?;
-        Ok(Self { options, is_busybox, child: None, deadline: None, sent: None, pending_signals: Vec::new() })
+        Ok(Self {
+            options,
+            is_busybox,
+            child: None,
+            deadline: None,
+            sent: None,
+            pending_signals: Vec::new(),
+        })
     }
 
     pub(super) fn on_signal(&mut self, signal: Signal) {
         self.pending_signals.push(signal);
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         if self.is_busybox {
             return self.exec_command(host, kernel, out);
         }
@@ -89,7 +101,12 @@ impl Timeout {
         Err(Step::Wait(WaitReason::Child, self.deadline))
     }
 
-    fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    fn spawn_command(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Ok(125) };
         // A new process group, so that signals reach the command and its descendants.
         process.group = host;
@@ -98,26 +115,44 @@ impl Timeout {
             Ok(child) => {
                 self.child = Some(child);
                 // A duration of 0 disables the limit.
-                self.deadline =
-                    Some(kernel.now + self.options.after).filter(|_| self.options.after > SimDuration::ZERO);
+                self.deadline = Some(kernel.now + self.options.after)
+                    .filter(|_| self.options.after > SimDuration::ZERO);
                 Err(Step::Wait(WaitReason::Child, self.deadline))
             }
             Err(error) => {
-                print_error(out, &format!("timeout: failed to run command '{}': {error}\n", self.options.argv[0]));
+                print_error(
+                    out,
+                    &format!(
+                        "timeout: failed to run command '{}': {error}\n",
+                        self.options.argv[0]
+                    ),
+                );
                 Ok(if error == Errno::NotFound { 127 } else { 126 })
             }
         }
     }
 
-    fn exec_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    fn exec_command(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let Options { signal, after, kill_after, argv, .. } = &self.options;
-        let watchdog =
-            Watchdog { target: host, signal: *signal, deadline: kernel.now + *after, kill_after: *kill_after };
-        if let Some(child) =
-            kernel.fork(host, Body::Tool(Box::new(ToolProcess::from_job("timeout", Job::Watchdog(watchdog)))))
-        {
+        let watchdog = Watchdog {
+            target: host,
+            signal: *signal,
+            deadline: kernel.now + *after,
+            kill_after: *kill_after,
+        };
+        if let Some(child) = kernel.fork(
+            host,
+            Body::Tool(Box::new(ToolProcess::from_job("timeout", Job::Watchdog(watchdog)))),
+        ) {
             let namespace = kernel.sandbox.processes.get(&child).map(|process| process.namespace);
-            let init = namespace.and_then(|namespace| kernel.sandbox.find(namespace, 1)).map(|init| init.host);
+            let init = namespace
+                .and_then(|namespace| kernel.sandbox.find(namespace, 1))
+                .map(|init| init.host);
             if let Some(process) = kernel.sandbox.processes.get_mut(&child) {
                 process.parent = init;
             }
@@ -134,7 +169,8 @@ impl Timeout {
 
 impl Watchdog {
     pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Progress {
-        let is_alive = kernel.sandbox.processes.get(&self.target).is_some_and(|process| process.is_alive());
+        let is_alive =
+            kernel.sandbox.processes.get(&self.target).is_some_and(|process| process.is_alive());
         if !is_alive {
             return Ok(0);
         }
@@ -165,8 +201,11 @@ fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandE
     let usage_code = if is_busybox { 1 } else { 125 };
     let more = if is_busybox { "" } else { "\nTry 'timeout --help' for more information." };
     let duration = |text: &str| {
-        let words =
-            if is_busybox { format!("invalid number '{text}'") } else { format!("invalid time interval '{text}'") };
+        let words = if is_busybox {
+            format!("invalid number '{text}'")
+        } else {
+            format!("invalid time interval '{text}'")
+        };
         parse_duration(text).ok_or((usage_code, words + more))
     };
     let mut options = Options {
@@ -180,13 +219,17 @@ fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandE
     while let Some(arg) = words.as_slice().first().filter(|arg| arg.starts_with('-')) {
         words.next();
         let mut value = |name: &str, letter: &str| {
-            let long = arg.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')).map(str::to_owned);
-            let short = || arg.strip_prefix(letter).filter(|rest| !rest.is_empty()).map(str::to_owned);
+            let long =
+                arg.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')).map(str::to_owned);
+            let short =
+                || arg.strip_prefix(letter).filter(|rest| !rest.is_empty()).map(str::to_owned);
             long.or_else(short).or_else(|| words.next().cloned()).unwrap_or_default()
         };
         if arg.starts_with("-s") || arg.starts_with("--signal") {
             let name = value("--signal", "-s");
-            options.signal = name.parse().map_err(|_| (usage_code, format!("'{name}': invalid signal{more}")))?;
+            options.signal = name
+                .parse()
+                .map_err(|_| (usage_code, format!("'{name}': invalid signal{more}")))?;
         } else if arg.starts_with("-k") || arg.starts_with("--kill-after") {
             options.kill_after = Some(duration(&value("--kill-after", "-k"))?);
         } else if arg == "--preserve-status" {

@@ -1,7 +1,7 @@
 //! `top`: CPU and memory usage by process.
 //!
-//! It sees the processes of its own namespace, and the memory of the whole machine, as in a real container. **Not modelled.** Keys
-//! (Ctrl-C ends it); the load is that of these processes alone.
+//! It sees the processes of its own namespace, and the memory of the whole machine, as in a real
+//! container. **Not modelled.** Keys (Ctrl-C ends it); the load is that of these processes alone.
 
 use std::fmt::Write as _;
 
@@ -44,11 +44,19 @@ impl Top {
             flavour: context.flavour,
             is_batch: is_batch || !is_terminal,
             iterations_left: arguments.number('n'),
-            delay: arguments.value('d').and_then(|text| parse_duration(&text)).unwrap_or(default_delay),
+            delay: arguments
+                .value('d')
+                .and_then(|text| parse_duration(&text))
+                .unwrap_or(default_delay),
         })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         if self.iterations_left == Some(0) {
             return Ok(0);
         }
@@ -74,8 +82,10 @@ impl Top {
     fn render_procps(&self, rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
         let shared = &*kernel.shared;
         let seconds = kernel.now.as_secs();
-        let clock = jiff::Timestamp::from_second(START_UNIX_SECONDS + i64::try_from(seconds).unwrap_or(0));
-        let clock = clock.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M:%S").to_string());
+        let clock =
+            jiff::Timestamp::from_second(START_UNIX_SECONDS + i64::try_from(seconds).unwrap_or(0));
+        let clock = clock
+            .map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M:%S").to_string());
         let busy: u64 = rows.iter().map(|row| row.cpu_milli).sum();
         let running = rows.iter().filter(|row| row.state == 'R').count();
         let zombies = rows.iter().filter(|row| row.state == 'Z').count();
@@ -107,17 +117,27 @@ impl Top {
                 mib(free),
                 mib(used)
             ),
-            format!("MiB Swap:      0.0 total,      0.0 free,      0.0 used. {:>8} avail Mem ", mib(free)),
+            format!(
+                "MiB Swap:      0.0 total,      0.0 free,      0.0 used. {:>8} avail Mem ",
+                mib(free)
+            ),
             String::new(),
-            "    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND".to_owned(),
+            "    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND"
+                .to_owned(),
         ];
         lines.iter().for_each(|line| text += &format!("{line}\n"));
         for row in rows {
             let name: String = row.name.chars().take(15).collect();
             let kib = row.memory / 1_024;
             let hundredths = row.cpu_micros / 10_000;
-            let time = format!("{}:{:02}.{:02}", hundredths / 6_000, hundredths / 100 % 60, hundredths % 100);
-            let (cpu, memory) = (fixed_point(row.cpu_milli, 1), fixed_point(row.memory * 1_000 / total.max(1), 1));
+            let time = format!(
+                "{}:{:02}.{:02}",
+                hundredths / 6_000,
+                hundredths / 100 % 60,
+                hundredths % 100
+            );
+            let (cpu, memory) =
+                (fixed_point(row.cpu_milli, 1), fixed_point(row.memory * 1_000 / total.max(1), 1));
             writeln!(
                 text,
                 "{:>7} {:<8}  20   0 {kib:>7} {kib:>6}      0 {} {cpu:>5} {memory:>5} {time:>9} {name}",

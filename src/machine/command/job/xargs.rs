@@ -62,19 +62,26 @@ impl Xargs {
             .map(|word| if word == "-0" { "--null".to_owned() } else { word.clone() });
         let arguments = Arguments::parse(&words.collect::<Vec<_>>(), with_value);
         let command = context.argv[1 + option_count..].to_vec();
-        let placeholder = arguments.value('I').or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
+        let placeholder = arguments
+            .value('I')
+            .or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
         let lines = arguments.number('L');
         let split_mode = if arguments.letters.contains('0') {
             SplitMode::Byte(0)
         } else if let Some(delimiter) = arguments.value('d') {
-            SplitMode::Byte(crate::shell::escape::unescape(&delimiter, false).0.bytes().next().unwrap_or(b'\n'))
+            SplitMode::Byte(
+                crate::shell::escape::unescape(&delimiter, false).0.bytes().next().unwrap_or(b'\n'),
+            )
         } else if placeholder.is_some() || lines.is_some() {
             SplitMode::Lines
         } else {
             SplitMode::Words
         };
-        let max_args =
-            if placeholder.is_some() { 1 } else { arguments.number('n').or(lines).unwrap_or(DEFAULT_MAX_ARGS) };
+        let max_args = if placeholder.is_some() {
+            1
+        } else {
+            arguments.number('n').or(lines).unwrap_or(DEFAULT_MAX_ARGS)
+        };
         Ok(Self {
             flavour: context.flavour,
             split_mode,
@@ -83,9 +90,9 @@ impl Xargs {
             is_verbose: arguments.letters.contains('t'),
             no_run_if_empty: arguments.letters.contains('r'),
             // 0 means as many as possible.
-            max_procs: arguments
-                .number('P')
-                .map_or(1, |count| if count == 0 { PARALLELISM_MAX } else { count.min(PARALLELISM_MAX) }),
+            max_procs: arguments.number('P').map_or(1, |count| {
+                if count == 0 { PARALLELISM_MAX } else { count.min(PARALLELISM_MAX) }
+            }),
             command: if command.is_empty() { vec!["echo".to_owned()] } else { command },
             bytes: Vec::new(),
             is_eof: false,
@@ -97,10 +104,16 @@ impl Xargs {
         })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         loop {
             self.reap_children(kernel, out);
-            if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty()) {
+            if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
+            {
                 return Err(Step::Wait(WaitReason::Child, None));
             }
             if self.is_stopped {
@@ -124,18 +137,32 @@ impl Xargs {
         }
     }
 
-    fn read_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<(), Step> {
-        let input = kernel.sandbox.processes.get(&host).and_then(|process| process.descriptors.get(&0)).copied();
+    fn read_input(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<(), Step> {
+        let input = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| process.descriptors.get(&0))
+            .copied();
         let read = input.map_or(Ok(ReadOutcome::Eof), |input| kernel.read(input, usize::MAX));
         match read {
             Ok(ReadOutcome::Bytes(bytes)) => self.bytes.extend(bytes),
-            Ok(ReadOutcome::WouldBlock(pipe)) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+            Ok(ReadOutcome::WouldBlock(pipe)) => {
+                return Err(Step::Wait(WaitReason::Pipe(pipe), None));
+            }
             Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => self.is_eof = true,
         }
         // Only complete lines are split, because an item may continue in the next read.
         let end = match self.split_mode {
             _ if self.is_eof => self.bytes.len(),
-            SplitMode::Byte(delimiter) => self.bytes.iter().rposition(|byte| *byte == delimiter).map_or(0, |at| at + 1),
+            SplitMode::Byte(delimiter) => {
+                self.bytes.iter().rposition(|byte| *byte == delimiter).map_or(0, |at| at + 1)
+            }
             _ => self.bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1),
         };
         let piece: Vec<u8> = self.bytes.drain(..end).collect();
@@ -145,7 +172,9 @@ impl Xargs {
                 Ok(words) => self.items.extend(words),
                 Err(kind) => {
                     let rest = match self.flavour {
-                        Flavour::Gnu => "; by default quotes are special to xargs unless you use the -0 option",
+                        Flavour::Gnu => {
+                            "; by default quotes are special to xargs unless you use the -0 option"
+                        }
                         Flavour::Busybox => "",
                     };
                     print_error(out, &format!("xargs: unmatched {kind} quote{rest}\n"));
@@ -171,19 +200,25 @@ impl Xargs {
         let count = self.max_args.min(self.items.len());
         let items: Vec<String> = self.items.drain(..count).collect();
         let argv: Vec<String> = match &self.placeholder {
-            Some(placeholder) => self.command.iter().map(|word| word.replace(placeholder, &items[0])).collect(),
+            Some(placeholder) => {
+                self.command.iter().map(|word| word.replace(placeholder, &items[0])).collect()
+            }
             None => self.command.iter().cloned().chain(items).collect(),
         };
         if self.is_verbose {
             print_error(out, &format!("{}\n", argv.join(" ")));
         }
-        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)) else { return };
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
+        else {
+            return;
+        };
         let null = kernel.open_kind(OpenKind::Null);
         match kernel.start_child(host, &argv, env, &[(0, null)]) {
             Ok(child) => self.running.push(child),
             Err(error) => {
                 print_error(out, &format!("xargs: {}: {error}\n", argv[0]));
-                (self.is_stopped, self.status) = (true, if error == Errno::NotFound { 127 } else { 126 });
+                (self.is_stopped, self.status) =
+                    (true, if error == Errno::NotFound { 127 } else { 126 });
             }
         }
     }
@@ -204,8 +239,12 @@ impl Xargs {
                     print_error(
                         out,
                         &match self.flavour {
-                            Flavour::Gnu => format!("xargs: {name}: terminated by signal {signal}\n"),
-                            Flavour::Busybox => format!("xargs: '{name}' terminated by signal {signal}\n"),
+                            Flavour::Gnu => {
+                                format!("xargs: {name}: terminated by signal {signal}\n")
+                            }
+                            Flavour::Busybox => {
+                                format!("xargs: '{name}' terminated by signal {signal}\n")
+                            }
                         },
                     );
                     (self.is_stopped, self.status) = (true, 125);

@@ -49,11 +49,16 @@ enum Stage {
 impl Mysql {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let (name, env) = (context.name(), ServerContext::new(context.host, context.kernel).env());
-        let options =
-            Options::parse(&context.argv[1..]).map_err(|text| (5, format!("{name}: [ERROR] {name}: {text}")))?;
+        let options = Options::parse(&context.argv[1..])
+            .map_err(|text| (5, format!("{name}: [ERROR] {name}: {text}")))?;
         if options.has('V') {
-            let version = env.get("MARIADB_VERSION").or(env.get("MYSQL_VERSION")).map_or("", String::as_str);
-            let edition = if env.contains_key("MARIADB_VERSION") { "MariaDB" } else { "MySQL Community Server - GPL" };
+            let version =
+                env.get("MARIADB_VERSION").or(env.get("MYSQL_VERSION")).map_or("", String::as_str);
+            let edition = if env.contains_key("MARIADB_VERSION") {
+                "MariaDB"
+            } else {
+                "MySQL Community Server - GPL"
+            };
             return Err((0, format!("{name}  Ver {version} for Linux on x86_64 ({edition})")));
         }
         let setting = |letter, variable: &str, default: &str| {
@@ -65,10 +70,12 @@ impl Mysql {
             ..ClientSession::default()
         };
         if name == "mysql" || name == "mariadb" {
-            session.database = options.operands.first().or(options.get('D')).cloned().unwrap_or_default();
+            session.database =
+                options.operands.first().or(options.get('D')).cloned().unwrap_or_default();
         }
         let mut output = OutputQueue::default();
-        if options.has('p') && !session.password.is_empty() && !env.contains_key("MARIADB_VERSION") {
+        if options.has('p') && !session.password.is_empty() && !env.contains_key("MARIADB_VERSION")
+        {
             output.print_error(&format!(
                 "{name}: [Warning] Using a password on the command line interface can be insecure."
             ));
@@ -93,7 +100,12 @@ impl Mysql {
         })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         loop {
             if !self.output.flush(out) || out.iter().any(|bytes| !bytes.is_empty()) {
                 return Err(Step::Exec);
@@ -118,7 +130,12 @@ impl Mysql {
         self.has_terminal && !self.options.has('e')
     }
 
-    fn ask(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<String>, Step> {
+    fn ask(
+        &mut self,
+        text: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<String>, Step> {
         if !std::mem::replace(&mut self.has_prompted, true) && self.has_terminal {
             prompt(text, host, kernel);
         }
@@ -159,20 +176,33 @@ impl Mysql {
             ["ping" | "status" | "version"] => Command::Ping,
             ["shutdown"] => Command::Query("SHUTDOWN".into()),
             ["create", name] => Command::Query(format!("CREATE DATABASE `{name}`")),
-            _ => return Err("podlab models of mysqladmin only ping, status, version, create and shutdown"),
+            _ => {
+                return Err(
+                    "podlab models of mysqladmin only ping, status, version, create and shutdown",
+                );
+            }
         })
     }
 
-    fn receive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Result<Answer, MysqlError>, Step> {
+    fn receive(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Result<Answer, MysqlError>, Step> {
         let received = self.connection.receive(host, kernel)?;
         let Connection { name, port, .. } = &self.connection;
         let unreachable = |errno: u8| {
-            Err(MysqlError::general(2003, format!("Can't connect to MySQL server on '{name}:{port}' ({errno})")))
+            Err(MysqlError::general(
+                2003,
+                format!("Can't connect to MySQL server on '{name}:{port}' ({errno})"),
+            ))
         };
         let response = match received {
             Received::Bytes(bytes) => decode(&bytes),
             Received::Closed => decode(&[]),
-            Received::UnknownHost => Err(MysqlError::general(2005, format!("Unknown MySQL server host '{name}' (-2)"))),
+            Received::UnknownHost => {
+                Err(MysqlError::general(2005, format!("Unknown MySQL server host '{name}' (-2)")))
+            }
             _ if name == "localhost" => Err(MysqlError::general(
                 2002,
                 "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)",
@@ -216,7 +246,10 @@ impl Mysql {
             // A server that denies access is alive all the same.
             let is_alive = *code == 1045 && self.options.operands == ["ping"];
             (
-                format!("{name}: connect to server at '{}' failed\nerror: '{message}'", self.connection.name),
+                format!(
+                    "{name}: connect to server at '{}' failed\nerror: '{message}'",
+                    self.connection.name
+                ),
                 i32::from(!is_alive),
             )
         } else {
@@ -232,7 +265,11 @@ impl Mysql {
                 self.output.print(if self.is_interactive() { "Bye\n" } else { "" });
                 return Ok(Stage::Done(0));
             }
-            self.connection.send(self.session.encode(&Command::Query(statement.sql.clone())), host, kernel);
+            self.connection.send(
+                self.session.encode(&Command::Query(statement.sql.clone())),
+                host,
+                kernel,
+            );
             return Ok(Stage::Querying(statement));
         }
         if self.is_interactive() {
@@ -248,17 +285,22 @@ impl Mysql {
     }
 
     fn read_typed_line(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Stage, Step> {
-        let Some(line) = self.ask(if self.unfinished.is_empty() { "mysql> " } else { "    -> " }, host, kernel)? else {
+        let Some(line) =
+            self.ask(if self.unfinished.is_empty() { "mysql> " } else { "    -> " }, host, kernel)?
+        else {
             return Ok(Stage::Done(0));
         };
         let word = line.split_whitespace().next().unwrap_or_default().to_lowercase();
-        let end = if self.unfinished.is_empty() && ["use", "exit", "quit", "\\q"].contains(&word.as_str()) {
+        let end = if self.unfinished.is_empty()
+            && ["use", "exit", "quit", "\\q"].contains(&word.as_str())
+        {
             ";"
         } else {
             "\n"
         };
         let (statements, last) = split(&format!("{}{line}{end}", self.unfinished));
-        (self.statements, self.unfinished) = (statements.into(), last.map(|it| it.sql).unwrap_or_default());
+        (self.statements, self.unfinished) =
+            (statements.into(), last.map(|it| it.sql).unwrap_or_default());
         Ok(Stage::Idle)
     }
 
@@ -266,8 +308,13 @@ impl Mysql {
         let rows = |count: u64| format!("{count} row{}", if count == 1 { "" } else { "s" });
         let summary = match result {
             Err(error) => {
-                self.output.print_error(&error.format((!self.is_interactive()).then_some(statement.line)));
-                return if self.is_interactive() || self.options.has('f') { Stage::Idle } else { Stage::Done(1) };
+                self.output
+                    .print_error(&error.format((!self.is_interactive()).then_some(statement.line)));
+                return if self.is_interactive() || self.options.has('f') {
+                    Stage::Idle
+                } else {
+                    Stage::Done(1)
+                };
             }
             Ok(Answer::Rows(set)) if !set.rows.is_empty() => {
                 let has = |letter| self.options.has(letter);

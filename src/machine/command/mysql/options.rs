@@ -33,17 +33,26 @@ impl Options {
         let needs_value = |letter| NAMES[..5].iter().any(|(other, _)| *other == letter);
         while let Some(arg) = args.next() {
             let mut set = |letter, given: Option<&str>| {
-                let value =
-                    given.or_else(|| if needs_value(letter) { args.next().map(String::as_str) } else { Some("") });
+                let value = given.or_else(|| {
+                    if needs_value(letter) { args.next().map(String::as_str) } else { Some("") }
+                });
                 let value = value.ok_or_else(|| format!("option '{arg}' requires an argument."));
                 value.map(|value| _ = options.values.insert(letter, value.to_owned()))
             };
             if let Some(long) = arg.strip_prefix("--").filter(|long| *long != "password=") {
-                let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
-                NAMES.iter().filter(|(_, other)| *other == name).try_for_each(|(letter, _)| set(*letter, value))?;
+                let (name, value) =
+                    long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
+                NAMES
+                    .iter()
+                    .filter(|(_, other)| *other == name)
+                    .try_for_each(|(letter, _)| set(*letter, value))?;
             } else if let Some(letters) = arg.strip_prefix('-') {
-                for (at, letter) in letters.char_indices().take_while(|(_, letter)| *letter != '-') {
-                    set(letter, Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty()))?;
+                for (at, letter) in letters.char_indices().take_while(|(_, letter)| *letter != '-')
+                {
+                    set(
+                        letter,
+                        Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty()),
+                    )?;
                     if needs_value(letter) || letter == 'p' {
                         break;
                     }

@@ -1,8 +1,8 @@
-//! `conntrack`: connection tracking counters; `dmesg`: the kernel's conntrack messages. Source: conntrack-tools 1.4,
-//! util-linux.
+//! `conntrack`: connection tracking counters; `dmesg`: the kernel's conntrack messages. Source:
+//! conntrack-tools 1.4, util-linux.
 //!
-//! **Not modelled.** Listing or changing connections, other kernel messages, and capabilities: the host network is enough for
-//! access.
+//! **Not modelled.** Listing or changing connections, other kernel messages, and capabilities: the
+//! host network is enough for access.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
@@ -33,14 +33,24 @@ impl NetTool {
         } else if options.has('S') || options.has_long("--stats") {
             Report::Statistics
         } else {
-            return Err((2, "podlab shows statistics (-S) and the count (-C) of connections only".to_owned()));
+            return Err((
+                2,
+                "podlab shows statistics (-S) and the count (-C) of connections only".to_owned(),
+            ));
         };
         if report == Report::KernelLog && !kernel.sandbox.config.host_network {
             return Err((1, "read kernel buffer failed: Operation not permitted".to_owned()));
         }
         let unspecified = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
-        let stage = Stage::AwaitingResponse(kernel.send_request(host, Outgoing::Conntrack), unspecified);
-        Ok(Self::with_stage(Tool::Conntrack(report), String::new(), HttpRequest::get(0, "/"), stage, kernel.now))
+        let stage =
+            Stage::AwaitingResponse(kernel.send_request(host, Outgoing::Conntrack), unspecified);
+        Ok(Self::with_stage(
+            Tool::Conntrack(report),
+            String::new(),
+            HttpRequest::get(0, "/"),
+            stage,
+            kernel.now,
+        ))
     }
 }
 

@@ -57,7 +57,8 @@ impl NetTool {
         } else if location.starts_with('/') {
             request.path = location.into();
         } else {
-            let folder = split_target(&request.path).0.rsplit_once('/').map_or("", |(folder, _)| folder);
+            let folder =
+                split_target(&request.path).0.rsplit_once('/').map_or("", |(folder, _)| folder);
             request.path = format!("{folder}/{location}").into();
         }
         if response.status < 307 && *request.method == *"POST" {
@@ -77,13 +78,18 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let Tool::Wget { is_quiet, only_checks, shows_headers, output } = &self.tool else { return 1 };
+        let Tool::Wget { is_quiet, only_checks, shows_headers, output } = &self.tool else {
+            return 1;
+        };
         if *shows_headers {
             format_head(response).lines().for_each(|line| print_error(out, &format!("  {line}\n")));
         }
         if response.status >= 300 {
             let phrase = reason_phrase(response.status);
-            print_error(out, &format!("wget: server returned error: HTTP/1.1 {} {phrase}\n", response.status));
+            print_error(
+                out,
+                &format!("wget: server returned error: HTTP/1.1 {} {phrase}\n", response.status),
+            );
             return 1;
         }
         if *only_checks {
@@ -121,12 +127,17 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let Tool::Curl { shows_errors, fails_on_http_error: fails, with_headers, output, .. } = &self.tool else {
+        let Tool::Curl { shows_errors, fails_on_http_error: fails, with_headers, output, .. } =
+            &self.tool
+        else {
             return 1;
         };
         if *fails && response.status >= 400 {
             if *shows_errors {
-                print_error(out, &format!("curl: (22) The requested URL returned error: {}\n", response.status));
+                print_error(
+                    out,
+                    &format!("curl: (22) The requested URL returned error: {}\n", response.status),
+                );
             }
             return 22;
         }
@@ -142,7 +153,10 @@ impl NetTool {
             None | Some("-") => out[0].extend(body),
             Some(file) => {
                 code = save(file, &body, host, kernel).unwrap_or_else(|text| {
-                    print_error(out, &format!("curl: (23) Failure writing output to destination: {text}\n"));
+                    print_error(
+                        out,
+                        &format!("curl: (23) Failure writing output to destination: {text}\n"),
+                    );
                     23
                 });
             }
@@ -167,7 +181,8 @@ impl NetTool {
 
 fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Result<i32, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("no process")?;
-    let (container, user, cwd) = (process.container.ok_or("no container")?, process.user, Arc::clone(&process.cwd));
+    let (container, user, cwd) =
+        (process.container.ok_or("no container")?, process.user, Arc::clone(&process.cwd));
     let mut view = kernel.view(container, user).ok_or("no files")?;
     let full = path::absolute(&cwd, file);
 

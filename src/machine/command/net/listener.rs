@@ -1,6 +1,8 @@
-//! `nc -l` and `ncat --listen`: prints what a client sends and answers with its own input, or runs a command for each client.
+//! `nc -l` and `ncat --listen`: prints what a client sends and answers with its own input, or runs
+//! a command for each client.
 //!
-//! **Not modelled.** UDP and dialogues: the answer is sent when it is complete. A client that only connects is not noticed.
+//! **Not modelled.** UDP and dialogues: the answer is sent when it is complete. A client that only
+//! connects is not noticed.
 
 use std::collections::VecDeque;
 
@@ -29,10 +31,13 @@ pub(in crate::command) struct Listener {
 
 impl Listener {
     /// `None` if the command line is that of a client.
-    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Option<Result<Self, CommandError>> {
+    pub(in crate::command) fn new(
+        context: &mut Context<'_, '_>,
+    ) -> Option<Result<Self, CommandError>> {
         let args = &context.argv[1..];
-        let (own, program) =
-            args.split_at(args.iter().position(|arg| arg == "-e" || arg == "--exec").unwrap_or(args.len()));
+        let (own, program) = args.split_at(
+            args.iter().position(|arg| arg == "-e" || arg == "--exec").unwrap_or(args.len()),
+        );
         let options = Options::parse("nc", own);
         let command = match (options.value("-c"), program) {
             (Some(script), _) => vec!["/bin/sh".to_owned(), "-c".to_owned(), script],
@@ -43,10 +48,21 @@ impl Listener {
             if options.has('u') {
                 return Err((1, "podlab does not model listening on UDP".to_owned()));
             }
-            let port = options.value("-p").or(options.operands.last().cloned()).and_then(|port| port.parse().ok());
+            let port = options
+                .value("-p")
+                .or(options.operands.last().cloned())
+                .and_then(|port| port.parse().ok());
             let port = port.ok_or((1, "no port specified".to_owned()))?;
-            context.kernel.listen(context.host, port).map_err(|error| (1, format!("bind: {error}")))?;
-            Ok(Self { command, keeps_listening: options.has('k'), clients: VecDeque::new(), answer: None })
+            context
+                .kernel
+                .listen(context.host, port)
+                .map_err(|error| (1, format!("bind: {error}")))?;
+            Ok(Self {
+                command,
+                keeps_listening: options.has('k'),
+                clients: VecDeque::new(),
+                answer: None,
+            })
         })
     }
 
@@ -61,7 +77,9 @@ impl Listener {
         out: &mut [Vec<u8>; 2],
     ) -> Progress {
         kernel.reap_children(host);
-        let Some((socket, request)) = self.clients.front() else { return Err(Step::Wait(WaitReason::Time, None)) };
+        let Some((socket, request)) = self.clients.front() else {
+            return Err(Step::Wait(WaitReason::Time, None));
+        };
         let Some((fd, reader)) = &mut self.answer else {
             return match self.pass_on(http::format_request(request), host, kernel, out) {
                 Ok(fd) => {
@@ -69,19 +87,32 @@ impl Listener {
                     Err(Step::Exec)
                 }
                 Err(error) => {
-                    print_error(out, &format!("nc: can't execute '{}': {error}\n", self.command[0]));
+                    print_error(
+                        out,
+                        &format!("nc: can't execute '{}': {error}\n", self.command[0]),
+                    );
                     Ok(1)
                 }
             };
         };
-        let bytes =
-            if terminal(*fd, host, kernel).is_some() { Vec::new() } else { reader.read_to_end(host, kernel)? };
+        let bytes = if terminal(*fd, host, kernel).is_some() {
+            Vec::new()
+        } else {
+            reader.read_to_end(host, kernel)?
+        };
         if *fd != 0 {
             kernel.close(host, *fd);
         }
-        let response =
-            if http::is_http(request) { http::parse_response(&bytes) } else { Some(HttpResponse::text(200, bytes)) };
-        kernel.finish_socket(*socket, response.map_or(SocketOutcome::Reset, SocketOutcome::Answered), None);
+        let response = if http::is_http(request) {
+            http::parse_response(&bytes)
+        } else {
+            Some(HttpResponse::text(200, bytes))
+        };
+        kernel.finish_socket(
+            *socket,
+            response.map_or(SocketOutcome::Reset, SocketOutcome::Answered),
+            None,
+        );
         self.clients.pop_front();
         self.answer = None;
         if self.keeps_listening { Err(Step::Exec) } else { Ok(0) }

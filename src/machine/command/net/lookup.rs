@@ -18,10 +18,17 @@ struct DnsQuery {
 }
 
 impl DnsQuery {
-    /// The operands may come in any order: `dig @10.96.0.10 srv web +short`, `nslookup web 10.96.0.10`.
-    fn parse(tool_name: &str, options: &Options, nameserver: Option<IpAddr>) -> Result<Self, CommandError> {
+    /// The operands may come in any order: `dig @10.96.0.10 srv web +short`,
+    /// `nslookup web 10.96.0.10`.
+    fn parse(
+        tool_name: &str,
+        options: &Options,
+        nameserver: Option<IpAddr>,
+    ) -> Result<Self, CommandError> {
         let (mut record, mut server, mut positional) = (RecordType::A, nameserver, Vec::new());
-        let types = ["-t", "-type", "-q", "-query", "-querytype"].iter().filter_map(|name| options.value(name));
+        let types = ["-t", "-type", "-q", "-query", "-querytype"]
+            .iter()
+            .filter_map(|name| options.value(name));
         for arg in options.operands.iter().cloned().chain(types) {
             if let Some(address) = arg.strip_prefix('@') {
                 server = address.parse().ok().or(server);
@@ -42,11 +49,15 @@ impl DnsQuery {
         let reverse = options.value("-x");
         // dig does a reverse lookup of an address only with `-x`.
         let is_address = tool_name != "dig" || reverse.is_some();
-        let name = reverse.or_else(|| positional.into_iter().next()).ok_or((1, "no name given".to_owned()))?;
+        let name = reverse
+            .or_else(|| positional.into_iter().next())
+            .ok_or((1, "no name given".to_owned()))?;
         Ok(match name.parse::<Ipv4Addr>().map(|ip| ip.octets()) {
-            Ok([one, two, three, four]) if is_address => {
-                Self { name: format!("{four}.{three}.{two}.{one}.in-addr.arpa."), record: RecordType::Ptr, server }
-            }
+            Ok([one, two, three, four]) if is_address => Self {
+                name: format!("{four}.{three}.{two}.{one}.in-addr.arpa."),
+                record: RecordType::Ptr,
+                server,
+            },
             _ => Self { name, record, server },
         })
     }
@@ -61,7 +72,8 @@ impl NetTool {
         kernel: &Kernel<'_>,
     ) -> Result<Self, CommandError> {
         let dns = &kernel.sandbox.config.dns;
-        let DnsQuery { name, record, server } = DnsQuery::parse(tool_name, options, dns.nameservers.first().copied())?;
+        let DnsQuery { name, record, server } =
+            DnsQuery::parse(tool_name, options, dns.nameservers.first().copied())?;
         let display_server = server.unwrap_or(IpAddr::from([127, 0, 0, 1]));
         let has = |word: &str| options.operands.iter().any(|arg| arg.eq_ignore_ascii_case(word));
         let plain = name.trim_end_matches('.').to_owned();
@@ -86,17 +98,26 @@ impl NetTool {
                 let services = services.filter(|_| server.as_ref() == dns.nameservers.first());
                 Tool::LibcNslookup(
                     display_server,
-                    services.map(|domain| format!(" kube-dns.kube-system.{domain}")).unwrap_or_default(),
+                    services
+                        .map(|domain| format!(" kube-dns.kube-system.{domain}"))
+                        .unwrap_or_default(),
                 )
             }
             "host" => Tool::Host(display_server),
             _ => Tool::Nslookup(flavour, display_server),
         };
         let attempts = if tool_name == "nslookup" && flavour == Flavour::Busybox { 2 } else { 3 };
-        let mut resolver = Resolver::with_candidates(candidates, record, server.into_iter().collect(), attempts);
+        let mut resolver =
+            Resolver::with_candidates(candidates, record, server.into_iter().collect(), attempts);
         // `-b ADDRESS#PORT`. Otherwise each query has its own source port.
         resolver.port = options.value("-b").and_then(|text| text.split_once('#')?.1.parse().ok());
-        Ok(Self::with_stage(tool, plain, HttpRequest::get(53, "/"), Stage::Resolving(resolver), kernel.now))
+        Ok(Self::with_stage(
+            tool,
+            plain,
+            HttpRequest::get(53, "/"),
+            Stage::Resolving(resolver),
+            kernel.now,
+        ))
     }
 
     pub(super) fn print_records(&self, resolution: &Resolution, out: &mut [Vec<u8>; 2]) -> i32 {
@@ -116,11 +137,21 @@ impl NetTool {
         let Tool::Nslookup(flavour, server) = self.tool else { return 1 };
         let is_busybox = flavour == Flavour::Busybox;
         if let Some(lines) = no_server_message(resolution, server) {
-            let text = if is_busybox { ";; connection timed out; no servers could be reached\n" } else { &lines };
+            let text = if is_busybox {
+                ";; connection timed out; no servers could be reached\n"
+            } else {
+                &lines
+            };
             print(out, &format!("{text}\n"));
             return 1;
         }
-        print(out, &format!("Server:\t\t{server}\nAddress:\t{server}{}53\n\n", if is_busybox { ':' } else { '#' }));
+        print(
+            out,
+            &format!(
+                "Server:\t\t{server}\nAddress:\t{server}{}53\n\n",
+                if is_busybox { ':' } else { '#' }
+            ),
+        );
         let dot = if is_busybox { "" } else { "." };
         match resolution {
             Resolution::Records(name, records) => {
@@ -128,13 +159,25 @@ impl NetTool {
                 for record in records {
                     match &record.data {
                         DnsData::Alias(target) => {
-                            print(out, &format!("{}\tcanonical name = {target}{dot}\n", record.name));
+                            print(
+                                out,
+                                &format!("{}\tcanonical name = {target}{dot}\n", record.name),
+                            );
                             name = target.clone();
                         }
-                        DnsData::Address(address) => print(out, &format!("Name:\t{name}\nAddress: {address}\n")),
-                        DnsData::Pointer(target) => print(out, &format!("{name}\tname = {target}{dot}\n")),
+                        DnsData::Address(address) => {
+                            print(out, &format!("Name:\t{name}\nAddress: {address}\n"))
+                        }
+                        DnsData::Pointer(target) => {
+                            print(out, &format!("{name}\tname = {target}{dot}\n"))
+                        }
                         DnsData::Service(priority, weight, port, target) => {
-                            print(out, &format!("{name}\tservice = {priority} {weight} {port} {target}{dot}\n"));
+                            print(
+                                out,
+                                &format!(
+                                    "{name}\tservice = {priority} {weight} {port} {target}{dot}\n"
+                                ),
+                            );
                         }
                     }
                 }
@@ -161,8 +204,8 @@ impl NetTool {
         }
     }
 
-    /// Source of messages: busybox 1.28, `networking/nslookup.c`. The name after an address is the one that was found; the real tool
-    /// looks the address up again.
+    /// Source of messages: busybox 1.28, `networking/nslookup.c`. The name after an address is the
+    /// one that was found; the real tool looks the address up again.
     fn print_libc_nslookup(
         &self,
         resolution: &Resolution,
@@ -170,10 +213,13 @@ impl NetTool {
         server_name: &str,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let server_name = if no_server_message(resolution, server).is_some() { "" } else { server_name };
+        let server_name =
+            if no_server_message(resolution, server).is_some() { "" } else { server_name };
         print(out, &format!("Server:    {server}\nAddress 1: {server}{server_name}\n\n"));
-        let reversed =
-            self.name.strip_suffix(".in-addr.arpa").map(|octets| octets.rsplit('.').collect::<Vec<_>>().join("."));
+        let reversed = self
+            .name
+            .strip_suffix(".in-addr.arpa")
+            .map(|octets| octets.rsplit('.').collect::<Vec<_>>().join("."));
         let asked = reversed.as_ref().unwrap_or(&self.name);
         let Resolution::Records(_, records) = resolution else {
             print_error(out, &format!("nslookup: can't resolve '{asked}'\n"));
@@ -205,7 +251,9 @@ impl NetTool {
         for DnsRecord { name, data } in records {
             let what = match data {
                 DnsData::Alias(target) => format!("is an alias for {target}."),
-                DnsData::Address(address) if address.is_ipv6() => format!("has IPv6 address {address}"),
+                DnsData::Address(address) if address.is_ipv6() => {
+                    format!("has IPv6 address {address}")
+                }
                 DnsData::Address(address) => format!("has address {address}"),
                 DnsData::Pointer(target) => format!("domain name pointer {target}."),
                 DnsData::Service(priority, weight, port, target) => {
@@ -220,15 +268,23 @@ impl NetTool {
         i32::from(why.is_some())
     }
 
-    fn print_dig(&self, resolution: &Resolution, is_short: bool, record: RecordType, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn print_dig(
+        &self,
+        resolution: &Resolution,
+        is_short: bool,
+        record: RecordType,
+        out: &mut [Vec<u8>; 2],
+    ) -> i32 {
         let records: &[DnsRecord] = match resolution {
             Resolution::Records(_, records) => records,
             Resolution::NotFound(records) => records,
             _ => &[],
         };
         let only_aliases = matches!(self.tool, Tool::Dig { only_aliases: true, .. });
-        let records: Vec<_> =
-            records.iter().filter(|record| !only_aliases || matches!(record.data, DnsData::Alias(_))).collect();
+        let records: Vec<_> = records
+            .iter()
+            .filter(|record| !only_aliases || matches!(record.data, DnsData::Alias(_)))
+            .collect();
         let data = |record: &DnsRecord| match &record.data {
             DnsData::Address(address) => ("A", address.to_string()),
             DnsData::Alias(target) => ("CNAME", format!("{target}.")),
@@ -271,7 +327,8 @@ impl NetTool {
     }
 }
 
-/// What BIND's tools print when no server responds: one line per attempt. Source: `dighost.c`, `recv_done`.
+/// What BIND's tools print when no server responds: one line per attempt. Source: `dighost.c`,
+/// `recv_done`.
 fn no_server_message(resolution: &Resolution, server: IpAddr) -> Option<String> {
     let why = match resolution {
         Resolution::TimedOut => "timed out",
@@ -284,14 +341,20 @@ fn no_server_message(resolution: &Resolution, server: IpAddr) -> Option<String> 
 
 /// busybox has had a resolver of its own since 1.29.
 fn is_old_busybox(host: HostPid, kernel: &Kernel<'_>) -> bool {
-    let container =
-        kernel.sandbox.processes.get(&host).and_then(|process| kernel.sandbox.containers.get(&process.container?));
+    let container = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| kernel.sandbox.containers.get(&process.container?));
     container.is_some_and(|container| {
-        let version = container
-            .image
-            .spec
-            .busybox_version
-            .replace("${tag}", version_of(container.image.reference.tag.as_deref().unwrap_or_default()));
-        version.split('.').nth(1).and_then(|minor| minor.parse::<u32>().ok()).is_some_and(|minor| minor < 29)
+        let version = container.image.spec.busybox_version.replace(
+            "${tag}",
+            version_of(container.image.reference.tag.as_deref().unwrap_or_default()),
+        );
+        version
+            .split('.')
+            .nth(1)
+            .and_then(|minor| minor.parse::<u32>().ok())
+            .is_some_and(|minor| minor < 29)
     })
 }

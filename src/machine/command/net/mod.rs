@@ -1,5 +1,5 @@
-//! Network tools: `wget`, `curl`, `nslookup`, `dig`, `host`, `nc`, `conntrack`, `dmesg`. Messages are from recordings of the
-//! real tools.
+//! Network tools: `wget`, `curl`, `nslookup`, `dig`, `host`, `nc`, `conntrack`, `dmesg`. Messages
+//! are from recordings of the real tools.
 //!
 //! **Not modelled.** Progress meters.
 
@@ -114,7 +114,13 @@ impl Tool {
     }
 }
 
-fn build_request(options: &Options, name: &str, port: u16, path: &str, is_secure: bool) -> HttpRequest {
+fn build_request(
+    options: &Options,
+    name: &str,
+    port: u16,
+    path: &str,
+    is_secure: bool,
+) -> HttpRequest {
     let mut request = HttpRequest::get(port, path);
     let data = options.value("-d").or(options.value("--post-data"));
     request.method = match options.value("-X") {
@@ -162,7 +168,9 @@ impl NetTool {
         let (name, port, request_path, is_secure) = split_url(&target)?;
         let tool = Tool::from_options(&tool_name, &options);
         let timeout_options = ["-m", "-T", "--connect-timeout"].iter();
-        let timeout = timeout_options.filter_map(|name| options.value(name)).find_map(|text| parse_duration(&text));
+        let timeout = timeout_options
+            .filter_map(|name| options.value(name))
+            .find_map(|text| parse_duration(&text));
         let mut request = build_request(&options, &name, port, &request_path, is_secure);
         if request.header("user-agent").is_none() {
             request.headers.push(("User-Agent".into(), options.user_agent(&tool_name)));
@@ -176,12 +184,21 @@ impl NetTool {
             None => Stage::Resolving(Resolver::new(&name, host, kernel)),
         };
         let started = Self::with_stage(tool, name, request, stage, kernel.now);
-        let redirects_left =
-            if tool_name == "wget" { Some(WGET_REDIRECTS) } else { options.has('L').then_some(CURL_REDIRECTS) };
+        let redirects_left = if tool_name == "wget" {
+            Some(WGET_REDIRECTS)
+        } else {
+            options.has('L').then_some(CURL_REDIRECTS)
+        };
         Ok(Self { redirects_left, timeout: timeout.unwrap_or(CONNECT_TIMEOUT), ..started })
     }
 
-    fn with_stage(tool: Tool, name: String, request: HttpRequest, stage: Stage, now: SimTime) -> Self {
+    fn with_stage(
+        tool: Tool,
+        name: String,
+        request: HttpRequest,
+        stage: Stage,
+        now: SimTime,
+    ) -> Self {
         Self {
             tool,
             name,
@@ -198,13 +215,23 @@ impl NetTool {
     }
 
     /// Runs until the tool blocks or exits, and appends its stdout and stderr to `out`.
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    pub fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let code = self.advance(host, kernel, out)?;
         self.write_out(kernel.now, out);
         Ok(code)
     }
 
-    fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
+    fn advance(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Progress {
         let deadline = self.started_at + self.timeout;
         loop {
             match &mut self.stage {
@@ -215,11 +242,17 @@ impl NetTool {
                             kernel.cancel_request(request);
                             return Ok(self.report_timeout(kernel.now, out));
                         }
-                        return Err(Step::Wait(WaitReason::Response(request), Some(until.min(deadline))));
+                        return Err(Step::Wait(
+                            WaitReason::Response(request),
+                            Some(until.min(deadline)),
+                        ));
                     }
                     if matches!(
                         self.tool,
-                        Tool::Nslookup(..) | Tool::LibcNslookup(..) | Tool::Host(_) | Tool::Dig { .. }
+                        Tool::Nslookup(..)
+                            | Tool::LibcNslookup(..)
+                            | Tool::Host(_)
+                            | Tool::Dig { .. }
                     ) {
                         return Ok(self.print_records(&resolution, out));
                     }
@@ -254,7 +287,9 @@ impl NetTool {
                             kernel.cancel_request(request);
                             return Ok(self.report_timeout(kernel.now, out));
                         }
-                        None => return Err(Step::Wait(WaitReason::Response(request), Some(deadline))),
+                        None => {
+                            return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
+                        }
                     }
                 }
             }
@@ -263,7 +298,10 @@ impl NetTool {
 
     fn print_connecting(&self, to: SocketAddr, out: &mut [Vec<u8>; 2]) {
         if let Tool::Wget { is_quiet: false, .. } = self.tool {
-            print_error(out, &format!("Connecting to {} ({to})\n", with_port(&self.name, self.port)));
+            print_error(
+                out,
+                &format!("Connecting to {} ({to})\n", with_port(&self.name, self.port)),
+            );
         }
     }
 
@@ -276,7 +314,10 @@ impl NetTool {
                 6
             }
             _ => {
-                print_error(out, &format!("wget: bad address '{}'\n", with_port(&self.name, self.port)));
+                print_error(
+                    out,
+                    &format!("wget: bad address '{}'\n", with_port(&self.name, self.port)),
+                );
                 1
             }
         }
@@ -289,7 +330,9 @@ impl NetTool {
                 if *shows_errors {
                     print_error(
                         out,
-                        &format!("curl: (28) Operation timed out after {millis} milliseconds with 0 bytes received\n"),
+                        &format!(
+                            "curl: (28) Operation timed out after {millis} milliseconds with 0 bytes received\n"
+                        ),
                     );
                 }
                 28
@@ -320,7 +363,9 @@ impl NetTool {
         }
         self.status = response.map_or(0, |response| response.status);
         match (result, &self.tool) {
-            (OutgoingResult::Http(response), Tool::Wget { .. }) => self.finish_wget(&response, host, kernel, out),
+            (OutgoingResult::Http(response), Tool::Wget { .. }) => {
+                self.finish_wget(&response, host, kernel, out)
+            }
             (OutgoingResult::Http(response), _) => self.finish_curl(&response, host, kernel, out),
 
             (OutgoingResult::Conntrack(table), Tool::Conntrack(report)) => {
@@ -338,19 +383,28 @@ impl NetTool {
                 1
             }
             (failure, Tool::Curl { shows_errors, .. }) => {
-                let why =
-                    if failure == OutgoingResult::NoRoute { "No route to host" } else { "Couldn't connect to server" };
+                let why = if failure == OutgoingResult::NoRoute {
+                    "No route to host"
+                } else {
+                    "Couldn't connect to server"
+                };
                 if *shows_errors {
                     let (name, port) = (&self.name, self.port);
                     print_error(
                         out,
-                        &format!("curl: (7) Failed to connect to {name} port {port} after {millis} ms: {why}\n"),
+                        &format!(
+                            "curl: (7) Failed to connect to {name} port {port} after {millis} ms: {why}\n"
+                        ),
                     );
                 }
                 7
             }
             (failure, _) => {
-                let why = if failure == OutgoingResult::NoRoute { "No route to host" } else { "Connection refused" };
+                let why = if failure == OutgoingResult::NoRoute {
+                    "No route to host"
+                } else {
+                    "Connection refused"
+                };
                 let text = format!("wget: can't connect to remote host ({}): {why}\n", to.ip());
                 print_error(out, &text);
                 1

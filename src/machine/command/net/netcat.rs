@@ -41,7 +41,10 @@ impl Netcat {
         let port = options.operands.get(1).and_then(|port| port.parse().ok());
         let port = port.ok_or((1, "no port specified".to_owned()))?;
         let mut connection = Connection::new(&options.operands[0], port, RAW_TCP);
-        connection.timeout = options.value("-w").and_then(|text| parse_duration(&text)).unwrap_or(connection.timeout);
+        connection.timeout = options
+            .value("-w")
+            .and_then(|text| parse_duration(&text))
+            .unwrap_or(connection.timeout);
         Ok(Self {
             connection,
             input: LineReader::default(),
@@ -61,8 +64,10 @@ impl Netcat {
         out: &mut [Vec<u8>; 2],
     ) -> Progress {
         if let Stage::Reading = self.stage {
-            let is_silent = self.only_connects || self.only_receives || terminal(0, host, kernel).is_some();
-            let bytes = if is_silent { Vec::new() } else { self.input.read_to_end(host, kernel)? };
+            let is_silent =
+                self.only_connects || self.only_receives || terminal(0, host, kernel).is_some();
+            let bytes =
+                if is_silent { Vec::new() } else { self.input.read_to_end(host, kernel)? };
             self.send(bytes, host, kernel);
         }
         let response = match self.connection.receive_response(host, kernel)? {
@@ -91,7 +96,11 @@ impl Netcat {
         let port = self.connection.port;
         let parsed = http::parse_request(port, &bytes).filter(|_| !self.is_udp);
         let wants_reply = self.only_receives || !bytes.is_empty();
-        self.stage = if !wants_reply { Stage::Connecting } else { Stage::Sent { is_http: parsed.is_some() } };
+        self.stage = if !wants_reply {
+            Stage::Connecting
+        } else {
+            Stage::Sent { is_http: parsed.is_some() }
+        };
         let request = match parsed {
             None if self.is_udp => Some(HttpRequest::with_protocol(port, UDP, bytes)),
             None if wants_reply => Some(HttpRequest::with_protocol(port, RAW_TCP, bytes)),
@@ -116,9 +125,13 @@ impl Netcat {
         match (self.is_openbsd, failure.map(Received::error_message)) {
             (false, None) => format!("{name} ({address}:{port}) open\n"),
             (false, Some(why)) => format!("nc: {name} ({address}:{port}): {why}\n"),
-            (true, None) => format!("Connection to {peer} {port} port [{transport}/{service}] succeeded!\n"),
+            (true, None) => {
+                format!("Connection to {peer} {port} port [{transport}/{service}] succeeded!\n")
+            }
             (true, Some(_)) if !self.is_verbose => String::new(),
-            (true, Some(why)) => format!("nc: connect to {peer} port {port} ({transport}) failed: {why}\n"),
+            (true, Some(why)) => {
+                format!("nc: connect to {peer} port {port} ({transport}) failed: {why}\n")
+            }
         }
     }
 }

@@ -72,8 +72,9 @@ impl Options {
                 continue;
             }
             if arg.starts_with("--") {
-                let (name, value) =
-                    arg.split_once('=').map_or((arg.as_str(), None), |(name, value)| (name, Some(value.to_owned())));
+                let (name, value) = arg
+                    .split_once('=')
+                    .map_or((arg.as_str(), None), |(name, value)| (name, Some(value.to_owned())));
                 let letter = short_option(tool, name);
                 let name = letter.map_or_else(|| name.to_owned(), |letter| format!("-{letter}"));
                 let takes_value = with_value.contains(&name.as_str());
@@ -94,8 +95,11 @@ impl Options {
                 let name = format!("-{letter}");
                 if with_value.contains(&name.as_str()) {
                     let rest = letters.as_str();
-                    let value =
-                        if rest.is_empty() { args.next().cloned().unwrap_or_default() } else { rest.to_owned() };
+                    let value = if rest.is_empty() {
+                        args.next().cloned().unwrap_or_default()
+                    } else {
+                        rest.to_owned()
+                    };
                     options.values.push((name, value));
                     break;
                 }
@@ -129,6 +133,10 @@ impl Options {
 
     #[must_use]
     pub(super) fn all_values(&self, name: &str) -> Vec<String> {
-        self.values.iter().filter(|(found, _)| found == name).map(|(_, value)| value.clone()).collect()
+        self.values
+            .iter()
+            .filter(|(found, _)| found == name)
+            .map(|(_, value)| value.clone())
+            .collect()
     }
 }

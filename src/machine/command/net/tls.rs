@@ -6,7 +6,8 @@ use crate::fs::path;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
-/// curl appends this to every verification failure. Source: curl, `src/tool_operate.c`, `CURL_CA_CERT_ERRORMSG`.
+/// curl appends this to every verification failure. Source: curl, `src/tool_operate.c`,
+/// `CURL_CA_CERT_ERRORMSG`.
 const ADVICE: &str = "More details here: https://curl.se/docs/sslcerts.html\n\n\
     curl failed to verify the legitimacy of the server and therefore could not\n\
     establish a secure connection to it. To learn more about this situation and\n\
@@ -22,7 +23,9 @@ impl NetTool {
         out: &mut [Vec<u8>; 2],
     ) -> Option<i32> {
         let server_name = self.request.tls.as_deref()?;
-        let Tool::Curl { shows_errors, is_insecure: trusts_all, ca_file: authorities, .. } = &self.tool else {
+        let Tool::Curl { shows_errors, is_insecure: trusts_all, ca_file: authorities, .. } =
+            &self.tool
+        else {
             // busybox does not verify certificates, and prints a note about it.
             if response.is_none_or(|response| response.certificate.is_none()) {
                 print_error(out, "wget: TLS error from peer (alert code 80): internal error\n");
@@ -53,12 +56,20 @@ impl NetTool {
             None => Vec::new(),
         };
         let why = match certificate.verify_error(server_name, &trusted, kernel.now)? {
-            VerifyError::SelfSigned => "SSL certificate problem: self-signed certificate".to_owned(),
-            VerifyError::UnknownIssuer => "SSL certificate problem: unable to get local issuer certificate".to_owned(),
+            VerifyError::SelfSigned => {
+                "SSL certificate problem: self-signed certificate".to_owned()
+            }
+            VerifyError::UnknownIssuer => {
+                "SSL certificate problem: unable to get local issuer certificate".to_owned()
+            }
             VerifyError::Expired => "SSL certificate problem: certificate has expired".to_owned(),
-            VerifyError::NotYetValid => "SSL certificate problem: certificate is not yet valid".to_owned(),
+            VerifyError::NotYetValid => {
+                "SSL certificate problem: certificate is not yet valid".to_owned()
+            }
             VerifyError::HostnameMismatch => {
-                format!("SSL: no alternative certificate subject name matches target host name '{server_name}'")
+                format!(
+                    "SSL: no alternative certificate subject name matches target host name '{server_name}'"
+                )
             }
         };
         fail(60, &format!("{why}\n{}", ADVICE.trim_end()))
@@ -67,7 +78,8 @@ impl NetTool {
 
 fn read_ca_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Vec<Certificate>> {
     let process = kernel.sandbox.processes.get(&host)?;
-    let (container, user, full) = (process.container?, process.user, path::absolute(&process.cwd, file));
+    let (container, user, full) =
+        (process.container?, process.user, path::absolute(&process.cwd, file));
     let bytes = kernel.view(container, user)?.read(&full).ok()?;
     Some(Certificate::parse_chain(&bytes))
 }

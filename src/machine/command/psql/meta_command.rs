@@ -13,7 +13,12 @@ unset w watch z ? bind parse";
 
 impl Psql {
     /// Runs a meta-command locally, or returns the query that it needs.
-    pub(super) fn run_meta_command(&mut self, command: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Query> {
+    pub(super) fn run_meta_command(
+        &mut self,
+        command: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Query> {
         let (name, argument) = command.split_once(char::is_whitespace).unwrap_or((command, ""));
         let argument = argument.trim();
         match name {
@@ -25,8 +30,13 @@ impl Psql {
             }
             "a" => {
                 let is_unaligned = self.options.style.format == OutputFormat::Unaligned;
-                self.options.style.format = if is_unaligned { OutputFormat::Aligned } else { OutputFormat::Unaligned };
-                self.print_line(if is_unaligned { "Output format is aligned." } else { "Output format is unaligned." });
+                self.options.style.format =
+                    if is_unaligned { OutputFormat::Aligned } else { OutputFormat::Unaligned };
+                self.print_line(if is_unaligned {
+                    "Output format is aligned."
+                } else {
+                    "Output format is unaligned."
+                });
             }
             "pset" => {
                 if let Some(text) = argument.strip_prefix("null ") {
@@ -36,7 +46,10 @@ impl Psql {
                 }
             }
             "echo" | "qecho" => self.print_line(argument.trim_matches('\'')),
-            "set" => self.options.stops_on_error |= argument.starts_with("ON_ERROR_STOP") && !argument.ends_with("off"),
+            "set" => {
+                self.options.stops_on_error |=
+                    argument.starts_with("ON_ERROR_STOP") && !argument.ends_with("off")
+            }
             "i" | "include" => {
                 // Reading a file never blocks.
                 let _read = self.include(argument, host, kernel);
@@ -46,14 +59,23 @@ impl Psql {
                 if let Some(target) = words.next() {
                     self.options.apply_connection_string(target);
                 }
-                self.options.user = words.next().map_or_else(|| self.options.user.clone(), str::to_owned);
+                self.options.user =
+                    words.next().map_or_else(|| self.options.user.clone(), str::to_owned);
                 self.transaction = None;
                 return Some(Query::Describe("c".into(), self.options.database.clone()));
             }
-            _ if ["l", "list", "dt", "d", "du", "dg", "dn"].contains(&name.trim_end_matches('+')) => {
-                return Some(Query::Describe(name.to_owned(), argument.trim_end_matches(';').to_owned()));
+            _ if ["l", "list", "dt", "d", "du", "dg", "dn"]
+                .contains(&name.trim_end_matches('+')) =>
+            {
+                return Some(Query::Describe(
+                    name.to_owned(),
+                    argument.trim_end_matches(';').to_owned(),
+                ));
             }
-            _ if NOT_MODELLED.split_whitespace().any(|known| known == name.trim_end_matches(['+', 'S'])) => {
+            _ if NOT_MODELLED
+                .split_whitespace()
+                .any(|known| known == name.trim_end_matches(['+', 'S'])) =>
+            {
                 self.output.print_error(&format!("podlab does not model \\{name}"));
             }
             _ => {

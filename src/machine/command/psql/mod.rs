@@ -1,8 +1,8 @@
 //! `psql`: runs statements from the command line, a file, a pipe or an interactive prompt.
 //!
-//! The server keeps no session state, so the statements of an open transaction are replayed before each new one, with their
-//! original timestamps, and their results are skipped. **Not modelled.** Variables in statements, `\copy`, hiding a password
-//! while it is typed.
+//! The server keeps no session state, so the statements of an open transaction are replayed before
+//! each new one, with their original timestamps, and their results are skipped. **Not modelled.**
+//! Variables in statements, `\copy`, hiding a password while it is typed.
 
 mod meta_command;
 mod options;
@@ -52,14 +52,16 @@ enum Stage {
     Ready,
     AwaitingInput,
     AwaitingPassword,
-    /// The queries in flight, each with its last line number, and the number of replayed results to skip.
+    /// The queries in flight, each with its last line number, and the number of replayed results to
+    /// skip.
     AwaitingResponse(Vec<(Query, usize)>, usize),
     Done,
 }
 
 impl Psql {
     pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        let user = context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
+        let user =
+            context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
         let os_user = if user == 0 { "root" } else { "postgres" };
         let major = context.env.get("PG_MAJOR").cloned().unwrap_or_else(|| "18".into());
         let options = Options::parse(context, os_user, release(&major))?;
@@ -90,29 +92,37 @@ impl Psql {
     ) -> Result<i32, Step> {
         loop {
             // A prompt is written directly, so all other output must be flushed first.
-            let is_flushed = self.output.flush(out) && (!self.is_interactive || out.iter().all(Vec::is_empty));
+            let is_flushed =
+                self.output.flush(out) && (!self.is_interactive || out.iter().all(Vec::is_empty));
             if !is_flushed {
                 return Err(Step::Exec);
             }
             match std::mem::replace(&mut self.stage, Stage::Ready) {
                 Stage::Ready => self.advance(host, kernel)?,
                 Stage::AwaitingInput => {
-                    let line = self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingInput)?;
+                    let line = self
+                        .input
+                        .next_line(host, kernel)
+                        .inspect_err(|_| self.stage = Stage::AwaitingInput)?;
                     self.on_input_line(line);
                 }
                 Stage::AwaitingPassword => {
-                    let line =
-                        self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingPassword)?;
+                    let line = self
+                        .input
+                        .next_line(host, kernel)
+                        .inspect_err(|_| self.stage = Stage::AwaitingPassword)?;
                     self.options.password = Some(line.unwrap_or_default());
                     self.send_queries(Vec::new(), host, kernel);
                 }
-                Stage::AwaitingResponse(queries, skipped) => match self.connection.receive(host, kernel) {
-                    Ok(received) => self.on_response(received, &queries, skipped, host, kernel),
-                    Err(step) => {
-                        self.stage = Stage::AwaitingResponse(queries, skipped);
-                        return Err(step);
+                Stage::AwaitingResponse(queries, skipped) => {
+                    match self.connection.receive(host, kernel) {
+                        Ok(received) => self.on_response(received, &queries, skipped, host, kernel),
+                        Err(step) => {
+                            self.stage = Stage::AwaitingResponse(queries, skipped);
+                            return Err(step);
+                        }
                     }
-                },
+                }
                 Stage::Done => return Ok(self.code),
             }
         }
@@ -248,7 +258,12 @@ impl Psql {
         self.output.print(format!("{text}\n"));
     }
 
-    fn send_queries(&mut self, queries: Vec<(Query, usize)>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn send_queries(
+        &mut self,
+        queries: Vec<(Query, usize)>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         let (replayed, moments): (Vec<Query>, Vec<ReplayState>) =
             self.transaction.iter().flat_map(|(queries, _)| queries.iter().cloned()).unzip();
         let skipped = replayed.len();
@@ -258,7 +273,10 @@ impl Psql {
             database: self.options.database.clone(),
             is_local: false,
             stops: self.options.stops_on_error,
-            queries: replayed.into_iter().chain(queries.iter().map(|(query, _)| query.clone())).collect(),
+            queries: replayed
+                .into_iter()
+                .chain(queries.iter().map(|(query, _)| query.clone()))
+                .collect(),
             moments,
         };
         // Serializing a request cannot fail.
@@ -272,5 +290,7 @@ fn read_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u
     let (container, user, cwd) =
         (process.container.ok_or("No such file or directory")?, process.user, process.cwd.clone());
     let view = kernel.view(container, user).ok_or("No such file or directory")?;
-    view.read(&path::absolute(&cwd, file)).map(|bytes| bytes.to_vec()).map_err(|error| error.to_string())
+    view.read(&path::absolute(&cwd, file))
+        .map(|bytes| bytes.to_vec())
+        .map_err(|error| error.to_string())
 }

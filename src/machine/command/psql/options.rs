@@ -56,7 +56,11 @@ const LONG_OPTIONS: &[(&str, char)] = &[
 const OPTIONS_WITH_VALUE: &str = "hpUdcfFvPRTLo";
 
 impl Options {
-    pub(super) fn parse(context: &Context<'_, '_>, os_user: &str, version: &str) -> Result<Self, CommandError> {
+    pub(super) fn parse(
+        context: &Context<'_, '_>,
+        os_user: &str,
+        version: &str,
+    ) -> Result<Self, CommandError> {
         let env = |name: &str| context.env.get(name).filter(|value| !value.is_empty()).cloned();
         let mut options = Self {
             host: env("PGHOST").filter(|host| !host.starts_with('/')),
@@ -77,18 +81,27 @@ impl Options {
             if word == "--csv" {
                 options.style.format = OutputFormat::Csv;
             } else if let Some(long) = word.strip_prefix("--") {
-                let (name, value) =
-                    long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
+                let (name, value) = long
+                    .split_once('=')
+                    .map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
                 let message = || {
-                    format!("psql: unrecognized option '{word}'\npsql: hint: Try \"psql --help\" for more information.")
+                    format!(
+                        "psql: unrecognized option '{word}'\npsql: hint: Try \"psql --help\" for more information."
+                    )
                 };
-                let (_, letter) = LONG_OPTIONS.iter().find(|(own, _)| *own == name).ok_or_else(|| (1, message()))?;
+                let (_, letter) = LONG_OPTIONS
+                    .iter()
+                    .find(|(own, _)| *own == name)
+                    .ok_or_else(|| (1, message()))?;
                 letters.push((*letter, value));
             } else if let Some(short) = word.strip_prefix('-').filter(|short| !short.is_empty()) {
                 for (at, letter) in short.char_indices() {
                     let rest = &short[at + letter.len_utf8()..];
                     let takes_value = OPTIONS_WITH_VALUE.contains(letter);
-                    letters.push((letter, Some(rest.to_owned()).filter(|rest| takes_value && !rest.is_empty())));
+                    letters.push((
+                        letter,
+                        Some(rest.to_owned()).filter(|rest| takes_value && !rest.is_empty()),
+                    ));
                     if takes_value {
                         break;
                     }
@@ -125,11 +138,20 @@ impl Options {
         Ok(options)
     }
 
-    fn apply_option(&mut self, letter: char, value: String, version: &str) -> Result<(), CommandError> {
+    fn apply_option(
+        &mut self,
+        letter: char,
+        value: String,
+        version: &str,
+    ) -> Result<(), CommandError> {
         match letter {
-            'h' => self.host = Some(value).filter(|host| !host.is_empty() && !host.starts_with('/')),
+            'h' => {
+                self.host = Some(value).filter(|host| !host.is_empty() && !host.starts_with('/'))
+            }
             'p' => {
-                let message = format!("psql: error: invalid integer value \"{value}\" for connection option \"port\"");
+                let message = format!(
+                    "psql: error: invalid integer value \"{value}\" for connection option \"port\""
+                );
                 self.port = value.parse().map_err(|_| (2, message))?;
             }
             'U' => self.user = value,
@@ -147,12 +169,16 @@ impl Options {
             'x' => self.style.is_expanded = true,
             'F' => self.style.separator = value,
             'v' => {
-                self.stops_on_error |=
-                    matches!(value.as_str(), "ON_ERROR_STOP=1" | "ON_ERROR_STOP=on" | "ON_ERROR_STOP=true")
+                self.stops_on_error |= matches!(
+                    value.as_str(),
+                    "ON_ERROR_STOP=1" | "ON_ERROR_STOP=on" | "ON_ERROR_STOP=true"
+                )
             }
             'P' => match value.split_once('=') {
                 Some(("null", text)) => self.style.null = text.to_owned(),
-                Some(("tuples_only", _)) | None if value.starts_with("tuples_only") => self.style.is_tuples_only = true,
+                Some(("tuples_only", _)) | None if value.starts_with("tuples_only") => {
+                    self.style.is_tuples_only = true
+                }
                 _ => {}
             },
             'W' | 'X' | 'n' | 'b' => {}
@@ -164,15 +190,19 @@ impl Options {
         Ok(())
     }
 
-    /// A database, an address such as `postgresql://user:password@host:port/database`, or `host=… user=…`.
+    /// A database, an address such as `postgresql://user:password@host:port/database`, or
+    /// `host=… user=…`.
     pub(super) fn apply_connection_string(&mut self, target: &str) {
-        let address = target.strip_prefix("postgresql://").or_else(|| target.strip_prefix("postgres://"));
+        let address =
+            target.strip_prefix("postgresql://").or_else(|| target.strip_prefix("postgres://"));
         if let Some(address) = address {
             let address = address.split('?').next().unwrap_or_default();
             let (authority, database) = address.split_once('/').unwrap_or((address, ""));
-            let (login, authority) =
-                authority.rsplit_once('@').map_or(("", authority), |(login, authority)| (login, authority));
-            let (user, password) = login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
+            let (login, authority) = authority
+                .rsplit_once('@')
+                .map_or(("", authority), |(login, authority)| (login, authority));
+            let (user, password) =
+                login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
             let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
             for (own, given) in [(&mut self.user, user), (&mut self.database, database)] {
                 if !given.is_empty() {

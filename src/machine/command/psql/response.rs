@@ -14,9 +14,16 @@ impl Psql {
         let port = self.options.port;
         match &self.options.host {
             Some(name) => {
-                let address = self.connection.address().map(|address| address.to_string()).unwrap_or_default();
-                let shown =
-                    if address.is_empty() || address == *name { String::new() } else { format!(" ({address})") };
+                let address = self
+                    .connection
+                    .address()
+                    .map(|address| address.to_string())
+                    .unwrap_or_default();
+                let shown = if address.is_empty() || address == *name {
+                    String::new()
+                } else {
+                    format!(" ({address})")
+                };
                 format!("server at \"{name}\"{shown}, port {port}")
             }
             None => format!("server on socket \"/var/run/postgresql/.s.PGSQL.{port}\""),
@@ -41,30 +48,39 @@ impl Psql {
             Received::Bytes(bytes) => bytes,
             Received::UnknownHost => {
                 let name = self.options.host.clone().unwrap_or_default();
-                let why = format!("could not translate host name \"{name}\" to address: Name or service not known");
+                let why = format!(
+                    "could not translate host name \"{name}\" to address: Name or service not known"
+                );
                 return self.fail_connection(&why);
             }
             Received::Closed => {
                 let why = "server closed the connection unexpectedly\n\tThis probably means the server terminated abnormally\n\tbefore or while processing the request.";
-                return self.fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
+                return self.fail_connection(&format!(
+                    "connection to {} failed: {why}",
+                    self.server_label()
+                ));
             }
             other => {
                 let (reason, hint) = match self.options.host {
-                    Some(_) => {
-                        (other.error_message(), "Is the server running on that host and accepting TCP/IP connections?")
-                    }
+                    Some(_) => (
+                        other.error_message(),
+                        "Is the server running on that host and accepting TCP/IP connections?",
+                    ),
                     None => (
                         "No such file or directory",
                         "Is the server running locally and accepting connections on that socket?",
                     ),
                 };
-                return self
-                    .fail_connection(&format!("connection to {} failed: {reason}\n\t{hint}", self.server_label()));
+                return self.fail_connection(&format!(
+                    "connection to {} failed: {reason}\n\t{hint}",
+                    self.server_label()
+                ));
             }
         };
         let Ok(response) = serde_json::from_slice::<PgResponse>(&bytes) else {
             let why = "received invalid response to SSL negotiation: H";
-            return self.fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
+            return self
+                .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
         };
         if response.wants_password {
             let can_prompt = !self.options.never_prompts && terminal(0, host, kernel).is_some();
@@ -79,11 +95,16 @@ impl Psql {
             ));
         }
         if let Some(why) = &response.refusal {
-            return self.fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
+            return self
+                .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
         }
         if self.is_interactive && !self.is_greeted {
             self.is_greeted = true;
-            let major = kernel.sandbox.processes.get(&host).and_then(|process| process.env.get("PG_MAJOR").cloned());
+            let major = kernel
+                .sandbox
+                .processes
+                .get(&host)
+                .and_then(|process| process.env.get("PG_MAJOR").cloned());
             let version = release(major.as_deref().unwrap_or("18")).to_owned();
             self.output.print(format!("psql ({version})\nType \"help\" for help.\n\n"));
         }
@@ -91,7 +112,10 @@ impl Psql {
             self.print_outcome(query, *line, outcome);
             self.track_transaction(query, outcome);
         }
-        if self.code != 0 && (self.options.stops_on_error || !self.options.tasks.is_empty() && self.file.is_none()) {
+        if self.code != 0
+            && (self.options.stops_on_error
+                || !self.options.tasks.is_empty() && self.file.is_none())
+        {
             self.stage = Stage::Done;
         }
     }
@@ -101,7 +125,8 @@ impl Psql {
             && command == "c"
         {
             let user = &self.options.user;
-            let text = format!("You are now connected to database \"{database}\" as user \"{user}\".\n");
+            let text =
+                format!("You are now connected to database \"{database}\" as user \"{user}\".\n");
             return self.output.print(text);
         }
         for result in &outcome.results {
@@ -131,8 +156,8 @@ impl Psql {
 
     fn format_result(&self, result: &StatementResult) -> String {
         let table = table::format_table(result, &self.options.style);
-        let prints_tag =
-            result.columns.is_none() || !result.tag.starts_with("SELECT") && !result.tag.starts_with("SHOW");
+        let prints_tag = result.columns.is_none()
+            || !result.tag.starts_with("SELECT") && !result.tag.starts_with("SHOW");
         match prints_tag && !self.options.is_quiet && !result.tag.is_empty() {
             true => format!("{table}{}\n", result.tag),
             false => table,

@@ -41,10 +41,13 @@ type Columns = [(String, bool)];
 pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
     let Some(columns) = &table.columns else { return String::new() };
     let cell = |cell: &Option<String>| cell.clone().unwrap_or_else(|| style.null.clone());
-    let rows: Vec<Vec<String>> = table.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
+    let rows: Vec<Vec<String>> =
+        table.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
     let footer = match &table.footer {
         _ if style.is_tuples_only => String::new(),
-        Some(lines) => lines.iter().filter(|line| !line.is_empty()).map(|line| format!("{line}\n")).collect(),
+        Some(lines) => {
+            lines.iter().filter(|line| !line.is_empty()).map(|line| format!("{line}\n")).collect()
+        }
         None if style.is_expanded => String::new(),
         None if rows.len() == 1 => "(1 row)\n".into(),
         None => format!("({} rows)\n", rows.len()),
@@ -54,13 +57,20 @@ pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
         OutputFormat::Unaligned if style.is_expanded => expanded_unaligned(columns, &rows, style),
         OutputFormat::Unaligned => {
             let names: Vec<&str> = columns.iter().map(|(name, _)| name.as_str()).collect();
-            let head = if style.is_tuples_only { String::new() } else { names.join(&style.separator) + "\n" };
+            let head = if style.is_tuples_only {
+                String::new()
+            } else {
+                names.join(&style.separator) + "\n"
+            };
             let title = if style.is_tuples_only || table.title.is_empty() {
                 String::new()
             } else {
                 format!("{}\n", table.title)
             };
-            title + &head + &rows.iter().map(|row| row.join(&style.separator) + "\n").collect::<String>() + &footer
+            title
+                + &head
+                + &rows.iter().map(|row| row.join(&style.separator) + "\n").collect::<String>()
+                + &footer
         }
         OutputFormat::Aligned if style.is_expanded => expanded(columns, &rows) + "\n",
         OutputFormat::Aligned => aligned(&table.title, columns, &rows, style) + &footer + "\n",
@@ -78,16 +88,21 @@ fn centered(text: &str, column_width: usize) -> String {
 
 fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
     let widest = |index: usize| rows.iter().map(|row| width(&row[index])).max().unwrap_or(0);
-    let widths: Vec<usize> = columns.iter().enumerate().map(|(at, (name, _))| width(name).max(widest(at))).collect();
+    let widths: Vec<usize> =
+        columns.iter().enumerate().map(|(at, (name, _))| width(name).max(widest(at))).collect();
     let mut text = String::new();
     if !style.is_tuples_only {
         if !title.is_empty() {
             let total = widths.iter().map(|width| width + 3).sum::<usize>().saturating_sub(1);
             text += &format!("{}{title}\n", " ".repeat(total.saturating_sub(width(title)) / 2));
         }
-        let names = columns.iter().zip(&widths).map(|((name, _), width)| format!(" {} ", centered(name, *width)));
+        let names = columns
+            .iter()
+            .zip(&widths)
+            .map(|((name, _), width)| format!(" {} ", centered(name, *width)));
         text += &(names.collect::<Vec<_>>().join("|") + "\n");
-        text += &(widths.iter().map(|width| "-".repeat(width + 2)).collect::<Vec<_>>().join("+") + "\n");
+        text += &(widths.iter().map(|width| "-".repeat(width + 2)).collect::<Vec<_>>().join("+")
+            + "\n");
     }
     for row in rows {
         text += &aligned_row(columns, &widths, row);
@@ -136,7 +151,10 @@ fn expanded(columns: &Columns, rows: &[Vec<String>]) -> String {
 
 fn expanded_unaligned(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
     let row = |row: &Vec<String>| {
-        let pairs = columns.iter().zip(row).map(|((name, _), cell)| format!("{name}{}{cell}\n", style.separator));
+        let pairs = columns
+            .iter()
+            .zip(row)
+            .map(|((name, _), cell)| format!("{name}{}{cell}\n", style.separator));
         pairs.collect::<String>()
     };
     rows.iter().map(row).collect::<Vec<_>>().join("\n")

@@ -1,7 +1,7 @@
 //! `redis-cli`: runs one command, or commands from a pipe or an interactive prompt.
 //!
-//! The server keeps no session state, so `AUTH`, `SELECT` and an open transaction are replayed before each command, and their
-//! replies are skipped.
+//! The server keeps no session state, so `AUTH`, `SELECT` and an open transaction are replayed
+//! before each command, and their replies are skipped.
 
 mod options;
 mod printer;
@@ -61,7 +61,8 @@ impl RedisCli {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let options = Options::parse(context)?;
         let is_terminal = |number| terminal(number, context.host, context.kernel).is_some();
-        let format = options.format.unwrap_or(if is_terminal(1) { Format::Pretty } else { Format::Raw });
+        let format =
+            options.format.unwrap_or(if is_terminal(1) { Format::Pretty } else { Format::Raw });
         let reads_commands = options.command.is_empty() && !options.reads_last_arg;
         Ok(Self {
             format,
@@ -80,7 +81,12 @@ impl RedisCli {
         })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<i32, Step> {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<i32, Step> {
         if self.options.warns_about_password {
             self.options.warns_about_password = false;
             print_error(
@@ -96,19 +102,24 @@ impl RedisCli {
             match std::mem::replace(&mut self.stage, Stage::Ready) {
                 Stage::Ready => self.advance(host, kernel)?,
                 Stage::AwaitingInput => {
-                    let line = self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingInput)?;
+                    let line = self
+                        .input
+                        .next_line(host, kernel)
+                        .inspect_err(|_| self.stage = Stage::AwaitingInput)?;
                     match line {
                         Some(line) => self.run_line(&line, host, kernel, out),
                         None => self.stage = Stage::Done,
                     }
                 }
-                Stage::AwaitingReply(command, skipped) => match self.connection.receive(host, kernel) {
-                    Ok(received) => self.on_reply(received, command, skipped, kernel.now, out),
-                    Err(step) => {
-                        self.stage = Stage::AwaitingReply(command, skipped);
-                        return Err(step);
+                Stage::AwaitingReply(command, skipped) => {
+                    match self.connection.receive(host, kernel) {
+                        Ok(received) => self.on_reply(received, command, skipped, kernel.now, out),
+                        Err(step) => {
+                            self.stage = Stage::AwaitingReply(command, skipped);
+                            return Err(step);
+                        }
                     }
-                },
+                }
                 Stage::Sleeping(command, until) if kernel.now < until => {
                     self.stage = Stage::Sleeping(command, until);
                     return Err(Step::Wait(WaitReason::Time, Some(until)));
@@ -122,7 +133,8 @@ impl RedisCli {
     /// Sends the command from the command line, or prepares to read the next line.
     fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
         if !self.reads_commands {
-            let mut command: Command = self.options.command.iter().map(|arg| arg.clone().into_bytes()).collect();
+            let mut command: Command =
+                self.options.command.iter().map(|arg| arg.clone().into_bytes()).collect();
             if self.options.reads_last_arg {
                 command.push(self.input.read_to_end(host, kernel)?);
             }
@@ -145,12 +157,19 @@ impl RedisCli {
         if !self.is_connected {
             return "not connected> ".into();
         }
-        let database = if self.database == "0" { String::new() } else { format!("[{}]", self.database) };
+        let database =
+            if self.database == "0" { String::new() } else { format!("[{}]", self.database) };
         let transaction = if self.transaction.is_empty() { "" } else { "(TX)" };
         format!("{}:{}{database}{transaction}> ", self.options.host, self.options.port)
     }
 
-    fn run_line(&mut self, line: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn run_line(
+        &mut self,
+        line: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) {
         match split_args(line) {
             None => out[0].extend_from_slice(b"Invalid argument(s)\n"),
             Some(args) if args.is_empty() => {}
@@ -198,7 +217,14 @@ impl RedisCli {
         self.stage = Stage::AwaitingReply(command, preamble.len());
     }
 
-    fn on_reply(&mut self, received: Received, command: Command, skipped: usize, now: SimTime, out: &mut [Vec<u8>; 2]) {
+    fn on_reply(
+        &mut self,
+        received: Received,
+        command: Command,
+        skipped: usize,
+        now: SimTime,
+        out: &mut [Vec<u8>; 2],
+    ) {
         let name = command.first().map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
         let Received::Bytes(bytes) = received else {
             self.is_connected = false;
@@ -214,7 +240,10 @@ impl RedisCli {
                     let Options { host, port, .. } = &self.options;
                     print_error(
                         out,
-                        &format!("Could not connect to Redis at {host}:{port}: {}", received.error_message()),
+                        &format!(
+                            "Could not connect to Redis at {host}:{port}: {}",
+                            received.error_message()
+                        ),
                     );
                     self.code = 1;
                 }
@@ -275,7 +304,8 @@ impl RedisCli {
             return false;
         }
         let until = *self.blocked_until.get_or_insert_with(|| {
-            let limit = command.last().and_then(|arg| std::str::from_utf8(arg).ok()?.parse::<f64>().ok());
+            let limit =
+                command.last().and_then(|arg| std::str::from_utf8(arg).ok()?.parse::<f64>().ok());
             match limit.filter(|seconds| *seconds > 0.0) {
                 Some(seconds) => now + SimDuration::from_micros((seconds * 1e6) as u64),
                 None => SimTime::MAX,
@@ -289,11 +319,16 @@ impl RedisCli {
         let is_rejected = matches!(reply, Reply::Error(_));
         match name {
             b"select" if !is_rejected => {
-                self.database = command.get(1).map(|arg| String::from_utf8_lossy(arg).into_owned()).unwrap_or_default();
+                self.database = command
+                    .get(1)
+                    .map(|arg| String::from_utf8_lossy(arg).into_owned())
+                    .unwrap_or_default();
             }
             b"auth" if !is_rejected => {
-                let args: Vec<String> =
-                    command[1..].iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+                let args: Vec<String> = command[1..]
+                    .iter()
+                    .map(|arg| String::from_utf8_lossy(arg).into_owned())
+                    .collect();
                 self.options.password = args.last().cloned();
                 self.options.user = if args.len() > 1 { args.first().cloned() } else { None };
             }

@@ -67,16 +67,20 @@ impl Options {
             match word.as_str() {
                 "-h" => options.host = value()?,
                 "-p" => {
-                    options.port = value()?.parse().map_err(|_| (1, "Invalid server port.".to_owned()))?;
+                    options.port =
+                        value()?.parse().map_err(|_| (1, "Invalid server port.".to_owned()))?;
                 }
-                "-a" | "--pass" => (options.password, options.warns_about_password) = (Some(value()?), true),
+                "-a" | "--pass" => {
+                    (options.password, options.warns_about_password) = (Some(value()?), true)
+                }
                 "--user" => options.user = Some(value()?),
                 "--no-auth-warning" => allows_warning = false,
                 "-n" => options.database = Some(value()?),
                 "-u" => options.apply_uri(&value()?)?,
                 "-r" => {
                     let count = value()?;
-                    options.repeats = if count.starts_with('-') { u64::MAX } else { count.parse().unwrap_or(0) };
+                    options.repeats =
+                        if count.starts_with('-') { u64::MAX } else { count.parse().unwrap_or(0) };
                 }
                 "-i" => options.interval = parse_duration(&value()?).unwrap_or_default(),
                 "--raw" => options.format = Some(Format::Raw),
@@ -88,7 +92,9 @@ impl Options {
                 "--pattern" => pattern = Some(value()?),
                 "-t" | "--show-pushes" | "--name" | "--count" => drop(value()?),
                 "-2" | "-3" | "-4" | "-6" | "--no-auth-prompt" => {}
-                "-v" | "--version" => return Err((0, format!("redis-cli {}", crate::data::redis::VERSION))),
+                "-v" | "--version" => {
+                    return Err((0, format!("redis-cli {}", crate::data::redis::VERSION)));
+                }
                 word if word
                     .split('=')
                     .next()
@@ -98,17 +104,23 @@ impl Options {
                 }
                 "--tls" => return Err((1, "podlab does not model TLS of Redis".to_owned())),
                 word if word.starts_with('-') => {
-                    return Err((1, format!("Unrecognized option or bad number of args for: '{word}'")));
+                    return Err((
+                        1,
+                        format!("Unrecognized option or bad number of args for: '{word}'"),
+                    ));
                 }
                 word => {
-                    options.command = [word.to_owned()].into_iter().chain(args.by_ref().cloned()).collect();
+                    options.command =
+                        [word.to_owned()].into_iter().chain(args.by_ref().cloned()).collect();
                 }
             }
         }
         options.warns_about_password &= allows_warning;
         if options.scans {
             options.command = vec!["scan".into(), "0".into()];
-            options.command.extend(pattern.into_iter().flat_map(|pattern| ["match".to_owned(), pattern]));
+            options
+                .command
+                .extend(pattern.into_iter().flat_map(|pattern| ["match".to_owned(), pattern]));
         }
         Ok(options)
     }
@@ -116,9 +128,11 @@ impl Options {
     /// `redis://[user][:password]@host[:port][/database]`
     fn apply_uri(&mut self, address: &str) -> Result<(), CommandError> {
         let rest = address.strip_prefix("redis://").ok_or((1, "Invalid URI scheme".to_owned()))?;
-        let (rest, database) = rest.split_once('/').map_or((rest, None), |(rest, database)| (rest, Some(database)));
-        let (login, authority) =
-            rest.rsplit_once('@').map_or((None, rest), |(login, authority)| (Some(login), authority));
+        let (rest, database) =
+            rest.split_once('/').map_or((rest, None), |(rest, database)| (rest, Some(database)));
+        let (login, authority) = rest
+            .rsplit_once('@')
+            .map_or((None, rest), |(login, authority)| (Some(login), authority));
         if let Some(login) = login {
             let (user, password) = login.split_once(':').unwrap_or((login, ""));
             self.user = Some(user.to_owned()).filter(|user| !user.is_empty());

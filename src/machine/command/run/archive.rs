@@ -21,12 +21,21 @@ pub(super) struct ArchiveReader {
 
 impl ToolProcess {
     /// `tar c|x|t…`
-    pub(super) fn tar(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    pub(super) fn tar(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         let tar = match Tar::parse(args) {
             Ok(tar) => tar,
-            Err(error) => return self.finish(if self.tool.flavour == Flavour::Gnu { 2 } else { 1 }, &error),
+            Err(error) => {
+                return self.finish(if self.tool.flavour == Flavour::Gnu { 2 } else { 1 }, &error);
+            }
         };
-        let Some(file) = tar.input().map(str::to_owned) else { return self.run_tar(&tar, &[], host, kernel) };
+        let Some(file) = tar.input().map(str::to_owned) else {
+            return self.run_tar(&tar, &[], host, kernel);
+        };
         let process = kernel.sandbox.processes.get(&host)?;
         let cwd = Arc::clone(&process.cwd);
         let input = match file.as_str() {
@@ -34,7 +43,9 @@ impl ToolProcess {
             file => kernel.open_path(host, &path::absolute(&cwd, file), OpenMode::Read),
         };
         match input {
-            Ok(input) => self.state = State::Tar(Box::new(ArchiveReader { tar, input, bytes: Vec::new() })),
+            Ok(input) => {
+                self.state = State::Tar(Box::new(ArchiveReader { tar, input, bytes: Vec::new() }))
+            }
             Err(error) => return self.finish(1, &format!("can't open '{file}': {error}")),
         }
         None
@@ -56,7 +67,13 @@ impl ToolProcess {
         }
     }
 
-    fn run_tar(&mut self, tar: &Tar, archive: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    fn run_tar(
+        &mut self,
+        tar: &Tar,
+        archive: &[u8],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
         let (argv, env) = (Arc::clone(&process.argv), Arc::clone(&process.env));
         let mut context = Context::new(kernel, host, &argv, self.tool.flavour, env);

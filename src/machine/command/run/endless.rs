@@ -1,4 +1,5 @@
-//! Tools that work on endless input: the usual ways to keep a processor busy, such as `sha1sum /dev/zero` and `dd` from a device.
+//! Tools that work on endless input: the usual ways to keep a processor busy, such as
+//! `sha1sum /dev/zero` and `dd` from a device.
 //!
 //! Where nobody will ever see a result, only the time is simulated.
 
@@ -30,7 +31,12 @@ pub(super) struct DeviceCopy {
 
 impl ToolProcess {
     /// Returns `false` for a `dd` that writes to a file, or reads from one.
-    pub(super) fn try_device_copy(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+    pub(super) fn try_device_copy(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> bool {
         let copy = DeviceCopy::new(args, host, kernel);
         copy.map(|copy| self.state = State::DeviceCopy(copy)).is_some()
     }
@@ -49,7 +55,8 @@ impl ToolProcess {
                 burn(count / DISCARDED_PER_MICRO, host, kernel)
             }
             left => {
-                let wanted = left.map_or(ZEROS_READ_SIZE, |left| left.min(ZEROS_READ_SIZE as u64) as usize);
+                let wanted =
+                    left.map_or(ZEROS_READ_SIZE, |left| left.min(ZEROS_READ_SIZE as u64) as usize);
                 self.unwritten[0] = match kernel.read(copy.input, wanted) {
                     Ok(ReadOutcome::Bytes(bytes)) => bytes,
                     _ => vec![0; wanted],
@@ -63,15 +70,17 @@ impl ToolProcess {
 
 impl DeviceCopy {
     fn new(args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Self> {
-        let value = |name: &str| args.iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='));
+        let value =
+            |name: &str| args.iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='));
         let process = kernel.sandbox.processes.get(&host)?;
         let stdin = process.descriptors.get(&0).copied();
         let source = value("if").map(|file| path::absolute(&process.cwd, file));
-        let is_discarded = match value("of").map(|file| path::absolute(&process.cwd, file)).as_deref() {
-            None => matches!(kind_of(host, 1, kernel), Some(OpenKind::Null)),
-            Some("/dev/null") => true,
-            Some(_) => return None,
-        };
+        let is_discarded =
+            match value("of").map(|file| path::absolute(&process.cwd, file)).as_deref() {
+                None => matches!(kind_of(host, 1, kernel), Some(OpenKind::Null)),
+                Some("/dev/null") => true,
+                Some(_) => return None,
+            };
 
         let block_size = value("bs").map_or(Some(512), parse_size)?;
         let count = match value("count") {
@@ -90,7 +99,9 @@ impl DeviceCopy {
         };
 
         let is_quiet = value("status") == Some("none");
-        let report = count.filter(|_| !is_quiet).map(|count| format!("{count}+0 records in\n{count}+0 records out\n"));
+        let report = count
+            .filter(|_| !is_quiet)
+            .map(|count| format!("{count}+0 records in\n{count}+0 records out\n"));
         let left = count.map(|count| count.saturating_mul(block_size));
         Some(Self { input, is_discarded, left, report: report.unwrap_or_default() })
     }
@@ -110,10 +121,15 @@ pub(super) fn burn_a_while(host: HostPid, kernel: &mut Kernel<'_>) -> Option<Ste
 }
 
 pub(super) fn is_endless(open: OpenId, kernel: &Kernel<'_>) -> bool {
-    kernel.sandbox.open.get(&open).is_some_and(|open| matches!(open.kind, OpenKind::Zero | OpenKind::Random(_)))
+    kernel
+        .sandbox
+        .open
+        .get(&open)
+        .is_some_and(|open| matches!(open.kind, OpenKind::Zero | OpenKind::Random(_)))
 }
 
-/// Whether endless standard output would have no effect: it goes to `/dev/null`, or into a checksum.
+/// Whether endless standard output would have no effect: it goes to `/dev/null`, or into a
+/// checksum.
 pub(super) fn is_output_lost(host: HostPid, kernel: &Kernel<'_>) -> bool {
     match kind_of(host, 1, kernel) {
         Some(OpenKind::Null) => true,

@@ -16,7 +16,12 @@ use crate::security::Syscall;
 
 impl ToolProcess {
     /// `env [A=b…] [command…]`
-    pub(super) fn env(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    pub(super) fn env(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
         let mut env = process.env.to_map();
         let mut args = args;
@@ -28,7 +33,12 @@ impl ToolProcess {
                     args = &args[1..];
                 }
                 ("--", _) => {}
-                _ => return self.finish(125, &format!("invalid option -- '{}'", option.trim_start_matches('-'))),
+                _ => {
+                    return self.finish(
+                        125,
+                        &format!("invalid option -- '{}'", option.trim_start_matches('-')),
+                    );
+                }
             }
             args = &args[1..];
         }
@@ -37,22 +47,34 @@ impl ToolProcess {
             args = &args[1..];
         }
         if args.is_empty() {
-            let text: String = env.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
+            let text: String =
+                env.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
             self.unwritten[0] = text.into_bytes();
             return self.finish(0, "");
         }
         self.exec_command(args, Arc::new(Variables::Own(env)), "", host, kernel)
     }
 
-    /// `chroot directory [command…]`, for example into the node's files at `/host`. The default command is a shell.
-    pub(super) fn chroot(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Some((directory, command)) = args.split_first() else { return self.finish(125, "missing operand") };
+    /// `chroot directory [command…]`, for example into the node's files at `/host`. The default
+    /// command is a shell.
+    pub(super) fn chroot(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
+        let Some((directory, command)) = args.split_first() else {
+            return self.finish(125, "missing operand");
+        };
         let process = kernel.sandbox.processes.get(&host)?;
-        let (argv, env, before) = (Arc::clone(&process.argv), Arc::clone(&process.env), Arc::clone(&process.root));
+        let (argv, env, before) =
+            (Arc::clone(&process.argv), Arc::clone(&process.env), Arc::clone(&process.root));
         let mut context = Context::new(kernel, host, &argv, self.tool.flavour, Arc::clone(&env));
         let full = context.path(directory);
         let root = context.view().and_then(|view| match view.find(&full)? {
-            _ if !view.is_capable("SYS_CHROOT") || view.confinement.check(Syscall::Chroot).is_err() => {
+            _ if !view.is_capable("SYS_CHROOT")
+                || view.confinement.check(Syscall::Chroot).is_err() =>
+            {
                 Err(Errno::NotPermitted)
             }
             NodeRef::Directory(_) => view.canonical(&full),
@@ -61,8 +83,12 @@ impl ToolProcess {
         let root = match root {
             Ok(root) => format!("{before}{}", root.trim_end_matches('/')),
             Err(error) => {
-                let (code, verb) = if self.tool.flavour == Flavour::Gnu { (125, "cannot") } else { (1, "can't") };
-                return self.finish(code, &format!("{verb} change root directory to '{directory}': {error}"));
+                let (code, verb) =
+                    if self.tool.flavour == Flavour::Gnu { (125, "cannot") } else { (1, "can't") };
+                return self.finish(
+                    code,
+                    &format!("{verb} change root directory to '{directory}': {error}"),
+                );
             }
         };
         if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
@@ -75,12 +101,18 @@ impl ToolProcess {
     }
 
     /// `unshare [options] [command…]`. Anyone may make a user namespace, unless seccomp forbids it.
-    pub(super) fn unshare(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    pub(super) fn unshare(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         let is_for_user = |option: &String| match option.strip_prefix("--") {
             Some(long) => long.ends_with("user"),
             None => option.contains(['U', 'r']),
         };
-        let (options, command) = args.split_at(args.iter().take_while(|arg| arg.starts_with('-')).count());
+        let (options, command) =
+            args.split_at(args.iter().take_while(|arg| arg.starts_with('-')).count());
         let allowed = if options.is_empty() || options.iter().any(is_for_user) {
             kernel.check_call(host, Syscall::Unshare)
         } else {
@@ -89,10 +121,18 @@ impl ToolProcess {
         if let Err(error) = allowed {
             return self.finish(1, &format!("unshare failed: {error}"));
         }
-        ServerContext::new(host, kernel)
-            .note_not_modelled("unshare is permitted, but its command runs in the same namespaces.");
-        let (env, shell) = (Arc::clone(&kernel.sandbox.processes.get(&host)?.env), ["/bin/sh".to_owned()]);
-        self.exec_command(if command.is_empty() { &shell } else { command }, env, "failed to execute ", host, kernel)
+        ServerContext::new(host, kernel).note_not_modelled(
+            "unshare is permitted, but its command runs in the same namespaces.",
+        );
+        let (env, shell) =
+            (Arc::clone(&kernel.sandbox.processes.get(&host)?.env), ["/bin/sh".to_owned()]);
+        self.exec_command(
+            if command.is_empty() { &shell } else { command },
+            env,
+            "failed to execute ",
+            host,
+            kernel,
+        )
     }
 
     /// Replaces the process with `command`. `failure` is the prefix of GNU's error message.

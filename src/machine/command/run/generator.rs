@@ -62,13 +62,19 @@ impl ToolProcess {
             args = rest;
             match arg.strip_prefix("-s") {
                 Some("") => {
-                    let Some((given, rest)) = rest.split_first() else { return self.finish(1, "missing operand") };
+                    let Some((given, rest)) = rest.split_first() else {
+                        return self.finish(1, "missing operand");
+                    };
                     (separator, args) = (given.clone(), rest);
                 }
                 Some(given) => given.clone_into(&mut separator),
                 None if arg == "-w" => is_padded = true,
                 None => {
-                    return self.start_sequence(std::iter::once(arg).chain(rest), separator, is_padded);
+                    return self.start_sequence(
+                        std::iter::once(arg).chain(rest),
+                        separator,
+                        is_padded,
+                    );
                 }
             }
         }
@@ -89,7 +95,8 @@ impl ToolProcess {
             _ => return self.finish(1, "invalid number"),
         };
         let width = if is_padded { first.to_string().len().max(last.to_string().len()) } else { 0 };
-        let mut sequence = Sequence { next: None, step, last, separator, width, has_started: false };
+        let mut sequence =
+            Sequence { next: None, step, last, separator, width, has_started: false };
         sequence.next = Some(first).filter(|first| sequence.is_in_range(*first));
         self.state = State::Seq(sequence);
         None

@@ -1,7 +1,8 @@
 //! Runs a tool as a process: its state, pending output, CPU accounting and waits.
 //!
-//! Reading order: the main loop here; `start`, which dispatches on the tool's name; then `stream` (filters and their files),
-//! `generator` (`yes`, `seq`), `endless` (`dd`, busy tools), `archive` (`tar`), and `exec` (`env`, `nohup`, `chroot`).
+//! Reading order: the main loop here; `start`, which dispatches on the tool's name; then `stream`
+//! (filters and their files), `generator` (`yes`, `seq`), `endless` (`dd`, busy tools), `archive`
+//! (`tar`), and `exec` (`env`, `nohup`, `chroot`).
 
 mod archive;
 mod endless;
@@ -109,7 +110,11 @@ impl ToolProcess {
         loop {
             // Even the smallest transfer costs a system call.
             let uncharged_bytes = std::mem::take(&mut self.uncharged_bytes);
-            let cost = if uncharged_bytes > 0 { SYSCALL_COST + uncharged_bytes * KIB_COST / 1_024 } else { 0 };
+            let cost = if uncharged_bytes > 0 {
+                SYSCALL_COST + uncharged_bytes * KIB_COST / 1_024
+            } else {
+                0
+            };
             if let Some(until) = kernel.charge_cpu(host, cost) {
                 return Step::Wait(WaitReason::Time, Some(until));
             }
@@ -118,7 +123,10 @@ impl ToolProcess {
                 Ok(Some(wait)) => return wait,
                 Err(Errno::BrokenPipe) => return Step::Exit(ExitStatus::Signal(Signal::Pipe)),
                 Err(error) => {
-                    self.unwritten = [Vec::new(), format!("{}: write error: {error}\n", self.tool.name).into_bytes()];
+                    self.unwritten = [
+                        Vec::new(),
+                        format!("{}: write error: {error}\n", self.tool.name).into_bytes(),
+                    ];
                     self.state = State::Done(1);
                 }
             }
@@ -134,7 +142,9 @@ impl ToolProcess {
             State::Start => self.start(host, kernel),
             State::Sleep(Some(until)) if *until <= kernel.now => self.finish(0, ""),
             State::Sleep(until) => Some(Step::Wait(WaitReason::Time, *until)),
-            State::Yes(_) if endless::is_output_lost(host, kernel) => endless::burn_a_while(host, kernel),
+            State::Yes(_) if endless::is_output_lost(host, kernel) => {
+                endless::burn_a_while(host, kernel)
+            }
             State::DeviceCopy(_) => self.copy_more(host, kernel),
             State::Yes(_) | State::Seq(_) => self.write_more(),
             State::Hog(bytes) => {
@@ -153,12 +163,19 @@ impl ToolProcess {
                 Err(Step::Exec) => None,
                 Err(wait) => self.flush_and_wait(wait, host, kernel),
             },
-            State::Done(code) if self.unwritten.iter().all(Vec::is_empty) => Some(Step::Exit(ExitStatus::Code(*code))),
+            State::Done(code) if self.unwritten.iter().all(Vec::is_empty) => {
+                Some(Step::Exit(ExitStatus::Code(*code)))
+            }
             State::Done(_) => None,
         }
     }
 
-    fn flush_and_wait(&mut self, wait: Step, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    fn flush_and_wait(
+        &mut self,
+        wait: Step,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         match self.flush(host, kernel) {
             Ok(None) => Some(wait),
             Ok(Some(other)) => Some(other),
@@ -178,7 +195,9 @@ impl ToolProcess {
                         self.uncharged_bytes += (count + lines * LINE_WEIGHT) as u64;
                         bytes.drain(..count);
                     }
-                    Ok(WriteOutcome::WouldBlock(pipe)) => return Ok(Some(Step::Wait(WaitReason::Pipe(pipe), None))),
+                    Ok(WriteOutcome::WouldBlock(pipe)) => {
+                        return Ok(Some(Step::Wait(WaitReason::Pipe(pipe), None)));
+                    }
                     Err(error) => {
                         bytes.clear();
                         return Err(error);
@@ -192,7 +211,8 @@ impl ToolProcess {
     /// Exits with `code` once the error message, if any, is written.
     fn finish(&mut self, code: i32, message: &str) -> Option<Step> {
         if !message.is_empty() {
-            self.unwritten[1].extend_from_slice(format!("{}: {message}\n", self.tool.name).as_bytes());
+            self.unwritten[1]
+                .extend_from_slice(format!("{}: {message}\n", self.tool.name).as_bytes());
         }
         self.state = State::Done(code);
         None
@@ -200,5 +220,9 @@ impl ToolProcess {
 }
 
 fn has_execed(host: HostPid, kernel: &Kernel<'_>) -> bool {
-    !kernel.sandbox.processes.get(&host).is_some_and(|process| matches!(process.body, Body::Running))
+    !kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .is_some_and(|process| matches!(process.body, Body::Running))
 }

@@ -38,8 +38,11 @@ impl ToolProcess {
             "tar" => self.tar(args, host, kernel),
             "sed" if self.try_edit_in_place(&argv, host, kernel) => None,
             name => match parse_filter(&argv, self.tool.flavour) {
-                Ok(Some(command)) if command.follows && command.files.iter().any(|file| is_stored(file)) => {
-                    let follow = Follow::new(command.files, command.filter, args, self.tool.flavour);
+                Ok(Some(command))
+                    if command.follows && command.files.iter().any(|file| is_stored(file)) =>
+                {
+                    let follow =
+                        Follow::new(command.files, command.filter, args, self.tool.flavour);
                     self.state = State::Job(Box::new(Job::Follow(follow)));
                     None
                 }
@@ -48,15 +51,21 @@ impl ToolProcess {
                     None
                 }
                 Ok(None) => self.start_command(&argv, host, kernel),
-                Err(error) => {
-                    self.finish(if matches!(name, "grep" | "egrep" | "fgrep" | "sort") { 2 } else { 1 }, &error)
-                }
+                Err(error) => self.finish(
+                    if matches!(name, "grep" | "egrep" | "fgrep" | "sort") { 2 } else { 1 },
+                    &error,
+                ),
             },
         }
     }
 
     /// Starts a tool that is not a filter: a job, or one that finishes immediately.
-    fn start_command(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+    fn start_command(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
         let (cause, container, env) = (process.cause, process.container, Arc::clone(&process.env));
         let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
@@ -72,13 +81,22 @@ impl ToolProcess {
             return self.finish_with_output(context, code);
         }
         let note = format!("podlab does not model the command `{}`.", self.tool.name);
-        kernel.emit(cause, MachineEventKind::NotModelled { container: container?, note: note.into() });
+        kernel.emit(
+            cause,
+            MachineEventKind::NotModelled { container: container?, note: note.into() },
+        );
         self.finish(127, "not modelled by podlab")
     }
 
     /// `sed -i`; `false` for a `sed` that is a filter.
-    fn try_edit_in_place(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> bool {
-        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)) else {
+    fn try_edit_in_place(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> bool {
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
+        else {
             return false;
         };
         let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
@@ -88,7 +106,11 @@ impl ToolProcess {
     }
 
     /// Queues the context's output and exits with `code`.
-    pub(super) fn finish_with_output(&mut self, context: Context<'_, '_>, code: i32) -> Option<Step> {
+    pub(super) fn finish_with_output(
+        &mut self,
+        context: Context<'_, '_>,
+        code: i32,
+    ) -> Option<Step> {
         self.unwritten = [context.out, context.err];
         self.finish(code, "")
     }
@@ -119,5 +141,7 @@ impl ToolProcess {
 
 /// Whether a name stands for a file with stored bytes, as opposed to a stream.
 fn is_stored(file: &str) -> bool {
-    file != "-" && !file.starts_with("/proc/") && (!file.starts_with("/dev/") || file.starts_with("/dev/shm/"))
+    file != "-"
+        && !file.starts_with("/proc/")
+        && (!file.starts_with("/dev/") || file.starts_with("/dev/shm/"))
 }

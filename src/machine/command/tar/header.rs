@@ -27,10 +27,20 @@ impl Header {
             Node::Directory(directory) => (directory.meta, b'5', "".into()),
             Node::Link(target) => (Meta::root(0o777), b'2', Arc::clone(target)),
         };
-        let size = if let Node::File(file) = node { usize::try_from(file.len()).unwrap_or(0) } else { 0 };
+        let size =
+            if let Node::File(file) = node { usize::try_from(file.len()).unwrap_or(0) } else { 0 };
         let name = if kind == b'5' { format!("{member}/") } else { member.to_owned() };
         let modified = time::timestamp(meta.modified);
-        Some(Self { name, mode: meta.mode, owner: meta.owner, group: meta.group, size, modified, kind, link })
+        Some(Self {
+            name,
+            mode: meta.mode,
+            owner: meta.owner,
+            group: meta.group,
+            size,
+            modified,
+            kind,
+            link,
+        })
     }
 
     pub(super) fn to_block(&self) -> Vec<u8> {
@@ -62,7 +72,8 @@ impl Header {
             return ("", &self.name);
         }
         let mut slashes = self.name.match_indices('/').map(|(at, _)| at);
-        let cut = slashes.rfind(|at| *at <= 155 && self.name.len() - at - 1 <= 100 && *at + 1 < self.name.len());
+        let cut = slashes
+            .rfind(|at| *at <= 155 && self.name.len() - at - 1 <= 100 && *at + 1 < self.name.len());
         cut.map_or(("", &self.name), |at| (&self.name[..at], &self.name[at + 1..]))
     }
 

@@ -1,8 +1,8 @@
 //! `tar`: creates, lists and extracts ustar archives. `kubectl cp` depends on it.
 //!
-//! Source: POSIX.1-1988, `ustar Interchange Format`; messages as busybox 1.36 and GNU tar 1.34 word them. **Not modelled.**
-//! Compression, sparse files, owners on extraction for users other than root. Programs of the image catalogue have no bytes and
-//! are left out.
+//! Source: POSIX.1-1988, `ustar Interchange Format`; messages as busybox 1.36 and GNU tar 1.34 word
+//! them. **Not modelled.** Compression, sparse files, owners on extraction for users other than
+//! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
 
@@ -72,13 +72,21 @@ impl Tar {
                     'v' => is_verbose = true,
                     'm' => touches = true,
                     'o' | 'p' | 'h' | 'k' => {}
-                    'f' => archive = rest.next().cloned().ok_or("option requires an argument -- 'f'")?,
-                    'C' => working_directory = Some(rest.next().cloned().ok_or("option requires an argument -- 'C'")?),
+                    'f' => {
+                        archive =
+                            rest.next().cloned().ok_or("option requires an argument -- 'f'")?
+                    }
+                    'C' => {
+                        working_directory =
+                            Some(rest.next().cloned().ok_or("option requires an argument -- 'C'")?)
+                    }
                     other => return Err(format!("podlab does not model -{other}")),
                 }
             }
         }
-        let mode = mode.ok_or("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options")?;
+        let mode = mode.ok_or(
+            "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
+        )?;
         Ok(Self { mode, archive, working_directory, is_verbose, touches, operands })
     }
 
@@ -90,16 +98,18 @@ impl Tar {
 
     /// `input` is the content of the archive, when extracting or listing.
     pub fn run(&self, input: &[u8], context: &mut Context<'_, '_>) -> i32 {
-        let working_directory = self
-            .working_directory
-            .as_deref()
-            .map_or_else(|| context.cwd().to_string(), |working_directory| context.path(working_directory));
+        let working_directory = self.working_directory.as_deref().map_or_else(
+            || context.cwd().to_string(),
+            |working_directory| context.path(working_directory),
+        );
         if self.working_directory.is_some()
             && !matches!(context.view().map(|view| view.find(&working_directory).is_ok()), Ok(true))
         {
             let name = self.working_directory.as_deref().unwrap_or_default();
             let text = match context.flavour {
-                Flavour::Busybox => format!("can't change directory to '{name}': No such file or directory"),
+                Flavour::Busybox => {
+                    format!("can't change directory to '{name}': No such file or directory")
+                }
                 Flavour::Gnu => format!("{name}: Cannot open: No such file or directory"),
             };
             context.print_error(&text);
@@ -125,7 +135,9 @@ impl Tar {
         for operand in &self.operands {
             if operand.starts_with('/') {
                 match context.flavour {
-                    Flavour::Busybox => context.print_error("removing leading '/' from member names"),
+                    Flavour::Busybox => {
+                        context.print_error("removing leading '/' from member names")
+                    }
                     Flavour::Gnu => context.print_error("Removing leading `/' from member names"),
                 }
             }
@@ -151,7 +163,9 @@ impl Tar {
         if status != 0 {
             match context.flavour {
                 Flavour::Busybox => context.print_error("error exit delayed from previous errors"),
-                Flavour::Gnu => context.print_error("Exiting with failure status due to previous errors"),
+                Flavour::Gnu => {
+                    context.print_error("Exiting with failure status due to previous errors")
+                }
             }
         }
         if self.archive == "-" {
@@ -168,7 +182,14 @@ impl Tar {
     }
 
     /// Archives a node recursively. Children are looked up by path, so that mounts are included.
-    fn pack(&self, member: &str, file: &str, node: &Node, archive: &mut Vec<u8>, context: &mut Context<'_, '_>) {
+    fn pack(
+        &self,
+        member: &str,
+        file: &str,
+        node: &Node,
+        archive: &mut Vec<u8>,
+        context: &mut Context<'_, '_>,
+    ) {
         let Some(header) = Header::from_node(member, node) else { return };
         if self.is_verbose {
             context.err.extend(format!("{}\n", header.name).into_bytes());
@@ -178,14 +199,17 @@ impl Tar {
             Node::File(file) => {
                 let bytes = file.bytes();
                 archive.extend_from_slice(&bytes);
-                let end = archive.len() - bytes.len() + usize::try_from(file.len()).unwrap_or(bytes.len());
+                let end = archive.len() - bytes.len()
+                    + usize::try_from(file.len()).unwrap_or(bytes.len());
                 archive.resize(end.div_ceil(BLOCK_SIZE) * BLOCK_SIZE, 0);
             }
             Node::Directory(_) => {
                 let names = context.view().and_then(|view| view.list(file)).unwrap_or_default();
                 for name in names {
-                    let (child, member) =
-                        (format!("{}/{name}", file.trim_end_matches('/')), format!("{member}/{name}"));
+                    let (child, member) = (
+                        format!("{}/{name}", file.trim_end_matches('/')),
+                        format!("{member}/{name}"),
+                    );
                     let found = context.view().and_then(|view| node_at(&view, &child));
                     if let Ok(node) = found {
                         self.pack(&member, &child, &node, archive, context);
@@ -212,12 +236,12 @@ impl Tar {
             };
             let size = header.size;
             let Some(bytes) = rest.get(BLOCK_SIZE..BLOCK_SIZE + size) else { break };
-            rest = rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
+            rest =
+                rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
             let is_wanted = self.operands.is_empty()
-                || self
-                    .operands
-                    .iter()
-                    .any(|one| header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/')));
+                || self.operands.iter().any(|one| {
+                    header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/'))
+                });
             if !is_wanted {
                 continue;
             }
@@ -255,9 +279,13 @@ impl Tar {
         working_directory: &str,
         context: &mut Context<'_, '_>,
     ) -> Result<(), Errno> {
-        let file = path::absolute(working_directory, header.name.trim_start_matches('/').trim_end_matches('/'));
+        let file = path::absolute(
+            working_directory,
+            header.name.trim_start_matches('/').trim_end_matches('/'),
+        );
         let now = context.kernel.now;
-        let user = context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
+        let user =
+            context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
         let mut view = context.view()?;
         let parts = path::parts("/", &file);
         for length in 1..parts.len() {
@@ -294,7 +322,9 @@ impl Tar {
 fn node_at(view: &crate::fs::View<'_>, file: &str) -> Result<Node, Errno> {
     let place = view.resolve_link(file)?;
     match view.node_at(&place) {
-        Some(NodeRef::File(file)) if view.has_permission(file.meta, 4) => Ok(Node::File(file.clone())),
+        Some(NodeRef::File(file)) if view.has_permission(file.meta, 4) => {
+            Ok(Node::File(file.clone()))
+        }
         Some(NodeRef::File(_)) => Err(Errno::Denied),
         Some(NodeRef::Directory(directory)) => Ok(Node::Directory(directory.clone())),
         Some(NodeRef::Link(target)) => Ok(Node::Link(target.into())),
@@ -311,9 +341,15 @@ mod tests {
     fn options_are_read_in_both_styles() {
         let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
         let tar = Tar::parse(&words("-xmf - -C /tmp")).unwrap();
-        assert_eq!((tar.mode, tar.input(), tar.working_directory.as_deref()), (Mode::Extract, Some("-"), Some("/tmp")));
+        assert_eq!(
+            (tar.mode, tar.input(), tar.working_directory.as_deref()),
+            (Mode::Extract, Some("-"), Some("/tmp"))
+        );
         let tar = Tar::parse(&words("cf - /etc/hosts")).unwrap();
-        assert_eq!((tar.mode, tar.operands.as_slice()), (Mode::Create, &["/etc/hosts".to_owned()][..]));
+        assert_eq!(
+            (tar.mode, tar.operands.as_slice()),
+            (Mode::Create, &["/etc/hosts".to_owned()][..])
+        );
         assert!(Tar::parse(&words("czf - x")).is_err());
     }
 }

@@ -5,7 +5,9 @@ use crate::image::executable::Flavour;
 
 pub(super) fn cmp(tool: &TextTool) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
-    let skipped = |at: usize| tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0);
+    let skipped = |at: usize| {
+        tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0)
+    };
     let rest = |bytes: &'_ [u8], at: usize| bytes.get(skipped(at)..).unwrap_or_default().to_vec();
     let (first, second) = (rest(&one.bytes, 2), rest(&two.bytes, 3));
     let is_gnu = tool.flavour == Flavour::Gnu;
@@ -18,13 +20,17 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
         for (at, (one, two)) in differing {
             let (number, padding) = ((at + 1).to_string(), width);
             let padding = " ".repeat(padding.saturating_sub(number.len()));
-            output.out.extend_from_slice(format!("{padding}{number} {one:>3o} {two:>3o}\n").as_bytes());
+            output
+                .out
+                .extend_from_slice(format!("{padding}{number} {one:>3o} {two:>3o}\n").as_bytes());
             output.code = 1;
         }
     } else if let Some((at, _)) = differing.into_iter().next() {
         let line = line_at(at) + 1;
         if !tool.has('s') {
-            output.out = format!("{} {} differ: char {}, line {line}\n", one.name, two.name, at + 1).into_bytes();
+            output.out =
+                format!("{} {} differ: char {}, line {line}\n", one.name, two.name, at + 1)
+                    .into_bytes();
         }
         return Output { code: 1, ..output };
     }

@@ -25,7 +25,8 @@ fn comparison_key(line: &[u8], tool: &TextTool) -> Vec<u8> {
         key.retain(|byte| !byte.is_ascii_whitespace());
     } else if tool.has('b') {
         let words = key.trim_ascii_end().split(u8::is_ascii_whitespace).enumerate();
-        let words: Vec<&[u8]> = words.filter(|(at, word)| *at == 0 || !word.is_empty()).map(|(_, word)| word).collect();
+        let words: Vec<&[u8]> =
+            words.filter(|(at, word)| *at == 0 || !word.is_empty()).map(|(_, word)| word).collect();
         key = words.join(&b' ');
     }
     key
@@ -34,7 +35,8 @@ fn comparison_key(line: &[u8], tool: &TextTool) -> Vec<u8> {
 fn operations(one: &[Vec<u8>], two: &[Vec<u8>]) -> Vec<DiffOp> {
     let first = one.iter().zip(two).take_while(|(one, two)| one == two).count();
     let rest = (&one[first..], &two[first..]);
-    let last = rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, two)| one == two).count();
+    let last =
+        rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, two)| one == two).count();
     let (old_len, new_len) = (rest.0.len() - last, rest.1.len() - last);
     if old_len + new_len <= LINES_MAX {
         return capture_diff_slices(Algorithm::Myers, one, two);
@@ -76,8 +78,11 @@ fn unified_range(from: usize, length: usize) -> String {
 
 /// Empty if the files are equal.
 fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextTool) -> Vec<u8> {
-    let lines = [one, two].map(|text| text.bytes.split_inclusive(|byte| *byte == b'\n').collect::<Vec<_>>());
-    let keys = [0, 1].map(|side: usize| lines[side].iter().map(|line| comparison_key(line, tool)).collect::<Vec<_>>());
+    let lines = [one, two]
+        .map(|text| text.bytes.split_inclusive(|byte| *byte == b'\n').collect::<Vec<_>>());
+    let keys = [0, 1].map(|side: usize| {
+        lines[side].iter().map(|line| comparison_key(line, tool)).collect::<Vec<_>>()
+    });
     let all = operations(&keys[0], &keys[1]);
     let mut out = Vec::new();
     if all.iter().all(|operation| matches!(operation, DiffOp::Equal { .. })) {
@@ -93,7 +98,8 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
                 DiffOp::Insert { .. } => 'a',
                 DiffOp::Replace { .. } => 'c',
             };
-            let (from, to) = (normal_range(old.start, old.len()), normal_range(new.start, new.len()));
+            let (from, to) =
+                (normal_range(old.start, old.len()), normal_range(new.start, new.len()));
             out.extend_from_slice(format!("{from}{letter}{to}\n").as_bytes());
             write_lines("< ", &lines[0][old], &mut out);
             if letter == 'c' {
@@ -108,7 +114,11 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
         let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
         let old = first.old_range().start..last.old_range().end;
         let new = first.new_range().start..last.new_range().end;
-        let head = format!("@@ -{} +{} @@\n", unified_range(old.start, old.len()), unified_range(new.start, new.len()));
+        let head = format!(
+            "@@ -{} +{} @@\n",
+            unified_range(old.start, old.len()),
+            unified_range(new.start, new.len())
+        );
         out.extend_from_slice(head.as_bytes());
         for operation in group {
             let (old, new) = (operation.old_range(), operation.new_range());
@@ -136,18 +146,28 @@ fn file_header(text: &Input, view: Option<&View<'_>>, now: i64, tool: &TextTool)
 }
 
 /// Prints the result and returns whether the files differ.
-fn compare(one: &Input, two: &Input, headers: [String; 2], tool: &TextTool, out: &mut Vec<u8>) -> bool {
+fn compare(
+    one: &Input,
+    two: &Input,
+    headers: [String; 2],
+    tool: &TextTool,
+    out: &mut Vec<u8>,
+) -> bool {
     let found = format_changes(one, two, headers, tool);
     let differs = !found.is_empty();
     if tool.has('q') {
         if differs {
-            out.extend_from_slice(format!("Files {} and {} differ\n", one.name, two.name).as_bytes());
+            out.extend_from_slice(
+                format!("Files {} and {} differ\n", one.name, two.name).as_bytes(),
+            );
         }
     } else {
         out.extend(found);
     }
     if !differs && tool.has('s') {
-        out.extend_from_slice(format!("Files {} and {} are identical\n", one.name, two.name).as_bytes());
+        out.extend_from_slice(
+            format!("Files {} and {} are identical\n", one.name, two.name).as_bytes(),
+        );
     }
     differs
 }
@@ -155,7 +175,11 @@ fn compare(one: &Input, two: &Input, headers: [String; 2], tool: &TextTool, out:
 pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
     let now = unix_millis(kernel.now);
-    let at = kernel.sandbox.processes.get(&host).and_then(|process| Some((process.container?, process.user)));
+    let at = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| Some((process.container?, process.user)));
     let view = at.and_then(|(container, user)| kernel.view(container, user));
     let headers = [one, two].map(|text| file_header(text, view.as_ref(), now, tool));
     let mut out = Vec::new();
@@ -163,17 +187,29 @@ pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> O
     Output { out, code, ..Output::default() }
 }
 
-/// Compares two directories file by file. For a file and a directory, it selects the file of the same name in the directory and
-/// returns `None`.
-pub(super) fn diff_directories(tool: &mut TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Output> {
+/// Compares two directories file by file. For a file and a directory, it selects the file of the
+/// same name in the directory and returns `None`.
+pub(super) fn diff_directories(
+    tool: &mut TextTool,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Option<Output> {
     let now = unix_millis(kernel.now);
-    let paths = [0, 1].map(|at: usize| tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel)));
+    let paths = [0, 1].map(|at: usize| {
+        tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel))
+    });
     let [Some(one), Some(two)] = paths else { return None };
-    let at = kernel.sandbox.processes.get(&host).and_then(|process| Some((process.container?, process.user)))?;
+    let at = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| Some((process.container?, process.user)))?;
     let view = kernel.view(at.0, at.1)?;
     let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
     let names = tool.arguments.operands.clone();
-    let within = |folder: &str, file: &str| format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file));
+    let within = |folder: &str, file: &str| {
+        format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
+    };
     // `pending` is in reverse order.
     match (is_directory(&one), is_directory(&two)) {
         (true, true) => {}
@@ -187,8 +223,14 @@ pub(super) fn diff_directories(tool: &mut TextTool, host: HostPid, kernel: &mut 
         }
         _ => return None,
     }
-    let mut tree =
-        DirectoryDiff { tool, view: &view, now, roots: [&names[0], &names[1]], out: Vec::new(), differs: false };
+    let mut tree = DirectoryDiff {
+        tool,
+        view: &view,
+        now,
+        roots: [&names[0], &names[1]],
+        out: Vec::new(),
+        differs: false,
+    };
     tree.compare_directories([&one, &two], "");
     let (out, code) = (tree.out, i32::from(tree.differs));
     Some(Output { out, code, ..Output::default() })
@@ -219,13 +261,15 @@ impl DirectoryDiff<'_> {
             let exists = [0, 1].map(|side: usize| lists[side].contains(&name));
             let full = paths.map(|path| format!("{path}/{name}"));
             let shown = self.roots.map(|root| format!("{}/{inner}", root.trim_end_matches('/')));
-            let is_directory =
-                [0, 1].map(|side: usize| matches!(self.view.find(&full[side]), Ok(NodeRef::Directory(_))));
+            let is_directory = [0, 1].map(|side: usize| {
+                matches!(self.view.find(&full[side]), Ok(NodeRef::Directory(_)))
+            });
             let takes_missing = self.tool.has('N') && !is_directory.contains(&true);
             if exists != [true, true] && !takes_missing {
                 self.differs = true;
                 let side = usize::from(!exists[0]);
-                let (root, below) = (self.roots[side].trim_end_matches('/'), below.trim_end_matches('/'));
+                let (root, below) =
+                    (self.roots[side].trim_end_matches('/'), below.trim_end_matches('/'));
                 let text = match (self.tool.flavour, below) {
                     (Flavour::Busybox, _) => format!("Only in {root}: {inner}"),
                     (Flavour::Gnu, "") => format!("Only in {root}: {name}"),
@@ -238,13 +282,20 @@ impl DirectoryDiff<'_> {
                 [true, true] if self.tool.has('r') => {
                     self.compare_directories([&full[0], &full[1]], &format!("{inner}/"))
                 }
-                [true, true] => self.print_line(&format!("Common subdirectories: {} and {}", shown[0], shown[1])),
+                [true, true] => self
+                    .print_line(&format!("Common subdirectories: {} and {}", shown[0], shown[1])),
                 [false, false] => self.compare_files(full, shown, exists),
                 [first, _] => {
                     self.differs = true;
-                    let kind = |is_directory| if is_directory { "a directory" } else { "a regular file" };
-                    let text =
-                        format!("File {} is {} while file {} is {}", shown[0], kind(first), shown[1], kind(!first));
+                    let kind =
+                        |is_directory| if is_directory { "a directory" } else { "a regular file" };
+                    let text = format!(
+                        "File {} is {} while file {} is {}",
+                        shown[0],
+                        kind(first),
+                        shown[1],
+                        kind(!first)
+                    );
                     self.print_line(&text);
                 }
             }
@@ -258,7 +309,8 @@ impl DirectoryDiff<'_> {
             let name = if is_missing { "/dev/null".to_owned() } else { names[side].clone() };
             Input { name, path: Some(full[side].clone()), bytes }
         });
-        let headers = [&one, &two].map(|text| file_header(text, Some(self.view), self.now, self.tool));
+        let headers =
+            [&one, &two].map(|text| file_header(text, Some(self.view), self.now, self.tool));
         let mut found = Vec::new();
         let differs = compare(&one, &two, headers, self.tool, &mut found);
         if differs && self.tool.flavour == Flavour::Gnu && !self.tool.has('q') {

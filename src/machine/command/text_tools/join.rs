@@ -20,13 +20,15 @@ struct Options {
 
 impl Options {
     fn parse(tool: &TextTool) -> Result<Self, String> {
-        let field = |letter: char| match tool.arguments.value(letter).or_else(|| tool.arguments.value('j')) {
-            None => Ok(0),
-            Some(text) => match text.parse::<usize>() {
-                Ok(number @ 1..) => Ok(number - 1),
-                _ => Err(format!("invalid field number: '{text}'")),
-            },
-        };
+        let field =
+            |letter: char| match tool.arguments.value(letter).or_else(|| tool.arguments.value('j'))
+            {
+                None => Ok(0),
+                Some(text) => match text.parse::<usize>() {
+                    Ok(number @ 1..) => Ok(number - 1),
+                    _ => Err(format!("invalid field number: '{text}'")),
+                },
+            };
         let parse_field_spec = |text: &str| match text.split_once('.') {
             None if text == "0" => Ok((0, 0)),
             Some((file @ ("1" | "2"), field)) => match field.parse::<usize>() {
@@ -36,7 +38,10 @@ impl Options {
             _ => Err(format!("invalid field specifier: '{text}'")),
         };
         let format = tool.arguments.value('o').map(|text| {
-            text.split([',', ' ']).filter(|part| !part.is_empty()).map(parse_field_spec).collect::<Result<Vec<_>, _>>()
+            text.split([',', ' '])
+                .filter(|part| !part.is_empty())
+                .map(parse_field_spec)
+                .collect::<Result<Vec<_>, _>>()
         });
         Ok(Self {
             separator: tool.arguments.value('t').and_then(|text| text.chars().next()),
@@ -51,7 +56,11 @@ impl Options {
             let line = lossy_string(line);
             let fields: Vec<String> = match self.separator {
                 Some(separator) => line.split(separator).map(str::to_owned).collect(),
-                None => line.split([' ', '\t']).filter(|field| !field.is_empty()).map(str::to_owned).collect(),
+                None => line
+                    .split([' ', '\t'])
+                    .filter(|field| !field.is_empty())
+                    .map(str::to_owned)
+                    .collect(),
             };
             Row { key: fields.get(self.keys[side]).cloned().unwrap_or_default(), fields }
         };
@@ -61,7 +70,9 @@ impl Options {
     /// Formats a joined pair of rows, or an unpaired row.
     fn format_line(&self, rows: [Option<&Row>; 2]) -> String {
         let key = rows.iter().flatten().next().map(|row| row.key.clone()).unwrap_or_default();
-        let field = |side: usize, at: usize| rows[side].and_then(|row| row.fields.get(at)).cloned().unwrap_or_default();
+        let field = |side: usize, at: usize| {
+            rows[side].and_then(|row| row.fields.get(at)).cloned().unwrap_or_default()
+        };
         let mut parts: Vec<String> = match &self.format {
             Some(format) => format
                 .iter()
@@ -71,7 +82,8 @@ impl Options {
                 })
                 .collect(),
             None => {
-                let others = rows.iter().enumerate().filter_map(|(side, row)| Some((side, (*row)?)));
+                let others =
+                    rows.iter().enumerate().filter_map(|(side, row)| Some((side, (*row)?)));
                 let others = others.flat_map(|(side, row)| {
                     row.fields
                         .iter()
@@ -82,7 +94,10 @@ impl Options {
                 [key].into_iter().chain(others).collect()
             }
         };
-        parts.iter_mut().filter(|part| part.is_empty()).for_each(|part| self.empty.clone_into(part));
+        parts
+            .iter_mut()
+            .filter(|part| part.is_empty())
+            .for_each(|part| self.empty.clone_into(part));
         parts.join(&self.separator.unwrap_or(' ').to_string()) + "\n"
     }
 }
@@ -94,8 +109,9 @@ pub(super) fn join(tool: &TextTool) -> Output {
     };
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
     let rows = [options.rows(one, 0), options.rows(two, 1)];
-    let has_option =
-        |letter: char, side: &str| tool.arguments.values.iter().any(|(option, text)| *option == letter && text == side);
+    let has_option = |letter: char, side: &str| {
+        tool.arguments.values.iter().any(|(option, text)| *option == letter && text == side)
+    };
     let shows_unpaired = ["1", "2"].map(|side| has_option('a', side) || has_option('v', side));
     let only_unpaired = tool.arguments.value('v').is_some();
     let (mut at, mut output, mut has_unpaired) = ([0, 0], Output::default(), false);
@@ -103,12 +119,15 @@ pub(super) fn join(tool: &TextTool) -> Output {
         let keys = [0, 1].map(|side| rows[side].get(at[side]).map(|row| row.key.as_str()));
         // An exhausted file sorts last.
         let least = keys.into_iter().flatten().min().unwrap_or_default();
-        let run = |side: usize| rows[side][at[side]..].iter().take_while(|row| row.key == least).count();
+        let run =
+            |side: usize| rows[side][at[side]..].iter().take_while(|row| row.key == least).count();
         let runs = [run(0), run(1)];
         for (side, other) in [(0, 1), (1, 0)] {
             if runs[other] == 0 && runs[side] > 0 {
                 has_unpaired = true;
-                for row in rows[side][at[side]..][..runs[side]].iter().filter(|_| shows_unpaired[side]) {
+                for row in
+                    rows[side][at[side]..][..runs[side]].iter().filter(|_| shows_unpaired[side])
+                {
                     let pair = if side == 0 { [Some(row), None] } else { [None, Some(row)] };
                     output.out.extend_from_slice(options.format_line(pair).as_bytes());
                 }
@@ -117,15 +136,18 @@ pub(super) fn join(tool: &TextTool) -> Output {
         if !only_unpaired {
             for row in &rows[0][at[0]..][..runs[0]] {
                 for other in &rows[1][at[1]..][..runs[1]] {
-                    output.out.extend_from_slice(options.format_line([Some(row), Some(other)]).as_bytes());
+                    output.out.extend_from_slice(
+                        options.format_line([Some(row), Some(other)]).as_bytes(),
+                    );
                 }
             }
         }
         for side in [0, 1] {
             at[side] += runs[side];
             let next = at[side];
-            let is_unsorted =
-                runs[side] > 0 && next < rows[side].len() && rows[side][next].key < rows[side][next - 1].key;
+            let is_unsorted = runs[side] > 0
+                && next < rows[side].len()
+                && rows[side][next].key < rows[side][next - 1].key;
             let name = &tool.inputs[side].name;
             if is_unsorted && has_unpaired && !output.err.contains(&format!("{name}:")) {
                 let line = lossy_string(lines(&tool.inputs[side].bytes)[next]);

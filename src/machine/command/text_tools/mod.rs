@@ -1,7 +1,8 @@
 //! Tools that work on whole files: `paste`, `comm`, `join`, `cmp`, `diff`, `split`.
 //!
-//! Messages are those of GNU coreutils 9.1, diffutils 3.8 and busybox 1.35. **Not modelled.** Context formats other than `diff
-//! -u`, `diff -y`, and collation other than by bytes. Other missing features print a message.
+//! Messages are those of GNU coreutils 9.1, diffutils 3.8 and busybox 1.35. **Not modelled.**
+//! Context formats other than `diff -u`, `diff -y`, and collation other than by bytes. Other
+//! missing features print a message.
 
 mod cmp;
 mod comm;
@@ -97,16 +98,33 @@ impl TextTool {
             let last = operands.last().map(|last| format!(" after '{last}'")).unwrap_or_default();
             let extra = operands.get(2).map(|extra| format!("extra operand '{extra}'"));
             let why = extra.unwrap_or_else(|| format!("missing operand{last}"));
-            let prefix = if name == "diff" || name == "cmp" { format!("{name}: ") } else { String::new() };
+            let prefix =
+                if name == "diff" || name == "cmp" { format!("{name}: ") } else { String::new() };
             let code = if name == "diff" || name == "cmp" { 2 } else { 1 };
-            return Err((code, format!("{why}\n{prefix}Try '{name} --help' for more information.")));
+            return Err((
+                code,
+                format!("{why}\n{prefix}Try '{name} --help' for more information."),
+            ));
         }
         pending.reverse();
         let options = diff::option_args(&context.argv[1..]);
-        Ok(Self { name, flavour: context.flavour, arguments, options, pending, reading: None, inputs: Vec::new() })
+        Ok(Self {
+            name,
+            flavour: context.flavour,
+            arguments,
+            options,
+            pending,
+            reading: None,
+            inputs: Vec::new(),
+        })
     }
 
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<i32, Step> {
+    pub(super) fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<i32, Step> {
         if self.name == "diff"
             && self.reading.is_none()
             && self.inputs.is_empty()
@@ -134,8 +152,11 @@ impl TextTool {
             match opened {
                 Ok(lines) => self.reading = Some((name, lines)),
                 Err(error) => {
-                    let output =
-                        Output { err: self.cannot_read(&name, error), code: self.error_code(), ..Output::default() };
+                    let output = Output {
+                        err: self.cannot_read(&name, error),
+                        code: self.error_code(),
+                        ..Output::default()
+                    };
                     return Ok(self.emit(output, out));
                 }
             }
@@ -179,7 +200,11 @@ impl TextTool {
 }
 
 fn absolute_path(file: &str, host: HostPid, kernel: &Kernel<'_>) -> String {
-    kernel.sandbox.processes.get(&host).map_or_else(|| file.to_owned(), |process| path::absolute(&process.cwd, file))
+    kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .map_or_else(|| file.to_owned(), |process| path::absolute(&process.cwd, file))
 }
 
 fn open(full: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<LineReader, Errno> {

@@ -5,7 +5,8 @@ use crate::image::executable::Flavour;
 use crate::shell::escape::unescape;
 
 pub(super) fn paste(tool: &TextTool) -> Output {
-    let delimiters = tool.arguments.value('d').map_or_else(|| "\t".to_owned(), |text| unescape(&text, false).0);
+    let delimiters =
+        tool.arguments.value('d').map_or_else(|| "\t".to_owned(), |text| unescape(&text, false).0);
     if delimiters.is_empty() && tool.flavour == Flavour::Busybox {
         return Output { err: "-d '' is not supported".into(), code: 1, ..Output::default() };
     }
@@ -33,7 +34,9 @@ pub(super) fn paste(tool: &TextTool) -> Output {
     let first = tool.inputs.iter().position(|text| text.name == "-");
     loop {
         let row: Vec<Option<&[u8]>> = (0..texts.len())
-            .map(|at| texts[if tool.inputs[at].name == "-" { first.unwrap_or(at) } else { at }].next())
+            .map(|at| {
+                texts[if tool.inputs[at].name == "-" { first.unwrap_or(at) } else { at }].next()
+            })
             .collect();
         if row.iter().all(Option::is_none) {
             return Output { out, ..Output::default() };
@@ -43,7 +46,9 @@ pub(super) fn paste(tool: &TextTool) -> Output {
             let is_last = at + 1 == row.len();
             // busybox writes a delimiter only after a line that exists.
             if line.is_some() || tool.flavour == Flavour::Gnu {
-                out.extend_from_slice(if is_last { "\n".to_owned() } else { separator(at) }.as_bytes());
+                out.extend_from_slice(
+                    if is_last { "\n".to_owned() } else { separator(at) }.as_bytes(),
+                );
             }
         }
     }

@@ -20,10 +20,12 @@ enum PieceSize {
 fn parse_size(tool: &TextTool) -> Result<PieceSize, String> {
     let number = |letter: char, what: &str| match tool.arguments.value(letter) {
         None => Ok(None),
-        Some(text) => match text.parse::<usize>().ok().or_else(|| usize::try_from(parse_bytes(&text)?).ok()) {
-            Some(number @ 1..) => Ok(Some(number)),
-            _ => Err(format!("invalid number of {what}: '{text}'")),
-        },
+        Some(text) => {
+            match text.parse::<usize>().ok().or_else(|| usize::try_from(parse_bytes(&text)?).ok()) {
+                Some(number @ 1..) => Ok(Some(number)),
+                _ => Err(format!("invalid number of {what}: '{text}'")),
+            }
+        }
     };
     if let Some(bytes) = number('b', "bytes")? {
         return Ok(PieceSize::Bytes(bytes));
@@ -45,7 +47,10 @@ fn pieces(text: &[u8], size: &PieceSize) -> Vec<Vec<u8>> {
             // The last piece takes what is left.
             let length = text.len() / count;
             (0..*count)
-                .map(|at| text[at * length..if at + 1 == *count { text.len() } else { (at + 1) * length }].to_vec())
+                .map(|at| {
+                    text[at * length..if at + 1 == *count { text.len() } else { (at + 1) * length }]
+                        .to_vec()
+                })
                 .collect()
         }
     }
@@ -65,7 +70,9 @@ fn suffix(mut number: usize, length: usize, is_numeric: bool) -> Option<String> 
 pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Output {
     let failed = |err: String| Output { err, code: 1, ..Output::default() };
     let size = match parse_size(tool) {
-        Ok(PieceSize::Parts(PIECES_MAX..)) => return failed("podlab makes at most 10000 pieces".into()),
+        Ok(PieceSize::Parts(PIECES_MAX..)) => {
+            return failed("podlab makes at most 10000 pieces".into());
+        }
         Ok(size) => size,
         Err(err) => return failed(err),
     };
@@ -81,8 +88,11 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
         };
         let name = format!("{prefix}{suffix}");
         let path = absolute_path(&name, host, kernel);
-        let Some((container, user)) =
-            kernel.sandbox.processes.get(&host).and_then(|process| Some((process.container?, process.user)))
+        let Some((container, user)) = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| Some((process.container?, process.user)))
         else {
             return Output::default();
         };

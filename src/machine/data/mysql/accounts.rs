@@ -22,12 +22,20 @@ struct Account {
 impl Accounts {
     pub(super) fn new(root_password: &str) -> Self {
         Self(
-            [("root".to_owned(), Account { password: root_password.to_owned(), databases: [ALL.to_owned()].into() })]
-                .into(),
+            [(
+                "root".to_owned(),
+                Account { password: root_password.to_owned(), databases: [ALL.to_owned()].into() },
+            )]
+            .into(),
         )
     }
 
-    pub(crate) fn authenticate(&self, user: &str, password: &str, host: &str) -> Result<(), MysqlError> {
+    pub(crate) fn authenticate(
+        &self,
+        user: &str,
+        password: &str,
+        host: &str,
+    ) -> Result<(), MysqlError> {
         if self.0.get(user).is_some_and(|account| account.password == password) {
             return Ok(());
         }
@@ -41,23 +49,36 @@ impl Accounts {
 
     pub(super) fn authorize(&self, user: Option<&str>, database: &str) -> Result<(), MysqlError> {
         let Some(user) = user.filter(|_| database != "information_schema") else { return Ok(()) };
-        if self
-            .0
-            .get(user)
-            .is_some_and(|account| account.databases.contains(ALL) || account.databases.contains(database))
-        {
+        if self.0.get(user).is_some_and(|account| {
+            account.databases.contains(ALL) || account.databases.contains(database)
+        }) {
             return Ok(());
         }
-        Err(MysqlError::new(1044, "42000", format!("Access denied for user '{user}'@'%' to database '{database}'")))
+        Err(MysqlError::new(
+            1044,
+            "42000",
+            format!("Access denied for user '{user}'@'%' to database '{database}'"),
+        ))
     }
 
-    pub(crate) fn require_administrator(&self, user: Option<&str>, privilege: &str) -> Result<(), MysqlError> {
-        let text = format!("Access denied; you need (at least one of) the {privilege} privilege(s) for this operation");
+    pub(crate) fn require_administrator(
+        &self,
+        user: Option<&str>,
+        privilege: &str,
+    ) -> Result<(), MysqlError> {
+        let text = format!(
+            "Access denied; you need (at least one of) the {privilege} privilege(s) for this operation"
+        );
         self.authorize(user, ALL).map_err(|_| MysqlError::new(1227, "42000", text))
     }
 
     /// `CREATE`, `ALTER` and `DROP USER`; `operands` begin with the name.
-    pub(super) fn change(&mut self, verb: &str, operands: &[Token], is_optional: bool) -> Result<(), MysqlError> {
+    pub(super) fn change(
+        &mut self,
+        verb: &str,
+        operands: &[Token],
+        is_optional: bool,
+    ) -> Result<(), MysqlError> {
         let name = &operands.first().ok_or_else(|| MysqlError::syntax(""))?.value;
         if self.0.contains_key(name) == (verb == "create") {
             let text = format!("Operation {} USER failed for '{name}'@'%'", verb.to_uppercase());
@@ -75,15 +96,15 @@ impl Accounts {
 
     /// `GRANT` and `REVOKE`.
     pub(super) fn grant(&mut self, all: &[Token]) -> Result<(), MysqlError> {
-        let (database, name) =
-            after("on", all).zip(after("to", all).or(after("from", all))).ok_or_else(|| MysqlError::syntax(""))?;
+        let (database, name) = after("on", all)
+            .zip(after("to", all).or(after("from", all)))
+            .ok_or_else(|| MysqlError::syntax(""))?;
         if let Some(password) = after("by", all) {
             password.clone_into(&mut self.0.entry(name.to_owned()).or_default().password);
         }
-        let account = self
-            .0
-            .get_mut(name)
-            .ok_or_else(|| MysqlError::new(1410, "42000", "You are not allowed to create a user with GRANT"))?;
+        let account = self.0.get_mut(name).ok_or_else(|| {
+            MysqlError::new(1410, "42000", "You are not allowed to create a user with GRANT")
+        })?;
         account.databases.remove(database);
         account.databases.extend((all[0].keyword == "grant").then(|| database.to_owned()));
         Ok(())

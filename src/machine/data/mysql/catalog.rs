@@ -17,7 +17,8 @@ use crate::data::postgres::sql::value::Value;
 use crate::data::to_json;
 
 /// They have no tables here.
-pub(super) const SYSTEM_DATABASES: [&str; 4] = ["information_schema", "mysql", "performance_schema", "sys"];
+pub(super) const SYSTEM_DATABASES: [&str; 4] =
+    ["information_schema", "mysql", "performance_schema", "sys"];
 
 #[derive(Clone, Debug)]
 pub(crate) struct Catalog {
@@ -40,7 +41,8 @@ impl Catalog {
     }
 
     pub(crate) fn decode(bytes: &[u8]) -> Option<(Self, u64)> {
-        let (position, accounts, saved): (_, _, SavedCluster) = serde_json::from_slice(bytes).ok()?;
+        let (position, accounts, saved): (_, _, SavedCluster) =
+            serde_json::from_slice(bytes).ok()?;
         Some((Self { cluster: saved.into_cluster(), accounts }, position))
     }
 
@@ -62,11 +64,16 @@ impl Catalog {
     }
 
     /// Without a `user`, as in recovery and replication, everything is allowed.
-    pub(crate) fn execute(&mut self, event: &Event, user: Option<&str>) -> Result<Answer, MysqlError> {
+    pub(crate) fn execute(
+        &mut self,
+        event: &Event,
+        user: Option<&str>,
+    ) -> Result<Answer, MysqlError> {
         let all: Vec<Token> = tokens(&event.sql).collect();
         let words = keywords(&all);
         let is_optional = words.get(2) == Some(&"if");
-        let skipped = words.iter().skip(2).take_while(|word| ["if", "not", "exists"].contains(word)).count();
+        let skipped =
+            words.iter().skip(2).take_while(|word| ["if", "not", "exists"].contains(word)).count();
         let operands = all.get(2 + skipped..).unwrap_or_default();
         match words[..] {
             [verb @ ("create" | "drop"), "database" | "schema", ..] => {
@@ -94,20 +101,40 @@ impl Catalog {
     fn change_database(&mut self, verb: &str, name: &str) -> Result<Answer, MysqlError> {
         let databases = &mut self.cluster.databases;
         if verb == "drop" {
-            let missing = || MysqlError::general(1008, format!("Can't drop database '{name}'; database doesn't exist"));
-            return databases.remove(name).map(|old| Answer::Done(old.tables.len() as u64)).ok_or_else(missing);
+            let missing = || {
+                MysqlError::general(
+                    1008,
+                    format!("Can't drop database '{name}'; database doesn't exist"),
+                )
+            };
+            return databases
+                .remove(name)
+                .map(|old| Answer::Done(old.tables.len() as u64))
+                .ok_or_else(missing);
         }
         if name.is_empty() || name.contains(['/', '.']) {
-            return Err(MysqlError::new(1102, "42000", format!("Incorrect database name '{name}'")));
+            return Err(MysqlError::new(
+                1102,
+                "42000",
+                format!("Incorrect database name '{name}'"),
+            ));
         }
         if databases.contains_key(name) {
-            return Err(MysqlError::general(1007, format!("Can't create database '{name}'; database exists")));
+            return Err(MysqlError::general(
+                1007,
+                format!("Can't create database '{name}'; database exists"),
+            ));
         }
         databases.insert(name.to_owned(), Arc::default());
         Ok(Answer::Done(1))
     }
 
-    fn run_in_engine(&mut self, all: &[Token], event: &Event, user: Option<&str>) -> Result<Answer, MysqlError> {
+    fn run_in_engine(
+        &mut self,
+        all: &[Token],
+        event: &Event,
+        user: Option<&str>,
+    ) -> Result<Answer, MysqlError> {
         let sql = translate::statement(all)?;
         let database = translate::database_of(all, &event.database)?;
         database.map(|name| self.database(name, user)).transpose()?;
@@ -120,7 +147,8 @@ impl Catalog {
             now: (event.unix_millis / 1_000).saturating_mul(1_000_000),
             dice: event.unix_millis.unsigned_abs(),
         };
-        let mut session = Session::new(&mut self.cluster, &request, moment, String::new(), BTreeMap::new());
+        let mut session =
+            Session::new(&mut self.cluster, &request, moment, String::new(), BTreeMap::new());
         session.fills_null_serials = true;
         let outcome = match run(&sql, &mut session, &mut None) {
             (_, Some(error)) => return Err(MysqlError::from_engine(&error, database, &event.sql)),
@@ -138,11 +166,11 @@ impl Catalog {
 fn advance_auto_increments(database: &mut Database) {
     for table in database.tables.values() {
         for (at, column) in table.columns.iter().enumerate() {
-            if let Some(last) = column.sequence().and_then(|name| database.sequences.get_mut(name)) {
-                let numbers = table
-                    .rows
-                    .iter()
-                    .filter_map(|row| if let Value::Integer(number) = row[at] { Some(number) } else { None });
+            if let Some(last) = column.sequence().and_then(|name| database.sequences.get_mut(name))
+            {
+                let numbers = table.rows.iter().filter_map(|row| {
+                    if let Value::Integer(number) = row[at] { Some(number) } else { None }
+                });
                 *last = numbers.fold(*last, i64::max);
             }
         }
@@ -155,7 +183,15 @@ fn result_set(relation: &Relation) -> Answer {
         Some(if field.kind == SqlType::Boolean { u8::from(text == "t").to_string() } else { text })
     };
     Answer::Rows(ResultSet {
-        columns: relation.fields.iter().map(|field| (field.name.clone(), field.kind.is_number())).collect(),
-        rows: relation.rows.iter().map(|row: &Row| row.iter().zip(&relation.fields).map(cell).collect()).collect(),
+        columns: relation
+            .fields
+            .iter()
+            .map(|field| (field.name.clone(), field.kind.is_number()))
+            .collect(),
+        rows: relation
+            .rows
+            .iter()
+            .map(|row: &Row| row.iter().zip(&relation.fields).map(cell).collect())
+            .collect(),
     })
 }

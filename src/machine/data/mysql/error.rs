@@ -27,7 +27,11 @@ impl MysqlError {
 
     pub(crate) fn syntax(near: &str) -> Self {
         let advice = "check the manual that corresponds to your MySQL server version for the right syntax to use";
-        Self::new(1064, "42000", format!("You have an error in your SQL syntax; {advice} near '{near:.80}' at line 1"))
+        Self::new(
+            1064,
+            "42000",
+            format!("You have an error in your SQL syntax; {advice} near '{near:.80}' at line 1"),
+        )
     }
 
     pub(super) fn no_table(database: &str, table: &str) -> Self {
@@ -39,12 +43,18 @@ impl MysqlError {
         let name = text.split('"').nth(1).unwrap_or_default();
         match (text.split(' ').next().unwrap_or_default(), error.is_missing_name()) {
             ("relation", true) => Self::no_table(database, name),
-            ("table", true) => Self::new(1051, "42S02", format!("Unknown table '{database}.{name}'")),
-            ("column", true) => Self::new(1054, "42S22", format!("Unknown column '{name}' in 'field list'")),
+            ("table", true) => {
+                Self::new(1051, "42S02", format!("Unknown table '{database}.{name}'"))
+            }
+            ("column", true) => {
+                Self::new(1054, "42S22", format!("Unknown column '{name}' in 'field list'"))
+            }
             ("function" | "operator", _) => {
                 Self::not_modelled(&format!("this {}", text.replace(" does not exist", "")))
             }
-            ("relation", false) => Self::new(1050, "42S01", format!("Table '{name}' already exists")),
+            ("relation", false) => {
+                Self::new(1050, "42S01", format!("Table '{name}' already exists"))
+            }
             ("null", _) => Self::new(1048, "23000", format!("Column '{name}' cannot be null")),
             ("duplicate", _) => {
                 let value = error.detail.split(['(', ')']).nth(3).unwrap_or_default();

@@ -33,9 +33,13 @@ pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token> {
     std::iter::from_fn(move || {
         rest = skip_comments(rest);
         let is_letter = |letter: char| letter.is_alphanumeric() || letter == '_' || letter == '$';
-        let plain = |kind, after: &str| (kind, rest[..rest.len() - after.len()].to_owned(), rest.len() - after.len());
+        let plain = |kind, after: &str| {
+            (kind, rest[..rest.len() - after.len()].to_owned(), rest.len() - after.len())
+        };
         let (kind, value, length) = match rest.chars().next()? {
-            quote @ ('\'' | '"' | '`') => quoted(rest, quote).unwrap_or_else(|| plain(Kind::Symbol, "")),
+            quote @ ('\'' | '"' | '`') => {
+                quoted(rest, quote).unwrap_or_else(|| plain(Kind::Symbol, ""))
+            }
             '@' if rest.starts_with("@@") => {
                 plain(Kind::Variable, rest[2..].trim_start_matches(|it| is_letter(it) || it == '.'))
             }
@@ -45,14 +49,19 @@ pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token> {
         };
         let start = sql.len() - rest.len();
         rest = &rest[length..];
-        let keyword = if matches!(kind, Kind::Name | Kind::Text) { String::new() } else { value.to_lowercase() };
+        let keyword = if matches!(kind, Kind::Name | Kind::Text) {
+            String::new()
+        } else {
+            value.to_lowercase()
+        };
         Some(Token { kind, value, keyword, span: start..start + length })
     })
 }
 
 fn skip_comments(mut rest: &str) -> &str {
     loop {
-        rest = rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
+        rest =
+            rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
         let end = match rest.as_bytes() {
             [b'#', ..] | [b'-', b'-'] | [b'-', b'-', ..=b' ', ..] => "\n",
             [b'/', b'*', ..] => "*/",
@@ -67,7 +76,9 @@ fn quoted(text: &str, quote: char) -> Option<(Kind, String, usize)> {
     let (mut value, mut letters) = (String::new(), text.char_indices().skip(1).peekable());
     loop {
         value.push(match letters.next()? {
-            (at, letter) if letter == quote && letters.next_if(|(_, next)| *next == quote).is_none() => {
+            (at, letter)
+                if letter == quote && letters.next_if(|(_, next)| *next == quote).is_none() =>
+            {
                 return Some((if quote == '`' { Kind::Name } else { Kind::Text }, value, at + 1));
             }
             (_, '\\') if quote != '`' => match letters.next()?.1 {
@@ -103,7 +114,9 @@ pub(crate) fn split(script: &str) -> (Vec<Statement>, Option<Statement>) {
     };
     for token in tokens(script) {
         if token.keyword == ";" || token.keyword == "\\g" {
-            all.extend(start.take().map(|start| statement(start..token.span.start, token.value == "\\G")));
+            all.extend(
+                start.take().map(|start| statement(start..token.span.start, token.value == "\\G")),
+            );
         } else {
             start.get_or_insert(token.span.start);
         }
@@ -116,7 +129,10 @@ pub(crate) fn items(tokens: &[Token]) -> impl Iterator<Item = &[Token]> {
     split_outside(tokens, &[","])
 }
 
-pub(super) fn split_outside<'t>(tokens: &'t [Token], separators: &'static [&str]) -> impl Iterator<Item = &'t [Token]> {
+pub(super) fn split_outside<'t>(
+    tokens: &'t [Token],
+    separators: &'static [&str],
+) -> impl Iterator<Item = &'t [Token]> {
     let mut depth = 0;
     tokens.split(move |token| {
         let is_separator = depth == 0 && separators.contains(&token.keyword.as_str());

@@ -1,4 +1,5 @@
-//! Messages between a MySQL client and its server, encoded as JSON. The client keeps the state of its session.
+//! Messages between a MySQL client and its server, encoded as JSON. The client keeps the state of
+//! its session.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +14,8 @@ pub(crate) struct ClientSession {
     pub(crate) password: String,
     /// Empty if none is selected.
     pub(crate) database: String,
-    /// The writes of an open transaction. They are repeated on a copy of the data for each statement.
+    /// The writes of an open transaction. They are repeated on a copy of the data for each
+    /// statement.
     pub(crate) transaction: Option<Vec<Event>>,
 }
 
@@ -31,7 +33,8 @@ pub(crate) struct Event {
 pub(crate) enum Command {
     Ping,
     Query(String),
-    /// The statements that make these databases, or all. Without `creates_databases` the names after the first are tables.
+    /// The statements that make these databases, or all. Without `creates_databases` the names
+    /// after the first are tables.
     Dump {
         names: Vec<String>,
         creates_databases: bool,
@@ -63,7 +66,10 @@ pub(crate) struct ResultSet {
 pub(crate) type Response = Result<(ClientSession, Answer), MysqlError>;
 
 impl Answer {
-    pub(crate) fn table<const N: usize>(titles: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> Self {
+    pub(crate) fn table<const N: usize>(
+        titles: [&str; N],
+        rows: impl IntoIterator<Item = [String; N]>,
+    ) -> Self {
         Self::Rows(ResultSet {
             columns: titles.map(|title| (title.to_owned(), false)).into(),
             rows: rows.into_iter().map(|row| row.map(Some).into()).collect(),
@@ -78,6 +84,7 @@ impl ClientSession {
 }
 
 pub(crate) fn decode(bytes: &[u8]) -> Response {
-    serde_json::from_slice(bytes)
-        .unwrap_or_else(|_| Err(MysqlError::general(2013, "Lost connection to MySQL server during query")))
+    serde_json::from_slice(bytes).unwrap_or_else(|_| {
+        Err(MysqlError::general(2013, "Lost connection to MySQL server during query"))
+    })
 }

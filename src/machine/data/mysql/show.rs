@@ -7,18 +7,29 @@ use super::protocol::{Answer, Event};
 use crate::data::postgres::sql::catalog::{Column, KeyKind, Row, Table};
 
 impl Catalog {
-    pub(super) fn show(&self, all: &[Token], event: &Event, user: Option<&str>) -> Result<Answer, MysqlError> {
+    pub(super) fn show(
+        &self,
+        all: &[Token],
+        event: &Event,
+        user: Option<&str>,
+    ) -> Result<Answer, MysqlError> {
         let (words, last) = (keywords(all), &all[all.len() - 1].value);
         let table = || {
             self.table(
-                if let [.., _, ".", _] = words[..] { &all[all.len() - 3].value } else { &event.database },
+                if let [.., _, ".", _] = words[..] {
+                    &all[all.len() - 3].value
+                } else {
+                    &event.database
+                },
                 last,
                 user,
             )
         };
         Ok(match words[..] {
             ["show", "databases" | "schemas"] => {
-                let visible = self.database_names().filter(|name| self.accounts.authorize(user, name).is_ok());
+                let visible = self
+                    .database_names()
+                    .filter(|name| self.accounts.authorize(user, name).is_ok());
                 Answer::table(["Database"], visible.map(|name| [name.clone()]))
             }
             ["show", "tables"] | ["show", "tables", "from" | "in", _] => {
@@ -28,9 +39,10 @@ impl Catalog {
                     self.database(name, user)?.tables.keys().map(|name| [name.clone()]),
                 )
             }
-            ["show", "create", "table", ..] => {
-                Answer::table(["Table", "Create Table"], [[last.clone(), definition(last, table()?)]])
-            }
+            ["show", "create", "table", ..] => Answer::table(
+                ["Table", "Create Table"],
+                [[last.clone(), definition(last, table()?)]],
+            ),
             ["describe" | "desc", ..] | ["show", "columns", "from", ..] => describe(table()?),
             _ => return Err(MysqlError::not_modelled(&event.sql)),
         })
@@ -50,18 +62,30 @@ impl Catalog {
         creates_databases: bool,
         user: Option<&str>,
     ) -> Result<String, MysqlError> {
-        let (named, tables) = names.split_at(if creates_databases { names.len() } else { names.len().min(1) });
-        let all = self.database_names().filter(|name| named.is_empty() && !SYSTEM_DATABASES.contains(&name.as_str()));
+        let (named, tables) =
+            names.split_at(if creates_databases { names.len() } else { names.len().min(1) });
+        let all = self
+            .database_names()
+            .filter(|name| named.is_empty() && !SYSTEM_DATABASES.contains(&name.as_str()));
         let mut text = "-- MySQL dump\n".to_owned();
         for database in named.iter().chain(all) {
             if creates_databases {
-                text += &format!("\nCREATE DATABASE IF NOT EXISTS `{database}`;\nUSE `{database}`;\n");
+                text +=
+                    &format!("\nCREATE DATABASE IF NOT EXISTS `{database}`;\nUSE `{database}`;\n");
             }
-            for name in self.database(database, user)?.tables.keys().filter(|_| tables.is_empty()).chain(tables) {
+            for name in self
+                .database(database, user)?
+                .tables
+                .keys()
+                .filter(|_| tables.is_empty())
+                .chain(tables)
+            {
                 let table = self.table(database, name, user)?;
-                text += &format!("\nDROP TABLE IF EXISTS `{name}`;\n{};\n", definition(name, table));
+                text +=
+                    &format!("\nDROP TABLE IF EXISTS `{name}`;\n{};\n", definition(name, table));
                 if !table.rows.is_empty() {
-                    let rows: Vec<String> = table.rows.iter().map(|row| values(row, table)).collect();
+                    let rows: Vec<String> =
+                        table.rows.iter().map(|row| values(row, table)).collect();
                     text += &format!("INSERT INTO `{name}` VALUES ({});\n", rows.join("),("));
                 }
             }
@@ -71,11 +95,12 @@ impl Catalog {
 }
 
 fn values(row: &Row, table: &Table) -> String {
-    let literals = row.iter().zip(&table.columns).map(|(value, column)| match value.format(column.kind) {
-        None => "NULL".to_owned(),
-        Some(number) if column.kind.is_number() => number,
-        Some(text) => quote(&text),
-    });
+    let literals =
+        row.iter().zip(&table.columns).map(|(value, column)| match value.format(column.kind) {
+            None => "NULL".to_owned(),
+            Some(number) if column.kind.is_number() => number,
+            Some(text) => quote(&text),
+        });
     literals.collect::<Vec<_>>().join(",")
 }
 
@@ -101,30 +126,51 @@ fn default_of(column: &Column) -> Option<String> {
 
 fn describe(table: &Table) -> Answer {
     let row = |(at, column): (usize, &Column)| {
-        let key = table.keys.iter().find(|key| key.columns.contains(&at)).map_or("", |key| match key.sort {
-            KeyKind::Primary => "PRI",
-            KeyKind::Unique | KeyKind::UniqueIndex => "UNI",
-            KeyKind::Index => "MUL",
-        });
-        let (null, extra) =
-            (if column.is_required { "NO" } else { "YES" }, column.sequence().map_or("", |_| "auto_increment"));
-        let default = default_of(column).map_or_else(|| "NULL".to_owned(), |text| text.trim_matches('\'').to_owned());
+        let key =
+            table.keys.iter().find(|key| key.columns.contains(&at)).map_or("", |key| {
+                match key.sort {
+                    KeyKind::Primary => "PRI",
+                    KeyKind::Unique | KeyKind::UniqueIndex => "UNI",
+                    KeyKind::Index => "MUL",
+                }
+            });
+        let (null, extra) = (
+            if column.is_required { "NO" } else { "YES" },
+            column.sequence().map_or("", |_| "auto_increment"),
+        );
+        let default = default_of(column)
+            .map_or_else(|| "NULL".to_owned(), |text| text.trim_matches('\'').to_owned());
         [column.name.clone(), type_name(column), null.into(), key.into(), default, extra.into()]
     };
-    Answer::table(["Field", "Type", "Null", "Key", "Default", "Extra"], table.columns.iter().enumerate().map(row))
+    Answer::table(
+        ["Field", "Type", "Null", "Key", "Default", "Extra"],
+        table.columns.iter().enumerate().map(row),
+    )
 }
 
 fn definition(name: &str, table: &Table) -> String {
     let columns = table.columns.iter().map(|column| {
         let default = default_of(column).map(|text| format!(" DEFAULT {text}")).unwrap_or_default();
-        let (required, extra) =
-            (if column.is_required { " NOT NULL" } else { "" }, column.sequence().map_or("", |_| " AUTO_INCREMENT"));
+        let (required, extra) = (
+            if column.is_required { " NOT NULL" } else { "" },
+            column.sequence().map_or("", |_| " AUTO_INCREMENT"),
+        );
         format!("`{}` {}{required}{default}{extra}", column.name, type_name(column))
     });
     let keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index).map(|key| {
-        let names: Vec<&str> =
-            key.columns.iter().filter_map(|at| Some(table.columns.get(*at)?.name.as_str())).collect();
-        format!("{} KEY (`{}`)", if key.sort == KeyKind::Primary { "PRIMARY" } else { "UNIQUE" }, names.join("`,`"))
+        let names: Vec<&str> = key
+            .columns
+            .iter()
+            .filter_map(|at| Some(table.columns.get(*at)?.name.as_str()))
+            .collect();
+        format!(
+            "{} KEY (`{}`)",
+            if key.sort == KeyKind::Primary { "PRIMARY" } else { "UNIQUE" },
+            names.join("`,`")
+        )
     });
-    format!("CREATE TABLE `{name}` (\n  {}\n) ENGINE=InnoDB", columns.chain(keys).collect::<Vec<_>>().join(",\n  "))
+    format!(
+        "CREATE TABLE `{name}` (\n  {}\n) ENGINE=InnoDB",
+        columns.chain(keys).collect::<Vec<_>>().join(",\n  ")
+    )
 }

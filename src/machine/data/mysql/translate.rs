@@ -3,16 +3,20 @@
 use super::MysqlError;
 use super::lexer::{Kind, Token, items, keywords, quote, split_outside, tokens};
 
-/// Replaces variables, and the functions that describe the session, by their values: `value_of` gets `port` or `user()`.
-pub(crate) fn bind(sql: &str, value_of: impl Fn(&str) -> Option<String>) -> Result<String, MysqlError> {
+/// Replaces variables, and the functions that describe the session, by their values: `value_of`
+/// gets `port` or `user()`.
+pub(crate) fn bind(
+    sql: &str,
+    value_of: impl Fn(&str) -> Option<String>,
+) -> Result<String, MysqlError> {
     let all: Vec<Token> = tokens(sql).collect();
     let (words, mut bound, mut copied) = (keywords(&all), String::new(), 0);
     for (at, token) in all.iter().enumerate() {
         let (literal, last) = match words[at..] {
             [word, ..] if token.kind == Kind::Variable => {
                 let name = word.rsplit(['@', '.']).next().unwrap_or_default();
-                let value =
-                    value_of(name).ok_or_else(|| MysqlError::not_modelled(&format!("the variable '{name}'")))?;
+                let value = value_of(name)
+                    .ok_or_else(|| MysqlError::not_modelled(&format!("the variable '{name}'")))?;
                 let literal = match value.as_str() {
                     "ON" | "OFF" => u8::from(value == "ON").to_string(),
                     number if number.parse::<u64>().is_ok() => value,
@@ -20,9 +24,11 @@ pub(crate) fn bind(sql: &str, value_of: impl Fn(&str) -> Option<String>) -> Resu
                 };
                 (literal, token)
             }
-            [name @ ("database" | "user" | "current_user" | "version"), "(", ")", ..] => {
-                (value_of(&format!("{name}()")).map_or_else(|| "NULL".to_owned(), |text| quote(&text)), &all[at + 2])
-            }
+            [name @ ("database" | "user" | "current_user" | "version"), "(", ")", ..] => (
+                value_of(&format!("{name}()"))
+                    .map_or_else(|| "NULL".to_owned(), |text| quote(&text)),
+                &all[at + 2],
+            ),
             _ => continue,
         };
         bound = bound + &sql[copied..token.span.start] + &literal;
@@ -33,12 +39,16 @@ pub(crate) fn bind(sql: &str, value_of: impl Fn(&str) -> Option<String>) -> Resu
 
 /// MySQL names a column by the text of its expression. Empty if the statement selects `*`.
 pub(crate) fn column_titles(sql: &str) -> Vec<String> {
-    let all: Vec<Token> =
-        tokens(sql).skip_while(|token| ["select", "distinct"].contains(&token.keyword.as_str())).collect();
-    let list = split_outside(&all, &["from", "where", "limit", "union", "order"]).next().unwrap_or_default();
+    let all: Vec<Token> = tokens(sql)
+        .skip_while(|token| ["select", "distinct"].contains(&token.keyword.as_str()))
+        .collect();
+    let list = split_outside(&all, &["from", "where", "limit", "union", "order"])
+        .next()
+        .unwrap_or_default();
     let title = |item: &[Token]| {
         let (first, last) = (item.first()?, item.last()?);
-        let is_name = last.kind != Kind::Symbol && !last.keyword.starts_with(|letter: char| letter.is_ascii_digit());
+        let is_name = last.kind != Kind::Symbol
+            && !last.keyword.starts_with(|letter: char| letter.is_ascii_digit());
         match keywords(item)[..] {
             [.., "*"] => None,
             [_] | [_, _] | [_, ".", _] | [.., "as" | ")", _] if is_name => Some(last.value.clone()),
@@ -49,14 +59,19 @@ pub(crate) fn column_titles(sql: &str) -> Vec<String> {
 }
 
 /// The database of the tables that a statement names; `None` if it names none.
-pub(super) fn database_of<'a>(all: &'a [Token], selected: &'a str) -> Result<Option<&'a str>, MysqlError> {
+pub(super) fn database_of<'a>(
+    all: &'a [Token],
+    selected: &'a str,
+) -> Result<Option<&'a str>, MysqlError> {
     let words = keywords(all);
     let mut named = (0..all.len()).filter_map(|at| match words[at..] {
         [_, "(" | "if" | "table" | "dual" | "current_timestamp" | "cascade", ..] => None,
         ["on", ..] if !words[..at.min(3)].contains(&"index") => None,
-        ["from" | "join" | "into" | "update" | "table" | "exists" | "truncate" | "on", _, ref rest @ ..] => {
-            Some(if rest.first() == Some(&".") { all[at + 1].value.as_str() } else { selected })
-        }
+        [
+            "from" | "join" | "into" | "update" | "table" | "exists" | "truncate" | "on",
+            _,
+            ref rest @ ..,
+        ] => Some(if rest.first() == Some(&".") { all[at + 1].value.as_str() } else { selected }),
         _ => None,
     });
     let first = named.next();
@@ -78,14 +93,21 @@ pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
             let body = split_outside(&all[open + 1..], &[")"]).next().unwrap_or_default();
             let definitions = items(body).filter_map(|item| match keywords(item)[..] {
                 ["key" | "index" | "fulltext", ..] => None,
-                ["unique", ..] => {
-                    Some(format!("UNIQUE {}", render(&item[item.iter().position(|it| it.keyword == "(")?..], false)))
-                }
+                ["unique", ..] => Some(format!(
+                    "UNIQUE {}",
+                    render(&item[item.iter().position(|it| it.keyword == "(")?..], false)
+                )),
                 _ => Some(render(item, true)),
             });
-            format!("{} ({})", render(&all[..open], false), definitions.collect::<Vec<_>>().join(", "))
+            format!(
+                "{} ({})",
+                render(&all[..open], false),
+                definitions.collect::<Vec<_>>().join(", ")
+            )
         }
-        (["insert", "ignore", ..], _) => format!("INSERT {} ON CONFLICT DO NOTHING", render(&all[2..], false)),
+        (["insert", "ignore", ..], _) => {
+            format!("INSERT {} ON CONFLICT DO NOTHING", render(&all[2..], false))
+        }
         _ => render(all, words.first() == Some(&"alter")),
     })
 }
@@ -104,7 +126,9 @@ fn render(all: &[Token], is_definition: bool) -> String {
             (Some((text, count)), ..) => (text.to_owned(), count),
             // The statement runs in the database that it names.
             (_, _, [word @ ("from" | "join"), _, ".", ..]) => (format!("{word} "), 3),
-            (_, _, ["limit", offset, ",", count, ..]) => (format!("LIMIT {count} OFFSET {offset}"), 4),
+            (_, _, ["limit", offset, ",", count, ..]) => {
+                (format!("LIMIT {count} OFFSET {offset}"), 4)
+            }
             (_, Kind::Text, _) => (format!("'{}'", token.value.replace('\'', "''")), 1),
             (_, Kind::Name, _) | (_, _, ["user", ..]) => {
                 (format!("\"{}\"", token.value.to_lowercase().replace('"', "\"\"")), 1)
@@ -125,7 +149,9 @@ fn in_definition(words: &[&str]) -> Option<(&'static str, usize)> {
         ["mediumint", ..] => ("integer", 1),
         ["datetime", ..] => ("timestamp", 1),
         ["tinytext" | "mediumtext" | "longtext" | "blob" | "longblob", ..] => ("text", 1),
-        ["enum", "(", ..] => ("text", words.iter().position(|word| *word == ")").unwrap_or(words.len()) + 1),
+        ["enum", "(", ..] => {
+            ("text", words.iter().position(|word| *word == ")").unwrap_or(words.len()) + 1)
+        }
         ["unsigned", ..] => ("", 1),
         ["collate", _, ..] | ["comment", "", ..] => ("", 2),
         ["character", "set", _, ..] | ["on", "update", "current_timestamp", ..] => ("", 3),
@@ -135,7 +161,9 @@ fn in_definition(words: &[&str]) -> Option<(&'static str, usize)> {
 
 fn in_expression(words: &[&str]) -> Option<(&'static str, usize)> {
     Some(match words {
-        ["now" | "current_timestamp" | "sysdate" | "utc_timestamp", "(", ")", ..] => ("localtimestamp", 3),
+        ["now" | "current_timestamp" | "sysdate" | "utc_timestamp", "(", ")", ..] => {
+            ("localtimestamp", 3)
+        }
         ["current_timestamp", ..] => ("localtimestamp", 1),
         ["curdate", "(", ")", ..] => ("current_date", 3),
         ["uuid", "(", ")", ..] => ("gen_random_uuid()::text", 3),

@@ -1,8 +1,8 @@
-//! The protocol of real PostgreSQL clients. They come through a forwarded port, so from the loopback address, which the image
-//! trusts.
+//! The protocol of real PostgreSQL clients. They come through a forwarded port, so from the
+//! loopback address, which the image trusts.
 //!
-//! Source: the PostgreSQL manual, "Frontend/Backend Protocol". **Not modelled.** The extended query protocol, TLS, error codes,
-//! and the types of columns other than text and numbers.
+//! Source: the PostgreSQL manual, "Frontend/Backend Protocol". **Not modelled.** The extended query
+//! protocol, TLS, error codes, and the types of columns other than text and numbers.
 
 use super::Postgres;
 use super::protocol::{PgRequest, Query, StatementResult};
@@ -38,7 +38,9 @@ impl Postgres {
                 [] if body.starts_with(&NEGOTIATION) => out.0.push(b'N'),
                 [] => client.state.login = self.log_in(body, &mut out),
                 b"Q" => self.simple_query(body, &mut client.state, &mut out, ctx),
-                b"P" => out.report(b'E', "ERROR:  podlab does not model the extended query protocol"),
+                b"P" => {
+                    out.report(b'E', "ERROR:  podlab does not model the extended query protocol")
+                }
                 b"S" => out.ready(client.state.transaction),
                 _ => {}
             }
@@ -51,7 +53,9 @@ impl Postgres {
     fn log_in(&self, startup: &[u8], out: &mut Messages) -> Option<PgRequest> {
         let text = String::from_utf8_lossy(startup.get(4..).unwrap_or_default());
         let words: Vec<&str> = text.split('\0').collect();
-        let parameter = |name: &str| words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned());
+        let parameter = |name: &str| {
+            words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
+        };
         let user = parameter("user").unwrap_or_default();
         let database = parameter("database").unwrap_or_else(|| user.clone());
         let login = PgRequest { user, database, is_local: true, ..PgRequest::default() };
@@ -60,7 +64,11 @@ impl Postgres {
             return None;
         }
         out.push(b'R', [0; 4]);
-        let settings = [("client_encoding", "UTF8"), ("DateStyle", "ISO, MDY"), ("standard_conforming_strings", "on")];
+        let settings = [
+            ("client_encoding", "UTF8"),
+            ("DateStyle", "ISO, MDY"),
+            ("standard_conforming_strings", "on"),
+        ];
         for (name, value) in settings.into_iter().chain([("server_version", self.release())]) {
             out.push(b'S', format!("{name}\0{value}\0"));
         }
@@ -81,9 +89,15 @@ impl Postgres {
             out.report(b'E', &rejection.refusal.unwrap_or_default());
             return out.ready(None);
         }
-        login.queries.push(Query::Sql(String::from_utf8_lossy(sql).trim_end_matches('\0').to_owned()));
+        login
+            .queries
+            .push(Query::Sql(String::from_utf8_lossy(sql).trim_end_matches('\0').to_owned()));
         self.request_count += 1;
-        let answer = self.execute_and_persist(login.clone(), ctx).answers.pop().expect("every query is answered");
+        let answer = self
+            .execute_and_persist(login.clone(), ctx)
+            .answers
+            .pop()
+            .expect("every query is answered");
         login.moments.push(answer.moment);
         connection.transaction = answer.transaction;
         if answer.transaction.is_none() {
@@ -103,7 +117,8 @@ impl Postgres {
 fn next_message<'b>(bytes: &mut &'b [u8], has_type: bool) -> Option<(&'b [u8], &'b [u8])> {
     let (kind, rest) = bytes.split_at_checked(has_type.into())?;
     let (length, rest) = rest.split_first_chunk()?;
-    let (body, rest) = rest.split_at_checked(u32::from_be_bytes(*length).saturating_sub(4) as usize)?;
+    let (body, rest) =
+        rest.split_at_checked(u32::from_be_bytes(*length).saturating_sub(4) as usize)?;
     *bytes = rest;
     Some((kind, body))
 }
@@ -136,7 +151,9 @@ impl Messages {
             for (name, is_number) in columns {
                 let oid = if *is_number { NUMERIC_OID } else { TEXT_OID };
                 // Around the type: of no table; without a size and a modifier; in the text format.
-                body.extend([name.as_bytes(), &[0; 7], &oid.to_be_bytes(), &[0xff; 6], &[0; 2]].concat());
+                body.extend(
+                    [name.as_bytes(), &[0; 7], &oid.to_be_bytes(), &[0xff; 6], &[0; 2]].concat(),
+                );
             }
             self.push(b'T', body);
         }

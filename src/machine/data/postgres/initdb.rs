@@ -1,7 +1,7 @@
 //! First start: how the image's entrypoint script initializes an empty data directory.
 //!
-//! Source of the messages: the image's `docker-entrypoint.sh` and `initdb` 18. Of the scripts in `/docker-entrypoint-initdb.d`,
-//! only SQL files are run.
+//! Source of the messages: the image's `docker-entrypoint.sh` and `initdb` 18. Of the scripts in
+//! `/docker-entrypoint-initdb.d`, only SQL files are run.
 
 use super::Postgres;
 use super::protocol::{PgRequest, Query};
@@ -15,7 +15,8 @@ use crate::kernel::process::ExitStatus;
 
 const INIT_SCRIPTS_DIR: &str = "/docker-entrypoint-initdb.d";
 
-const NO_PASSWORD: &str = "Error: Database is uninitialized and superuser password is not specified.
+const NO_PASSWORD: &str =
+    "Error: Database is uninitialized and superuser password is not specified.
        You must specify POSTGRES_PASSWORD to a non-empty value for the
        superuser. For example, \"-e POSTGRES_PASSWORD=password\" on \"docker run\".
 
@@ -25,7 +26,8 @@ const NO_PASSWORD: &str = "Error: Database is uninitialized and superuser passwo
        See PostgreSQL documentation about \"trust\":
        https://www.postgresql.org/docs/current/auth-trust.html";
 
-const INITDB_HEADER: &str = "The files belonging to this database system will be owned by user \"postgres\".
+const INITDB_HEADER: &str =
+    "The files belonging to this database system will be owned by user \"postgres\".
 This user must also own the server process.
 
 The database cluster will be initialized with locale \"en_US.utf8\".
@@ -49,7 +51,10 @@ Success. You can now start the database server using:
 
 impl Postgres {
     /// Like `mkdir -p`.
-    pub(super) fn create_data_dir(&self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    pub(super) fn create_data_dir(
+        &self,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
         let mut path = String::new();
         for part in self.data_dir.split('/').filter(|part| !part.is_empty()) {
             path += &format!("/{part}");
@@ -67,21 +72,30 @@ impl Postgres {
         let names = ctx.list(folder).unwrap_or_default();
         let names: Vec<&str> = names.iter().map(|name| &**name).collect();
         let message = match names.as_slice() {
-            [] => match ctx.replace_file(&format!("{folder}/x"), &format!("{folder}/podlab.tmp"), Vec::new()) {
+            [] => match ctx.replace_file(
+                &format!("{folder}/x"),
+                &format!("{folder}/podlab.tmp"),
+                Vec::new(),
+            ) {
                 Ok(()) => {
                     ctx.remove(&format!("{folder}/x"));
                     return Ok(());
                 }
                 Err(Errno::Denied | Errno::NotPermitted) => {
-                    ctx.eprintln(&format!("chmod: changing permissions of '{folder}': Operation not permitted"));
+                    ctx.eprintln(&format!(
+                        "chmod: changing permissions of '{folder}': Operation not permitted"
+                    ));
                     format!(
                         "initdb: error: could not change permissions of directory \"{folder}\": Operation not permitted"
                     )
                 }
-                Err(error) => format!("initdb: error: could not create directory \"{folder}/pg_wal\": {error}"),
+                Err(error) => format!(
+                    "initdb: error: could not create directory \"{folder}/pg_wal\": {error}"
+                ),
             },
             names => {
-                let error = format!("initdb: error: directory \"{folder}\" exists but is not empty\n");
+                let error =
+                    format!("initdb: error: directory \"{folder}\" exists but is not empty\n");
                 error
                     + &if names.contains(&"lost+found") {
                         "initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.".to_owned()
@@ -97,12 +111,18 @@ impl Postgres {
     }
 
     /// Checks the password and the data directory before anything is created.
-    pub(super) fn start_initdb(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    pub(super) fn start_initdb(
+        &mut self,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
         let env = ctx.env();
         let env_var = |name: &str| env.get(name).filter(|value| !value.is_empty()).cloned();
         let mut password = env_var("POSTGRES_PASSWORD");
         if let Some(file) = env_var("POSTGRES_PASSWORD_FILE") {
-            password = ctx.read(&file).ok().map(|text| String::from_utf8_lossy(&text).trim_end().to_owned());
+            password = ctx
+                .read(&file)
+                .ok()
+                .map(|text| String::from_utf8_lossy(&text).trim_end().to_owned());
         }
         self.trusts_all = env_var("POSTGRES_HOST_AUTH_METHOD").as_deref() == Some("trust");
         if password.is_none() && !self.trusts_all {
@@ -120,12 +140,20 @@ impl Postgres {
     }
 
     /// Populates the data directory, creates `POSTGRES_DB` and runs the init scripts.
-    pub(super) fn finish_initdb(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    pub(super) fn finish_initdb(
+        &mut self,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
         if let Err(error) = self.create(ctx) {
             let folder = &self.data_dir;
-            ctx.eprintln(&format!("initdb: error: could not write file \"{folder}/base/1/1255\": {error}"));
+            ctx.eprintln(&format!(
+                "initdb: error: could not write file \"{folder}/base/1/1255\": {error}"
+            ));
             ctx.eprintln(&format!("initdb: removing contents of data directory \"{folder}\""));
-            ctx.list(folder).unwrap_or_default().iter().for_each(|name| ctx.remove(&format!("{folder}/{name}")));
+            ctx.list(folder)
+                .unwrap_or_default()
+                .iter()
+                .for_each(|name| ctx.remove(&format!("{folder}/{name}")));
             return Err(ExitStatus::Code(1));
         }
         ctx.println(INITDB_STEPS);
@@ -134,7 +162,8 @@ impl Postgres {
         ctx.println("waiting for server to start.... done\nserver started");
         let env = ctx.env();
         let user = self.cluster.roles.keys().next().cloned().unwrap_or_default();
-        let database = env.get("POSTGRES_DB").filter(|name| !name.is_empty()).unwrap_or(&user).clone();
+        let database =
+            env.get("POSTGRES_DB").filter(|name| !name.is_empty()).unwrap_or(&user).clone();
         if !self.cluster.databases.contains_key(&database) {
             // This cannot fail in a fresh data directory.
             let _made = self.execute(
@@ -167,7 +196,8 @@ impl Postgres {
             ..PgRequest::default()
         };
         self.request_count += 1;
-        let change = WalRecord { now: ctx.unix_millis() * 1_000, dice: self.request_count, asked: request };
+        let change =
+            WalRecord { now: ctx.unix_millis() * 1_000, dice: self.request_count, asked: request };
         let (response, _) = self.run_queries(&change, 0);
         // No WAL record is needed: a checkpoint follows the init scripts.
         let answer = response.answers.into_iter().next().unwrap_or_default();
@@ -183,13 +213,22 @@ impl Postgres {
         }
     }
 
-    fn run_scripts(&mut self, user: &str, database: &str, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn run_scripts(
+        &mut self,
+        user: &str,
+        database: &str,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
         const ENTRYPOINT: &str = "/usr/local/bin/docker-entrypoint.sh";
         let mut names = ctx.list(INIT_SCRIPTS_DIR).unwrap_or_default();
         names.retain(|name| !name.starts_with('.'));
         for name in names {
             let file = format!("{INIT_SCRIPTS_DIR}/{name}");
-            if name.ends_with(".sh") || name.ends_with(".gz") || name.ends_with(".xz") || name.ends_with(".zst") {
+            if name.ends_with(".sh")
+                || name.ends_with(".gz")
+                || name.ends_with(".xz")
+                || name.ends_with(".zst")
+            {
                 ctx.eprintln(&format!("podlab does not run {file}: of such scripts only *.sql"));
                 continue;
             }
@@ -198,7 +237,10 @@ impl Postgres {
                 continue;
             }
             ctx.println(&format!("{ENTRYPOINT}: running {file}"));
-            let text = ctx.read(&file).map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).unwrap_or_default();
+            let text = ctx
+                .read(&file)
+                .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
+                .unwrap_or_default();
             for piece in ScriptSplitter::split(&text) {
                 let ScriptItem::Sql(sql, line) = piece else { continue };
                 match self.execute(user, database, &sql, ctx) {
@@ -215,7 +257,9 @@ impl Postgres {
         }
         let saved = self.checkpoint(true, ctx);
         saved.map_err(|error| {
-            ctx.eprintln(&format!("FATAL:  could not write to file \"pg_wal/xlogtemp.1\": {error}"));
+            ctx.eprintln(&format!(
+                "FATAL:  could not write to file \"pg_wal/xlogtemp.1\": {error}"
+            ));
             ExitStatus::Code(1)
         })
     }

@@ -123,7 +123,8 @@ impl Postgres {
             ("wal_level", "replica"),
             ("fsync", "on"),
         ];
-        self.settings = defaults.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        self.settings =
+            defaults.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         self.settings.insert("data_directory".into(), self.data_dir.clone());
         self.settings.insert("server_version".into(), self.release().to_owned());
         let argv = ctx.argv();
@@ -131,7 +132,10 @@ impl Postgres {
         while let Some(arg) = args.next() {
             let pair = match arg.as_str() {
                 "-p" => args.next().map(|port| ("port".to_owned(), port.clone())),
-                "-c" => args.next().and_then(|pair| pair.split_once('=')).map(|(a, b)| (a.to_owned(), b.to_owned())),
+                "-c" => args
+                    .next()
+                    .and_then(|pair| pair.split_once('='))
+                    .map(|(a, b)| (a.to_owned(), b.to_owned())),
                 arg => arg
                     .strip_prefix("--")
                     .and_then(|pair| pair.split_once('='))
@@ -139,7 +143,10 @@ impl Postgres {
             };
             if let Some((name, value)) = pair {
                 if !self.settings.contains_key(&name) {
-                    self.log_as_postmaster(&format!("LOG:  podlab takes the setting {name} and does not heed it"), ctx);
+                    self.log_as_postmaster(
+                        &format!("LOG:  podlab takes the setting {name} and does not heed it"),
+                        ctx,
+                    );
                 }
                 self.settings.insert(name, value);
             }
@@ -147,7 +154,8 @@ impl Postgres {
         Ok(())
     }
 
-    /// Since version 18 the image uses a different data directory and rejects data or a volume at the old path.
+    /// Since version 18 the image uses a different data directory and rejects data or a volume at
+    /// the old path.
     fn check_legacy_data_dir(&self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
         const LEGACY_DATA_DIR: &str = "/var/lib/postgresql/data";
         if self.data_dir != format!("/var/lib/postgresql/{}/docker", self.major) {
@@ -201,7 +209,10 @@ impl Postgres {
         for address in ["IPv4 address \"0.0.0.0\"", "IPv6 address \"::\""] {
             self.log_as_postmaster(&format!("LOG:  listening on {address}, port {port}"), ctx);
         }
-        self.log_as_postmaster(&format!("LOG:  listening on Unix socket \"/var/run/postgresql/.s.PGSQL.{port}\""), ctx);
+        self.log_as_postmaster(
+            &format!("LOG:  listening on Unix socket \"/var/run/postgresql/.s.PGSQL.{port}\""),
+            ctx,
+        );
         let child = ctx.allocate_child_pid();
         let (control, changes) = self.load(ctx).map_err(|text| {
             self.log(child, &format!("FATAL:  {text}"), ctx);
@@ -211,23 +222,41 @@ impl Postgres {
         if control.is_clean {
             self.log(child, &format!("LOG:  database system was shut down at {at} UTC"), ctx);
         } else {
-            self.log(child, &format!("LOG:  database system was interrupted; last known up at {at} UTC"), ctx);
-            let text = "LOG:  database system was not properly shut down; automatic recovery in progress";
+            self.log(
+                child,
+                &format!("LOG:  database system was interrupted; last known up at {at} UTC"),
+                ctx,
+            );
+            let text =
+                "LOG:  database system was not properly shut down; automatic recovery in progress";
             self.log(child, text, ctx);
-            self.log(child, &format!("LOG:  redo starts at {}", format_lsn(self.wal_position)), ctx);
+            self.log(
+                child,
+                &format!("LOG:  redo starts at {}", format_lsn(self.wal_position)),
+                ctx,
+            );
             for change in &changes {
                 self.request_count = self.request_count.max(change.dice);
                 self.run_queries(change, 0);
             }
             self.wal_position += self.wal_bytes;
             let end = format_lsn(self.wal_position);
-            self.log(child, &format!("LOG:  invalid record length at {end}: expected at least 24, got 0"), ctx);
-            let text =
-                format!("LOG:  redo done at {end} system usage: CPU: user: 0.00 s, system: 0.00 s, elapsed: 0.00 s");
+            self.log(
+                child,
+                &format!("LOG:  invalid record length at {end}: expected at least 24, got 0"),
+                ctx,
+            );
+            let text = format!(
+                "LOG:  redo done at {end} system usage: CPU: user: 0.00 s, system: 0.00 s, elapsed: 0.00 s"
+            );
             self.log(child, &text, ctx);
         }
         if let Err(error) = self.checkpoint(false, ctx) {
-            self.log(child, &format!("FATAL:  could not write to file \"pg_wal/xlogtemp.{child}\": {error}"), ctx);
+            self.log(
+                child,
+                &format!("FATAL:  could not write to file \"pg_wal/xlogtemp.{child}\": {error}"),
+                ctx,
+            );
             return Err(ExitStatus::Code(1));
         }
         self.log_as_postmaster("LOG:  database system is ready to accept connections", ctx);
@@ -241,7 +270,10 @@ impl Postgres {
                 Signal::Int => ("fast", true),
                 Signal::Quit => ("immediate", false),
                 _ => {
-                    self.log_as_postmaster("LOG:  received SIGHUP, reloading configuration files", ctx);
+                    self.log_as_postmaster(
+                        "LOG:  received SIGHUP, reloading configuration files",
+                        ctx,
+                    );
                     continue;
                 }
             };
@@ -254,7 +286,9 @@ impl Postgres {
                 self.log(child, "LOG:  shutting down", ctx);
                 self.log(child, "LOG:  checkpoint starting: shutdown immediate", ctx);
                 if let Err(error) = self.checkpoint(true, ctx) {
-                    let text = format!("PANIC:  could not write to file \"pg_wal/xlogtemp.{child}\": {error}");
+                    let text = format!(
+                        "PANIC:  could not write to file \"pg_wal/xlogtemp.{child}\": {error}"
+                    );
                     self.log(child, &text, ctx);
                 }
             }

@@ -1,9 +1,11 @@
-//! The simulated PostgreSQL server: tables in a data directory, `initdb` on first start, and crash recovery.
+//! The simulated PostgreSQL server: tables in a data directory, `initdb` on first start, and crash
+//! recovery.
 //!
-//! Models PostgreSQL 18 as its image runs it, including the entrypoint script; messages were compared with a real server.
+//! Models PostgreSQL 18 as its image runs it, including the entrypoint script; messages were
+//! compared with a real server.
 //!
-//! **Not modelled.** The real file formats, replication, `postgresql.conf`, the container's `postgres` user.
-//! For the limits of SQL see [`sql`].
+//! **Not modelled.** The real file formats, replication, `postgresql.conf`, the container's
+//! `postgres` user. For the limits of SQL see [`sql`].
 //!
 //! Reading order: [`protocol`], [`sql`], [`response`], [`store`], [`initdb`], [`lifecycle`].
 
@@ -90,7 +92,10 @@ impl Default for Postgres {
 
 /// The newest release of a version.
 pub(crate) fn release(major: &str) -> &str {
-    RELEASES.iter().find(|(known_major, _)| *known_major == major).map_or(major, |(_, release)| release)
+    RELEASES
+        .iter()
+        .find(|(known_major, _)| *known_major == major)
+        .map_or(major, |(_, release)| release)
 }
 
 impl Postgres {
@@ -107,15 +112,19 @@ impl Postgres {
 
     /// Returns the rejection, or `None` if the client may connect.
     fn authenticate(&self, request: &PgRequest) -> Option<PgResponse> {
-        let rejected =
-            |text: String| Some(PgResponse { refusal: Some(format!("FATAL:  {text}")), ..PgResponse::default() });
+        let rejected = |text: String| {
+            Some(PgResponse { refusal: Some(format!("FATAL:  {text}")), ..PgResponse::default() })
+        };
         let role = self.cluster.roles.get(&request.user);
         if !request.is_local && !self.trusts_all {
             let Some(password) = &request.password else {
                 return Some(PgResponse { wants_password: true, ..PgResponse::default() });
             };
             if role.is_none_or(|role| role.password.is_empty() || role.password != *password) {
-                return rejected(format!("password authentication failed for user \"{}\"", request.user));
+                return rejected(format!(
+                    "password authentication failed for user \"{}\"",
+                    request.user
+                ));
             }
         }
         if role.is_none() {
@@ -151,8 +160,13 @@ impl Postgres {
         serde_json::to_vec(&response).ok().map(|bytes| (bytes, slept_micros))
     }
 
-    fn execute_and_persist(&mut self, request: PgRequest, ctx: &mut ServerContext<'_, '_>) -> PgResponse {
-        let now = ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);
+    fn execute_and_persist(
+        &mut self,
+        request: PgRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> PgResponse {
+        let now =
+            ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);
         let change = WalRecord { now, dice: self.request_count, asked: request };
         let before = (self.cluster.clone(), self.cluster.change_count);
         let pid = ctx.allocate_child_pid();
@@ -161,13 +175,18 @@ impl Postgres {
             self.log(pid, &text, ctx);
             self.log(pid, &format!("STATEMENT:  {}", sql.replace('\n', "\n\t")), ctx);
         }
-        let data_size = |cluster: &Cluster| cluster.databases.values().map(|database| database.size()).sum::<u64>();
+        let data_size = |cluster: &Cluster| {
+            cluster.databases.values().map(|database| database.size()).sum::<u64>()
+        };
         if self.cluster.change_count != before.1 {
             self.data_bytes = data_size(&self.cluster);
             let failure = match self.data_bytes > DATA_MAX {
                 true => Some(("podlab does not model more than 128 MB of data".to_owned(), "")),
                 false => self.append_to_wal(&change, ctx).err().map(|error| {
-                    (format!("could not extend file \"base/5/16384\": {error}"), "\nHINT:  Check free disk space.")
+                    (
+                        format!("could not extend file \"base/5/16384\": {error}"),
+                        "\nHINT:  Check free disk space.",
+                    )
                 }),
             };
             if let Some((text, hint)) = failure {
@@ -201,12 +220,19 @@ impl Postgres {
                 session.now = change.now;
             }
             let moment = ReplayState { now: session.now, dice: session.rng_state };
-            let answer = QueryResponse { moment, ..response::run_query(query, &mut session, &mut transaction) };
+            let answer = QueryResponse {
+                moment,
+                ..response::run_query(query, &mut session, &mut transaction)
+            };
             if replayed.is_some() {
                 session.slept_micros = 0;
             } else if let (Some(error), Query::Sql(sql)) = (&answer.error, query) {
-                let location = answer.position.map(|at| format!(" at character {at}")).unwrap_or_default();
-                errors.push((error.lines().next().unwrap_or_default().to_owned() + &location, sql.clone()));
+                let location =
+                    answer.position.map(|at| format!(" at character {at}")).unwrap_or_default();
+                errors.push((
+                    error.lines().next().unwrap_or_default().to_owned() + &location,
+                    sql.clone(),
+                ));
             }
             let should_stop = answer.error.is_some() && replayed.is_none() && change.asked.stops;
             response.answers.push(answer);

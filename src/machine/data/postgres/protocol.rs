@@ -1,7 +1,7 @@
 //! Messages between client and server: the content of the PostgreSQL protocol, encoded as JSON.
 //!
-//! The server keeps no connection state. A client resends an open transaction from its start with every request, along with
-//! each statement's [`ReplayState`], so that the results are the same.
+//! The server keeps no connection state. A client resends an open transaction from its start with
+//! every request, along with each statement's [`ReplayState`], so that the results are the same.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,8 @@ pub(crate) struct PgRequest {
     /// Stop at the first error.
     pub(crate) stops: bool,
     pub(crate) queries: Vec<Query>,
-    /// One entry for each leading query that has run before. Replayed queries neither log errors nor sleep.
+    /// One entry for each leading query that has run before. Replayed queries neither log errors
+    /// nor sleep.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) moments: Vec<ReplayState>,
 }

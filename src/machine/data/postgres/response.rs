@@ -42,9 +42,9 @@ pub(crate) fn run_query(
             None => response.error = Some(format!("podlab does not model \\{command}")),
             Some(description) => match description.not_found {
                 Some((text, true)) => response.error = Some(text),
-                Some((text, false)) => {
-                    response.results.push(StatementResult { tag: text, ..StatementResult::default() })
-                }
+                Some((text, false)) => response
+                    .results
+                    .push(StatementResult { tag: text, ..StatementResult::default() }),
                 None => {
                     let footer = (!description.footer.is_empty()).then_some(description.footer);
                     response.results.push(StatementResult {

@@ -1,4 +1,5 @@
-//! Splits a script like `psql`: a semicolon ends a statement, and a backslash starts a meta-command.
+//! Splits a script like `psql`: a semicolon ends a statement, and a backslash starts a
+//! meta-command.
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ScriptItem {
@@ -79,7 +80,8 @@ impl ScriptSplitter {
 
     pub(crate) fn split(text: &str) -> Vec<ScriptItem> {
         let mut script = Self::default();
-        let mut items: Vec<ScriptItem> = text.lines().flat_map(|line| script.push_line(line)).collect();
+        let mut items: Vec<ScriptItem> =
+            text.lines().flat_map(|line| script.push_line(line)).collect();
         items.extend(script.finish());
         items
     }
@@ -92,8 +94,9 @@ mod tests {
     #[test]
     fn a_statement_ends_at_its_semicolon_and_no_other() {
         let sql = |text: &str, line| ScriptItem::Sql(text.into(), line);
-        let pieces =
-            ScriptSplitter::split("-- made by hand\nselect ';' as \"a;b\"; select 1 -- one\n;\n\\dt\nselect 2");
+        let pieces = ScriptSplitter::split(
+            "-- made by hand\nselect ';' as \"a;b\"; select 1 -- one\n;\n\\dt\nselect 2",
+        );
         let wanted = [
             sql("select ';' as \"a;b\";", 2),
             sql("select 1 \n;", 3),

@@ -1,7 +1,8 @@
-//! The data directory: a snapshot of all tables, the write-ahead log (WAL), and the small files that users inspect.
+//! The data directory: a snapshot of all tables, the write-ahead log (WAL), and the small files
+//! that users inspect.
 //!
-//! The WAL (`pg_wal`) records every request that changed something, with its time. Statements are deterministic, so replaying
-//! the WAL restores the state of a killed server.
+//! The WAL (`pg_wal`) records every request that changed something, with its time. Statements are
+//! deterministic, so replaying the WAL restores the state of a killed server.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,8 +16,10 @@ const SNAPSHOT_FILE: &str = "base/podlab.json";
 const CONTROL_FILE: &str = "global/pg_control";
 const WAL_FILE: &str = "pg_wal/podlab.log";
 
-/// Disk space of a new directory apart from the data: three databases and the first WAL segment. Source: `du` on version 18.
-const PLACEHOLDER_FILES: [(&str, u64); 2] = [("base/1/1255", 23 << 20), ("pg_wal/000000010000000000000001", 16 << 20)];
+/// Disk space of a new directory apart from the data: three databases and the first WAL segment.
+/// Source: `du` on version 18.
+const PLACEHOLDER_FILES: [(&str, u64); 2] =
+    [("base/1/1255", 23 << 20), ("pg_wal/000000010000000000000001", 16 << 20)];
 
 /// A longer WAL triggers a checkpoint. The value is podlab's own.
 const WAL_MAX_BYTES: u64 = 1 << 20;
@@ -44,7 +47,12 @@ impl Postgres {
         format!("{}/{name}", self.data_dir.trim_end_matches('/'))
     }
 
-    fn write_file(&self, name: &str, text: Vec<u8>, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    fn write_file(
+        &self,
+        name: &str,
+        text: Vec<u8>,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         ctx.replace_file(&self.file_path(name), &self.file_path("podlab.tmp"), text)
     }
 
@@ -74,20 +82,37 @@ impl Postgres {
     }
 
     /// Writes a snapshot and truncates the WAL.
-    pub(super) fn checkpoint(&mut self, is_clean: bool, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
-        let text = serde_json::to_vec(&SavedCluster::from_cluster(&self.cluster)).map_err(|_| Errno::Invalid)?;
+    pub(super) fn checkpoint(
+        &mut self,
+        is_clean: bool,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
+        let text = serde_json::to_vec(&SavedCluster::from_cluster(&self.cluster))
+            .map_err(|_| Errno::Invalid)?;
         self.write_file(SNAPSHOT_FILE, text, ctx)?;
         self.write_file(WAL_FILE, Vec::new(), ctx)?;
         self.wal_bytes = 0;
         self.write_control_file(is_clean, ctx)
     }
 
-    pub(super) fn write_control_file(&mut self, is_clean: bool, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn write_control_file(
+        &mut self,
+        is_clean: bool,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         let control = ControlFile { is_clean, at: ctx.unix_millis(), position: self.wal_position };
-        self.write_file(CONTROL_FILE, serde_json::to_vec(&control).map_err(|_| Errno::Invalid)?, ctx)
+        self.write_file(
+            CONTROL_FILE,
+            serde_json::to_vec(&control).map_err(|_| Errno::Invalid)?,
+            ctx,
+        )
     }
 
-    pub(super) fn append_to_wal(&mut self, change: &WalRecord, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn append_to_wal(
+        &mut self,
+        change: &WalRecord,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         let mut line = serde_json::to_vec(change).map_err(|_| Errno::Invalid)?;
         line.push(b'\n');
         ctx.append(&self.file_path(WAL_FILE), &line)?;
@@ -97,24 +122,35 @@ impl Postgres {
     }
 
     /// Restores the snapshot. Returns the control file and the WAL records to replay.
-    pub(super) fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(ControlFile, Vec<WalRecord>), String> {
+    pub(super) fn load(
+        &mut self,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(ControlFile, Vec<WalRecord>), String> {
         let mut read = |name: &str| {
-            ctx.read(&self.file_path(name)).map_err(|error| format!("could not open file \"{name}\": {error}"))
+            ctx.read(&self.file_path(name))
+                .map_err(|error| format!("could not open file \"{name}\": {error}"))
         };
-        let unreadable =
-            |name: &str| format!("podlab cannot read \"{name}\": it reads only what its own servers have written");
+        let unreadable = |name: &str| {
+            format!(
+                "podlab cannot read \"{name}\": it reads only what its own servers have written"
+            )
+        };
         let saved: SavedCluster =
             serde_json::from_slice(&read(SNAPSHOT_FILE)?).map_err(|_| unreadable(SNAPSHOT_FILE))?;
         let control: ControlFile =
             serde_json::from_slice(&read(CONTROL_FILE)?).map_err(|_| unreadable(CONTROL_FILE))?;
         let log = read(WAL_FILE)?;
         // The last line may have been cut off.
-        let changes: Vec<WalRecord> =
-            log.split(|byte| *byte == b'\n').map_while(|line| serde_json::from_slice(line).ok()).collect();
+        let changes: Vec<WalRecord> = log
+            .split(|byte| *byte == b'\n')
+            .map_while(|line| serde_json::from_slice(line).ok())
+            .collect();
         let hba_conf = read("pg_hba.conf")?;
-        self.trusts_all = String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
+        self.trusts_all =
+            String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
         let cluster: Cluster = saved.into_cluster();
-        (self.cluster, self.wal_bytes, self.wal_position) = (cluster, log.len() as u64, control.position);
+        (self.cluster, self.wal_bytes, self.wal_position) =
+            (cluster, log.len() as u64, control.position);
         Ok((control, changes))
     }
 }

@@ -1,4 +1,5 @@
-//! Tests of PostgreSQL in a container: output against a recording of a real server, and persistence on volumes.
+//! Tests of PostgreSQL in a container: output against a recording of a real server, and persistence
+//! on volumes.
 
 use crate::data::redis::tests::volume;
 use crate::runtime::tests::Bench;
@@ -19,7 +20,8 @@ fn a_real_postgresql_answers_the_same() {
     let (mut transcript, recording) = (String::new(), include_str!("recording.txt"));
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
         let output = bench.run(id, &["psql", "-U", "postgres", "-c", line]);
-        transcript += &format!("> {line}\n{}", output.strip_suffix("[exit 1]\n").unwrap_or(&output));
+        transcript +=
+            &format!("> {line}\n{}", output.strip_suffix("[exit 1]\n").unwrap_or(&output));
     }
     assert_eq!(transcript, recording);
 }
@@ -30,9 +32,13 @@ fn tricky_and_oversized_statements_are_handled() {
     let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
     bench.seconds(3);
     let mut query = |sql: &str| bench.run(id, &["psql", "-U", "postgres", "-tAc", sql]);
-    // A string that looks like an aggregate call, or an aggregate in a subquery, does not make the query aggregate.
+    // A string that looks like an aggregate call, or an aggregate in a subquery, does not make the
+    // query aggregate.
     assert_eq!(query("select 'count(' from generate_series(1, 2)"), "count(\ncount(\n");
-    assert_eq!(query("select n + (select count(*) from pg_database) * 0 from generate_series(1, 2) as n"), "1\n2\n");
+    assert_eq!(
+        query("select n + (select count(*) from pg_database) * 0 from generate_series(1, 2) as n"),
+        "1\n2\n"
+    );
     assert_eq!(query("select coalesce(sum(n), 0) from generate_series(1, 2) as n"), "3\n");
     let deep = query(&format!("select 1{}", "+1".repeat(8_000)));
     assert!(deep.starts_with("ERROR:  stack depth limit exceeded\n"), "{deep}");
@@ -49,7 +55,8 @@ fn an_open_transaction_replays_deterministically() {
     // Each meta-command ends a request to the server.
     let script = "create table v (id uuid); begin; select pg_sleep(2); insert into v select gen_random_uuid();\n\\echo -\n\
                   select * from v;\n\\echo -\ncommit;\n\\echo -\nselect * from v;\n";
-    let output = bench.run(id, &["sh", "-c", &format!("printf '{script}' | psql -U postgres -qtA")]);
+    let output =
+        bench.run(id, &["sh", "-c", &format!("printf '{script}' | psql -U postgres -qtA")]);
     let uuids: Vec<&str> = output.lines().filter(|line| line.len() == 36).collect();
     assert_eq!(uuids.len(), 2, "{output}");
     assert_eq!(uuids[0], uuids[1]);
@@ -111,7 +118,9 @@ fn without_a_password_or_an_empty_folder_there_is_no_first_start() {
     let bare = bench.start(postgres("postgres:17", Vec::new(), &[]));
     let mounts = volume(&mut bench, "/var/lib/postgresql/data");
     let other = bench.start(ContainerConfig {
-        command: ["sh", "-c", "mkdir /var/lib/postgresql/data/lost+found"].map(str::to_owned).to_vec(),
+        command: ["sh", "-c", "mkdir /var/lib/postgresql/data/lost+found"]
+            .map(str::to_owned)
+            .to_vec(),
         ..postgres("postgres:17", mounts.clone(), &[])
     });
     bench.seconds(1);

@@ -45,7 +45,11 @@ pub(super) fn flushdb(call: &mut Call<'_>) -> CommandResult {
 }
 
 /// Also saves an empty snapshot if save points are configured.
-pub(super) fn flushall(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn flushall(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     check_flush(args)?;
     redis.databases.values_mut().for_each(super::Database::clear);
     redis.feed_aof(0, "flushall", args, &Reply::Status("OK"));
@@ -55,14 +59,22 @@ pub(super) fn flushall(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext
     Ok(Reply::Status("OK"))
 }
 
-pub(super) fn save(redis: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn save(
+    redis: &mut Redis,
+    _: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     if redis.is_saving() {
         return Err("ERR Background save already in progress".into());
     }
     if redis.save(ctx) { Ok(Reply::Status("OK")) } else { Err("ERR".into()) }
 }
 
-pub(super) fn bgsave(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn bgsave(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     match args {
         [_] => {}
         [_, how] if lower(how) == "schedule" => {}
@@ -75,20 +87,35 @@ pub(super) fn bgsave(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'
     Ok(Reply::Status("Background saving started"))
 }
 
-pub(super) fn bgrewriteaof(redis: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn bgrewriteaof(
+    redis: &mut Redis,
+    _: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     if !redis.is_aof_enabled() {
-        return Err("ERR podlab rewrites an append only file only where there is one (appendonly yes)".into());
+        return Err(
+            "ERR podlab rewrites an append only file only where there is one (appendonly yes)"
+                .into(),
+        );
     }
     redis.rewrite_aof(ctx);
     Ok(Reply::Status("Background append only file rewriting started"))
 }
 
-pub(super) fn lastsave(redis: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn lastsave(
+    redis: &mut Redis,
+    _: &[Text],
+    _: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     Ok(Reply::Integer(crate::data::context::unix_millis(redis.saving.last_save_at) / 1_000))
 }
 
 /// `SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE]`
-pub(super) fn shutdown(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn shutdown(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     let (mut saves, mut is_forced) = (None, false);
     for arg in &args[1..] {
         match lower(arg).as_str() {
@@ -108,7 +135,10 @@ pub(super) fn shutdown(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext
 
 pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
     let (millis, micros) = (ctx.unix_millis(), ctx.now().as_micros() % 1_000_000);
-    Ok(Reply::List(vec![Reply::text((millis / 1_000).to_string()), Reply::text(micros.to_string())]))
+    Ok(Reply::List(vec![
+        Reply::text((millis / 1_000).to_string()),
+        Reply::text(micros.to_string()),
+    ]))
 }
 
 pub(super) fn debug(_: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) -> CommandResult {
@@ -122,26 +152,40 @@ pub(super) fn publish(_: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) 
     Ok(Reply::Integer(0))
 }
 
-pub(super) fn info(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn info(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     let sections: Vec<String> = args[1..].iter().map(|arg| lower(arg)).collect();
     Ok(Reply::text(redis.info(&sections, ctx)))
 }
 
-pub(super) fn config(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
-    let arity_error =
-        |name: &str| Err(RedisError(format!("ERR wrong number of arguments for 'config|{name}' command")));
+pub(super) fn config(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
+    let arity_error = |name: &str| {
+        Err(RedisError(format!("ERR wrong number of arguments for 'config|{name}' command")))
+    };
     match lower(&args[1]).as_str() {
         "get" if args.len() < 3 => arity_error("get"),
         "get" => {
             args[2..].iter().try_for_each(|arg| check_pattern(arg).map(drop))?;
-            let is_match =
-                |name: &str| args[2..].iter().any(|arg| glob_matches(lower(arg).as_bytes(), name.as_bytes()));
+            let is_match = |name: &str| {
+                args[2..].iter().any(|arg| glob_matches(lower(arg).as_bytes(), name.as_bytes()))
+            };
             let found = redis.settings.iter().filter(|(name, _)| is_match(name));
-            Ok(Reply::List(found.flat_map(|(name, value)| [Reply::text(name), Reply::text(value)]).collect()))
+            Ok(Reply::List(
+                found.flat_map(|(name, value)| [Reply::text(name), Reply::text(value)]).collect(),
+            ))
         }
         "set" if args.len() < 4 || !args.len().is_multiple_of(2) => arity_error("set"),
         "set" => {
-            let pairs = || args[2..].chunks_exact(2).map(|pair| (lower(&pair[0]), to_string_lossy(&pair[1])));
+            let pairs = || {
+                args[2..].chunks_exact(2).map(|pair| (lower(&pair[0]), to_string_lossy(&pair[1])))
+            };
             let before = redis.settings.clone();
             for (name, value) in pairs() {
                 if let Err(error) = config_set(redis, &name, &value, ctx) {
@@ -155,19 +199,35 @@ pub(super) fn config(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'
             redis.stats = super::Stats::default();
             Ok(Reply::Status("OK"))
         }
-        "rewrite" if redis.settings.file.is_none() => Err("ERR The server is running without a config file".into()),
-        "rewrite" | "help" => {
-            Err(RedisError(format!("ERR podlab does not model CONFIG {}", to_string_lossy(&args[1]).to_uppercase())))
+        "rewrite" if redis.settings.file.is_none() => {
+            Err("ERR The server is running without a config file".into())
         }
-        _ => Err(RedisError(format!("ERR unknown subcommand '{}'. Try CONFIG HELP.", to_string_lossy(&args[1])))),
+        "rewrite" | "help" => Err(RedisError(format!(
+            "ERR podlab does not model CONFIG {}",
+            to_string_lossy(&args[1]).to_uppercase()
+        ))),
+        _ => Err(RedisError(format!(
+            "ERR unknown subcommand '{}'. Try CONFIG HELP.",
+            to_string_lossy(&args[1])
+        ))),
     }
 }
 
-fn config_set(redis: &mut Redis, name: &str, value: &str, ctx: &mut ServerContext<'_, '_>) -> Result<(), RedisError> {
-    let reject =
-        |reason: &str| RedisError(format!("ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"));
+fn config_set(
+    redis: &mut Redis,
+    name: &str,
+    value: &str,
+    ctx: &mut ServerContext<'_, '_>,
+) -> Result<(), RedisError> {
+    let reject = |reason: &str| {
+        RedisError(format!(
+            "ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"
+        ))
+    };
     if !redis.settings.iter().any(|(own, _)| own == name) {
-        return Err(RedisError(format!("ERR Unknown option or number of arguments for CONFIG SET - '{name}'")));
+        return Err(RedisError(format!(
+            "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
+        )));
     }
     if is_one_of(IMMUTABLE, name) {
         return Err(reject("can't set immutable config"));

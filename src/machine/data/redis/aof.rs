@@ -1,6 +1,7 @@
 //! The Redis append-only file (AOF), which logs every change as a command.
 //!
-//! `appendonlydir` holds a base file in [`rdb`](super::rdb) format, the commands since then, and a manifest that names both.
+//! `appendonlydir` holds a base file in [`rdb`](super::rdb) format, the commands since then, and a
+//! manifest that names both.
 
 use std::sync::Arc;
 
@@ -12,7 +13,8 @@ use crate::data::context::ServerContext;
 use crate::fs::Errno;
 use crate::kernel::process::ExitStatus;
 
-/// A longer AOF is rewritten. The value is podlab's own: Redis waits for 64 MB (`auto-aof-rewrite-min-size`).
+/// A longer AOF is rewritten. The value is podlab's own: Redis waits for 64 MB
+/// (`auto-aof-rewrite-min-size`).
 const REWRITE_THRESHOLD: usize = 2 << 20;
 
 #[derive(Clone, Debug, Default)]
@@ -50,18 +52,25 @@ impl Redis {
         }
         let key = args.get(1).cloned().unwrap_or_default();
         let entry = self.databases.get(&database).and_then(|db| db.get(&key));
-        let expires_at = entry.and_then(|entry| entry.expires_at).map(|expires_at| expires_at.to_string());
+        let expires_at =
+            entry.and_then(|entry| entry.expires_at).map(|expires_at| expires_at.to_string());
         let arg = |text: &str| Text::from(text.as_bytes());
         let command = match (name, entry.map(|entry| &entry.value), expires_at) {
             ("set" | "setex" | "psetex", Some(Value::Text(text)), Some(expires_at)) => {
                 vec![arg("SET"), key, Arc::clone(text), arg("PXAT"), arg(&expires_at)]
             }
-            ("expire" | "pexpire" | "expireat" | "pexpireat" | "getex", Some(_), Some(expires_at)) => {
+            (
+                "expire" | "pexpire" | "expireat" | "pexpireat" | "getex",
+                Some(_),
+                Some(expires_at),
+            ) => {
                 vec![arg("PEXPIREAT"), key, arg(&expires_at)]
             }
             ("getex", Some(_), None) => vec![arg("PERSIST"), key],
             ("expire" | "pexpire" | "expireat" | "pexpireat", None, _) => vec![arg("DEL"), key],
-            ("incrbyfloat", Some(Value::Text(text)), _) => vec![arg("SET"), key, Arc::clone(text), arg("KEEPTTL")],
+            ("incrbyfloat", Some(Value::Text(text)), _) => {
+                vec![arg("SET"), key, Arc::clone(text), arg("KEEPTTL")]
+            }
             ("spop", ..) => {
                 let taken = match reply {
                     Reply::List(list) => list.as_slice(),
@@ -107,7 +116,8 @@ impl Redis {
         match ctx.read(&self.aof_path(&manifest)) {
             Ok(text) => {
                 let text = String::from_utf8_lossy(&text).into_owned();
-                let number = text.split(" seq ").nth(1).and_then(|rest| rest.split_whitespace().next());
+                let number =
+                    text.split(" seq ").nth(1).and_then(|rest| rest.split_whitespace().next());
                 self.aof.sequence = number.and_then(|number| number.parse().ok()).unwrap_or(1);
                 self.load_aof(ctx)?;
             }
@@ -122,7 +132,10 @@ impl Redis {
                 }
                 for kind in ["base.rdb", "incr.aof"] {
                     let what = if kind == "base.rdb" { "base" } else { "incr" };
-                    let text = format!("* Creating AOF {what} file {} on server start", self.aof_file_name(kind));
+                    let text = format!(
+                        "* Creating AOF {what} file {} on server start",
+                        self.aof_file_name(kind)
+                    );
                     self.log(ctx, &text);
                 }
             }
@@ -132,7 +145,12 @@ impl Redis {
     }
 
     /// Writes a base file with all data, an empty incremental file, and the manifest.
-    fn create_aof(&mut self, pid: u32, role: char, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    fn create_aof(
+        &mut self,
+        pid: u32,
+        role: char,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         let folder = self.file_path(self.settings.text("appenddirname"));
         ctx.make_directory(&folder, 0o755)?;
         let (base, incr) = (self.aof_file_name("base.rdb"), self.aof_file_name("incr.aof"));
@@ -140,11 +158,14 @@ impl Redis {
         let length = bytes.len();
         let scratch = self.aof_path("temp.aof");
         ctx.replace_file(&self.aof_path(&base), &scratch, bytes)?;
-        let text = format!("* BGSAVE done, {keys} keys saved, 0 keys skipped, {length} bytes written.");
+        let text =
+            format!("* BGSAVE done, {keys} keys saved, 0 keys skipped, {length} bytes written.");
         self.log_as(pid, role, ctx, &text);
         ctx.replace_file(&self.aof_path(&incr), &scratch, Vec::new())?;
         let number = self.aof.sequence;
-        let text = format!("file {base} seq {number} type b\nfile {incr} seq {number} type i startoffset 0\n");
+        let text = format!(
+            "file {base} seq {number} type b\nfile {incr} seq {number} type i startoffset 0\n"
+        );
         let manifest = format!("{}.manifest", self.settings.text("appendfilename"));
         ctx.replace_file(&self.aof_path(&manifest), &scratch, text.into_bytes())?;
         (self.aof.length, self.aof.database) = (0, None);
@@ -154,12 +175,16 @@ impl Redis {
     fn load_aof(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
         let (base, incr) = (self.aof_file_name("base.rdb"), self.aof_file_name("incr.aof"));
         self.log(ctx, "* Reading RDB base file on AOF loading...");
-        let files =
-            ctx.read(&self.aof_path(&base)).and_then(|base_bytes| Ok((base_bytes, ctx.read(&self.aof_path(&incr))?)));
+        let files = ctx
+            .read(&self.aof_path(&base))
+            .and_then(|base_bytes| Ok((base_bytes, ctx.read(&self.aof_path(&incr))?)));
         let (base_bytes, incr_bytes) = match files {
             Ok(files) => files,
             Err(error) => {
-                self.log(ctx, &format!("# Fatal error: can't open the append log file for reading: {error}"));
+                self.log(
+                    ctx,
+                    &format!("# Fatal error: can't open the append log file for reading: {error}"),
+                );
                 return Err(ExitStatus::Code(1));
             }
         };
@@ -170,13 +195,22 @@ impl Redis {
         while !reader.is_done() {
             let before = reader.offset;
             let Ok(args) = reader.command() else {
-                self.log(ctx, &format!("# !!! Warning: short read while loading the AOF file {incr}!!!"));
+                self.log(
+                    ctx,
+                    &format!("# !!! Warning: short read while loading the AOF file {incr}!!!"),
+                );
                 self.log(ctx, &format!("# !!! Truncating the AOF {incr} at offset {before} !!!"));
                 let folder = self.settings.text("appenddirname");
-                let text = format!("# AOF {folder}/{incr} loaded anyway because aof-load-truncated is enabled");
+                let text = format!(
+                    "# AOF {folder}/{incr} loaded anyway because aof-load-truncated is enabled"
+                );
                 self.log(ctx, &text);
                 let scratch = self.aof_path("temp.aof");
-                let _untouched = ctx.replace_file(&self.aof_path(&incr), &scratch, incr_bytes[..before].to_vec());
+                let _untouched = ctx.replace_file(
+                    &self.aof_path(&incr),
+                    &scratch,
+                    incr_bytes[..before].to_vec(),
+                );
                 break;
             };
             self.handle_command(&mut connection, &args, ctx);
@@ -208,7 +242,10 @@ impl Redis {
         }
         let scratch = format!("temp-rewriteaof-bg-{child}.aof");
         self.log(ctx, "* Background AOF rewrite terminated with success");
-        self.log(ctx, &format!("* Successfully renamed the temporary AOF base file {scratch} into {base}"));
+        self.log(
+            ctx,
+            &format!("* Successfully renamed the temporary AOF base file {scratch} into {base}"),
+        );
         for name in old {
             self.log(ctx, &format!("* Removing the history file {name} in the background"));
             ctx.remove(&self.aof_path(&name));
@@ -217,7 +254,11 @@ impl Redis {
     }
 
     /// `CONFIG SET appendonly`.
-    pub(super) fn set_aof_enabled(&mut self, is_on: bool, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn set_aof_enabled(
+        &mut self,
+        is_on: bool,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         if is_on && !self.aof.is_open {
             self.aof.sequence = self.aof.sequence.max(1);
             let pid = ctx.pid();

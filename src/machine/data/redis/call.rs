@@ -77,12 +77,17 @@ pub(crate) fn add_floats(one: f64, other: f64) -> Option<Text> {
     sum.is_finite().then(|| Text::from(format_float(rounded).as_bytes()))
 }
 
-/// Converts inclusive Redis indexes, which count from the end if negative, to a range within `length`.
+/// Converts inclusive Redis indexes, which count from the end if negative, to a range within
+/// `length`.
 pub(crate) fn resolve_range(from: i64, to: i64, length: usize) -> std::ops::Range<usize> {
     let size = i64::try_from(length).unwrap_or(i64::MAX);
     let resolve = |at: i64| if at < 0 { at + size } else { at };
     let (from, to) = (resolve(from).max(0), resolve(to).min(size - 1));
-    if from > to { 0..0 } else { usize::try_from(from).unwrap_or(0)..usize::try_from(to + 1).unwrap_or(0) }
+    if from > to {
+        0..0
+    } else {
+        usize::try_from(from).unwrap_or(0)..usize::try_from(to + 1).unwrap_or(0)
+    }
 }
 
 /// A negative index counts from the end.
@@ -95,7 +100,11 @@ pub(crate) fn resolve_index(at: i64, length: usize) -> Option<usize> {
 const PATTERN_MAX: usize = 4_096;
 
 pub(crate) fn check_pattern(text: &Text) -> Result<&Text, RedisError> {
-    if text.len() > PATTERN_MAX { Err("ERR podlab takes patterns of at most 4096 bytes".into()) } else { Ok(text) }
+    if text.len() > PATTERN_MAX {
+        Err("ERR podlab takes patterns of at most 4096 bytes".into())
+    } else {
+        Ok(text)
+    }
 }
 
 /// Supports `*`, `?`, `[a-c]`, `[^x]` and `\`. Source: `stringmatchlen` in `util.c`.
@@ -114,7 +123,9 @@ pub(crate) fn glob_matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
             }
             // Mismatch: let the last `*` consume one more byte.
             _ => match backtrack {
-                Some(([_, after @ ..], rest)) => (text, pattern, backtrack) = (after, rest, Some((after, rest))),
+                Some(([_, after @ ..], rest)) => {
+                    (text, pattern, backtrack) = (after, rest, Some((after, rest)))
+                }
                 _ => return false,
             },
         }
@@ -127,7 +138,8 @@ fn match_one(pattern: &[u8], byte: u8) -> Option<&[u8]> {
     match first {
         b'?' => Some(rest),
         b'[' => {
-            let (is_negated, class) = rest.strip_prefix(b"^").map_or((false, rest), |class| (true, class));
+            let (is_negated, class) =
+                rest.strip_prefix(b"^").map_or((false, rest), |class| (true, class));
             let (is_in, rest) = in_class(class, byte);
             (is_in != is_negated).then_some(rest)
         }
@@ -162,7 +174,9 @@ fn in_class(mut class: &[u8], byte: u8) -> (bool, &[u8]) {
 /// Gives keys a deterministic order that looks random.
 pub(crate) fn key_hash(text: &[u8]) -> u32 {
     // FNV-1a; 0 is where a scan begins and ends.
-    text.iter().fold(0x811c_9dc5, |hash: u32, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)).max(1)
+    text.iter()
+        .fold(0x811c_9dc5, |hash: u32, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+        .max(1)
 }
 
 /// Picks `count` members, with replacement if `may_repeat`.

@@ -1,4 +1,5 @@
-//! Redis connection state and command dispatch: authentication, `SELECT`, `MULTI`/`EXEC` and eviction.
+//! Redis connection state and command dispatch: authentication, `SELECT`, `MULTI`/`EXEC` and
+//! eviction.
 
 use super::call::{Call, lower};
 use super::error::{RedisError, WRONG_PASSWORD};
@@ -35,7 +36,8 @@ impl Connection {
     }
 }
 
-/// `'a' 'b' ` after the name of a command that does not exist. Source: `rejectCommand` in `server.c`, which stops after 128 bytes.
+/// `'a' 'b' ` after the name of a command that does not exist. Source: `rejectCommand` in
+/// `server.c`, which stops after 128 bytes.
 fn format_args_prefix(args: &[Text]) -> String {
     let mut text = String::new();
     for arg in args {
@@ -53,7 +55,11 @@ fn find_command(args: &[Text]) -> Result<&'static Command, RedisError> {
         return Err(RedisError(if NOT_MODELLED.split(' ').any(|known| known == name) {
             format!("ERR podlab does not model the Redis command {}", name.to_uppercase())
         } else {
-            format!("ERR unknown command '{}'{}", String::from_utf8_lossy(&args[0]), format_args_prefix(&args[1..]))
+            format!(
+                "ERR unknown command '{}'{}",
+                String::from_utf8_lossy(&args[0]),
+                format_args_prefix(&args[1..])
+            )
         }));
     };
     if !command.accepts_arg_count(args.len()) || name == "ping" && args.len() > 2 {
@@ -74,7 +80,8 @@ impl Redis {
             if !connection.is_authenticated && !["auth", "quit"].contains(&command.name) {
                 return Err("NOAUTH Authentication required.".into());
             }
-            let runs_at_once = ["exec", "discard", "multi", "watch", "quit"].contains(&command.name);
+            let runs_at_once =
+                ["exec", "discard", "multi", "watch", "quit"].contains(&command.name);
             if let Some((queue, _)) = connection.queue.as_mut().filter(|_| !runs_at_once) {
                 queue.push(args.to_vec());
                 return Ok(Reply::Status("QUEUED"));
@@ -98,7 +105,9 @@ impl Redis {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Reply, RedisError> {
         let (handler, is_growing) = match command.handler {
-            Handler::Connection => return self.run_connection_command(command.name, connection, args, ctx),
+            Handler::Connection => {
+                return self.run_connection_command(command.name, connection, args, ctx);
+            }
             Handler::Server(handler) => return handler(self, args, ctx),
             Handler::Read(handler) => (handler, None),
             Handler::Shrink(handler) => (handler, Some(false)),
@@ -127,11 +136,16 @@ impl Redis {
         let mut call = Call { name: command.name, args, db, now, seed };
         let reply = handler(&mut call)?;
         let has_changed = db.changes > before;
-        if is_growing.is_none() && args.len() > 1 && !matches!(command.name, "scan" | "keys" | "object" | "memory") {
+        if is_growing.is_none()
+            && args.len() > 1
+            && !matches!(command.name, "scan" | "keys" | "object" | "memory")
+        {
             let is_hit = db.get(&args[1]).is_some();
             self.stats.hits += u64::from(is_hit);
             self.stats.misses += u64::from(!is_hit);
-            if self.settings.text("maxmemory-policy").ends_with("lru") && self.settings.number("maxmemory") > 0 {
+            if self.settings.text("maxmemory-policy").ends_with("lru")
+                && self.settings.number("maxmemory") > 0
+            {
                 db.touch(&args[1]);
             }
         }
@@ -149,14 +163,18 @@ impl Redis {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Reply, RedisError> {
         match name {
-            "ping" => Ok(args.get(1).map_or(Reply::Status("PONG"), |text| Reply::Text(text.clone()))),
+            "ping" => {
+                Ok(args.get(1).map_or(Reply::Status("PONG"), |text| Reply::Text(text.clone())))
+            }
             "echo" => Ok(Reply::Text(args[1].clone())),
             "auth" => self.authenticate(connection, args),
             "select" => {
-                let index = parse_integer(&args[1]).ok_or(RedisError::from(super::error::NOT_A_NUMBER))?;
+                let index =
+                    parse_integer(&args[1]).ok_or(RedisError::from(super::error::NOT_A_NUMBER))?;
                 let limit = i64::try_from(self.settings.number("databases")).unwrap_or(16);
                 let index = usize::try_from(index).ok().filter(|_| index < limit);
-                connection.database = index.ok_or(RedisError::from("ERR DB index is out of range"))?;
+                connection.database =
+                    index.ok_or(RedisError::from("ERR DB index is out of range"))?;
                 Ok(Reply::Status("OK"))
             }
             "client" => match lower(&args[1]).as_str() {
@@ -164,26 +182,43 @@ impl Redis {
                 "getname" => Ok(Reply::Nil),
                 _ => Err("ERR podlab models of CLIENT only SETNAME and GETNAME".into()),
             },
-            "multi" if connection.queue.is_some() => Err("ERR MULTI calls can not be nested".into()),
+            "multi" if connection.queue.is_some() => {
+                Err("ERR MULTI calls can not be nested".into())
+            }
             "multi" => {
                 connection.queue = Some((Vec::new(), false));
                 Ok(Reply::Status("OK"))
             }
-            "discard" => connection.queue.take().map(|_| Reply::Status("OK")).ok_or("ERR DISCARD without MULTI".into()),
+            "discard" => connection
+                .queue
+                .take()
+                .map(|_| Reply::Status("OK"))
+                .ok_or("ERR DISCARD without MULTI".into()),
             "exec" => {
-                let (queue, has_error) = connection.queue.take().ok_or(RedisError::from("ERR EXEC without MULTI"))?;
+                let (queue, has_error) =
+                    connection.queue.take().ok_or(RedisError::from("ERR EXEC without MULTI"))?;
                 if has_error {
-                    return Err("EXECABORT Transaction discarded because of previous errors.".into());
+                    return Err(
+                        "EXECABORT Transaction discarded because of previous errors.".into()
+                    );
                 }
-                Ok(Reply::List(queue.iter().map(|args| self.handle_command(connection, args, ctx)).collect()))
+                Ok(Reply::List(
+                    queue.iter().map(|args| self.handle_command(connection, args, ctx)).collect(),
+                ))
             }
-            "watch" if connection.queue.is_some() => Err("ERR WATCH inside MULTI is not allowed".into()),
+            "watch" if connection.queue.is_some() => {
+                Err("ERR WATCH inside MULTI is not allowed".into())
+            }
             // `quit`, `watch`, `unwatch`: no-ops, since no other client can run during a request.
             _ => Ok(Reply::Status("OK")),
         }
     }
 
-    fn authenticate(&self, connection: &mut Connection, args: &[Text]) -> Result<Reply, RedisError> {
+    fn authenticate(
+        &self,
+        connection: &mut Connection,
+        args: &[Text],
+    ) -> Result<Reply, RedisError> {
         let wanted = self.settings.text("requirepass");
         let (user, password) = match &args[1..] {
             [_] if wanted.is_empty() => return Err(NO_PASSWORD.into()),
@@ -210,16 +245,25 @@ impl Redis {
         let limit = self.settings.number("maxmemory");
         let policy = self.settings.text("maxmemory-policy").to_owned();
         while limit > 0 && self.used_memory() > limit {
-            let is_evictable = |expires_at: Option<i64>| !policy.starts_with("volatile") || expires_at.is_some();
+            let is_evictable =
+                |expires_at: Option<i64>| !policy.starts_with("volatile") || expires_at.is_some();
             let seed = self.random_seed();
-            let keys = self.databases.iter().flat_map(|(index, db)| db.iter().map(|(key, entry)| (*index, key, entry)));
-            let keys = keys.filter(|(.., entry)| policy != "noeviction" && is_evictable(entry.expires_at));
+            let keys = self
+                .databases
+                .iter()
+                .flat_map(|(index, db)| db.iter().map(|(key, entry)| (*index, key, entry)));
+            let keys =
+                keys.filter(|(.., entry)| policy != "noeviction" && is_evictable(entry.expires_at));
             let order = |entry: &super::database::Entry, key: &Text| match policy.as_str() {
                 "volatile-ttl" => entry.expires_at.unwrap_or(0).unsigned_abs(),
-                policy if policy.ends_with("random") => seed ^ u64::from(super::call::key_hash(key)),
+                policy if policy.ends_with("random") => {
+                    seed ^ u64::from(super::call::key_hash(key))
+                }
                 _ => entry.last_used,
             };
-            let Some((index, key, _)) = keys.min_by_key(|(_, key, entry)| order(entry, key)) else { return false };
+            let Some((index, key, _)) = keys.min_by_key(|(_, key, entry)| order(entry, key)) else {
+                return false;
+            };
             let key = key.clone();
             if let Some(db) = self.databases.get_mut(&index) {
                 db.remove(&key);

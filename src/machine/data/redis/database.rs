@@ -62,7 +62,8 @@ impl Database {
         }
     }
 
-    /// Runs `update` on the collection; it returns its change count and a result. An emptied collection is deleted.
+    /// Runs `update` on the collection; it returns its change count and a result. An emptied
+    /// collection is deleted.
     pub(crate) fn modify<S: Collection, T>(
         &mut self,
         key: &Text,
@@ -145,8 +146,12 @@ impl Database {
             return 0;
         }
         let is_expired = |entry: &Entry| entry.expires_at.is_some_and(|expiry| expiry < now);
-        let expired: Vec<Text> =
-            self.entries.iter().filter(|(_, entry)| is_expired(entry)).map(|(key, _)| Arc::clone(key)).collect();
+        let expired: Vec<Text> = self
+            .entries
+            .iter()
+            .filter(|(_, entry)| is_expired(entry))
+            .map(|(key, _)| Arc::clone(key))
+            .collect();
         for key in &expired {
             self.remove(key);
             // Expiry does not count towards save points.

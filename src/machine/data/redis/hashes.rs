@@ -18,7 +18,10 @@ fn put(hash: &mut Hash, name: &Text, value: &Text) -> bool {
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     let pairs = call.args_from(2).chunks_exact(2);
     if !pairs.remainder().is_empty() {
-        return Err(RedisError(format!("ERR wrong number of arguments for '{}' command", call.name)));
+        return Err(RedisError(format!(
+            "ERR wrong number of arguments for '{}' command",
+            call.name
+        )));
     }
     let is_old_form = call.name == "hmset";
     call.db.modify(call.key(), |hash: &mut Hash| {
@@ -42,7 +45,9 @@ pub(super) fn get(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
     let hash = call.db.read::<Hash>(call.key())?;
-    Ok(Reply::List(call.args_from(2).iter().map(|name| Reply::text_or_nil(hash.get(name).cloned())).collect()))
+    Ok(Reply::List(
+        call.args_from(2).iter().map(|name| Reply::text_or_nil(hash.get(name).cloned())).collect(),
+    ))
 }
 
 /// `HGETALL`, `HKEYS`, `HVALS`.
@@ -56,7 +61,9 @@ pub(super) fn all(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let (pattern, ..) = scan_options(call, 3)?;
     let hash = call.db.read::<Hash>(call.key())?;
-    let found = hash.iter().filter(|(name, _)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, name)));
+    let found = hash
+        .iter()
+        .filter(|(name, _)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, name)));
     let found = Reply::list(found.flat_map(|(name, value)| [Arc::clone(name), Arc::clone(value)]));
     Ok(Reply::List(vec![Reply::text("0"), found]))
 }
@@ -85,7 +92,8 @@ pub(super) fn strlen(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
     let (name, step) = (&call.args[2], call.number(3)?);
-    let old = call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0), |value| parse_integer(value));
+    let old =
+        call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0), |value| parse_integer(value));
     let old = old.ok_or(RedisError::from("ERR hash value is not an integer"))?;
     let new = old.checked_add(step).ok_or(RedisError::from(OVERFLOW))?;
     call.db.modify(call.key(), |hash: &mut Hash| {
@@ -96,9 +104,11 @@ pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn incrbyfloat(call: &mut Call<'_>) -> CommandResult {
     let (name, step) = (&call.args[2], call.float(3)?);
-    let old = call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0.0), |value| parse_float(value));
+    let old =
+        call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0.0), |value| parse_float(value));
     let old = old.ok_or(RedisError::from("ERR hash value is not a float"))?;
-    let new = add_floats(old, step).ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
+    let new = add_floats(old, step)
+        .ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
     call.db.modify(call.key(), |hash: &mut Hash| {
         put(hash, name, &new);
         (1, Reply::Text(Arc::clone(&new)))

@@ -6,12 +6,15 @@ use super::{Redis, VERSION};
 use crate::data::context::{ServerContext, unix_millis};
 
 /// In output order.
-const SECTIONS: [&str; 7] = ["server", "clients", "memory", "persistence", "stats", "replication", "keyspace"];
+const SECTIONS: [&str; 7] =
+    ["server", "clients", "memory", "persistence", "stats", "replication", "keyspace"];
 
 /// Source: `bytesToHuman` in `util.c`.
 fn bytes_to_human(bytes: u64) -> String {
     let units = [(1 << 30, "G"), (1 << 20, "M"), (1 << 10, "K")];
-    let Some((size, unit)) = units.into_iter().find(|(size, _)| bytes >= *size) else { return format!("{bytes}B") };
+    let Some((size, unit)) = units.into_iter().find(|(size, _)| bytes >= *size) else {
+        return format!("{bytes}B");
+    };
     let hundredths = (bytes * 100 + size / 2) / size;
     format!("{}.{:02}{unit}", hundredths / 100, hundredths % 100)
 }
@@ -21,7 +24,9 @@ impl Redis {
     pub(super) fn info(&self, names: &[String], ctx: &ServerContext<'_, '_>) -> String {
         let is_wanted = |name: &str| {
             names.is_empty()
-                || names.iter().any(|own| own == name || ["all", "default", "everything"].contains(&own.as_str()))
+                || names.iter().any(|own| {
+                    own == name || ["all", "default", "everything"].contains(&own.as_str())
+                })
         };
         let mut text = String::new();
         for name in SECTIONS.into_iter().filter(|name| is_wanted(name)) {
@@ -112,10 +117,15 @@ impl Redis {
         let non_empty = self.databases.iter().filter(|(_, db)| db.len() > 0);
         non_empty
             .map(|(index, db)| {
-                let left = db.iter().filter_map(|(_, entry)| Some(i128::from(entry.expires_at?) - i128::from(now)));
+                let left = db
+                    .iter()
+                    .filter_map(|(_, entry)| Some(i128::from(entry.expires_at?) - i128::from(now)));
                 let (count, sum) = left.fold((0, 0), |(count, sum), left| (count + 1, sum + left));
                 let mean = sum.checked_div(count).unwrap_or(0);
-                (format!("db{index}"), format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", db.len()))
+                (
+                    format!("db{index}"),
+                    format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", db.len()),
+                )
             })
             .collect()
     }

@@ -29,7 +29,8 @@ pub(super) fn keys(call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::list(matching.map(|(key, _)| Arc::clone(key))))
 }
 
-/// Iterates in hash order with the hash as cursor, so keys added or removed during a scan do not affect the others.
+/// Iterates in hash order with the hash as cursor, so keys added or removed during a scan do not
+/// affect the others.
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let cursor = std::str::from_utf8(call.key()).ok().and_then(|text| text.parse::<u32>().ok());
     let cursor = cursor.ok_or(RedisError::from("ERR invalid cursor"))?;
@@ -65,7 +66,8 @@ pub(super) fn scan_options(call: &Call<'_>, from: usize) -> Result<ScanOptions, 
         match call.option(index).as_str() {
             "match" => wanted = Some(Arc::clone(check_pattern(value)?)),
             "count" => {
-                let given = usize::try_from(call.number(index + 1)?).ok().filter(|count| *count > 0);
+                let given =
+                    usize::try_from(call.number(index + 1)?).ok().filter(|count| *count > 0);
                 count = given.ok_or(RedisError::from(SYNTAX))?;
             }
             "type" if call.name == "scan" => kind = Some(call.option(index + 1)),
@@ -121,9 +123,14 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
     let unit = if call.name.starts_with('p') { 1 } else { 1_000 };
     let base = if call.name.ends_with("at") { 0 } else { call.now };
     let invalid = || RedisError(format!("ERR invalid expire time in '{}' command", call.name));
-    let expires_at =
-        call.number(2)?.checked_mul(unit).and_then(|duration| duration.checked_add(base)).ok_or_else(invalid)?;
-    let Some(old) = call.db.get(call.key()).map(|entry| entry.expires_at) else { return Ok(Reply::Integer(0)) };
+    let expires_at = call
+        .number(2)?
+        .checked_mul(unit)
+        .and_then(|duration| duration.checked_add(base))
+        .ok_or_else(invalid)?;
+    let Some(old) = call.db.get(call.key()).map(|entry| entry.expires_at) else {
+        return Ok(Reply::Integer(0));
+    };
     for index in 3..call.args.len() {
         let applies = match call.option(index).as_str() {
             "nx" => old.is_none(),
@@ -150,7 +157,11 @@ pub(super) fn ttl(call: &mut Call<'_>) -> CommandResult {
     let Some(entry) = call.db.get(call.key()) else { return Ok(Reply::Integer(-2)) };
     let Some(expires_at) = entry.expires_at else { return Ok(Reply::Integer(-1)) };
     let millis = if call.name.ends_with("time") { expires_at } else { expires_at - call.now };
-    Ok(Reply::Integer(if call.name.starts_with('p') { millis } else { millis.saturating_add(500) / 1_000 }))
+    Ok(Reply::Integer(if call.name.starts_with('p') {
+        millis
+    } else {
+        millis.saturating_add(500) / 1_000
+    }))
 }
 
 pub(super) fn persist(call: &mut Call<'_>) -> CommandResult {
@@ -167,9 +178,10 @@ pub(super) fn object(call: &mut Call<'_>) -> CommandResult {
     match subcommand.as_str() {
         "encoding" => Ok(entry.map_or(Reply::Nil, |entry| Reply::text(entry.value.encoding()))),
         "refcount" => Ok(entry.map_or(Reply::Nil, |_| Reply::Integer(1))),
-        "idletime" | "freq" | "help" => {
-            Err(RedisError(format!("ERR podlab does not model OBJECT {}", subcommand.to_uppercase())))
-        }
+        "idletime" | "freq" | "help" => Err(RedisError(format!(
+            "ERR podlab does not model OBJECT {}",
+            subcommand.to_uppercase()
+        ))),
         _ => Err(RedisError(format!(
             "ERR unknown subcommand '{}'. Try OBJECT HELP.",
             String::from_utf8_lossy(call.key())
@@ -181,11 +193,13 @@ pub(super) fn memory(call: &mut Call<'_>) -> CommandResult {
     match call.option(1).as_str() {
         "usage" => {
             let entry = call.db.get(call.arg(2)?);
-            Ok(entry.map_or(Reply::Nil, |entry| Reply::Integer(i64::try_from(entry.value.size()).unwrap_or(0))))
+            Ok(entry.map_or(Reply::Nil, |entry| {
+                Reply::Integer(i64::try_from(entry.value.size()).unwrap_or(0))
+            }))
         }
-        subcommand @ ("doctor" | "stats" | "purge" | "malloc-stats" | "help") => {
-            Err(RedisError(format!("ERR podlab does not model MEMORY {}", subcommand.to_uppercase())))
-        }
+        subcommand @ ("doctor" | "stats" | "purge" | "malloc-stats" | "help") => Err(RedisError(
+            format!("ERR podlab does not model MEMORY {}", subcommand.to_uppercase()),
+        )),
         _ => Err(RedisError(format!(
             "ERR unknown subcommand '{}'. Try MEMORY HELP.",
             String::from_utf8_lossy(call.key())
@@ -197,5 +211,8 @@ pub(super) fn memory(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn optional_count(call: &Call<'_>, index: usize) -> Result<Option<usize>, RedisError> {
     let out_of_range = || RedisError::from("ERR value is out of range, must be positive");
     let Some(arg) = call.args.get(index) else { return Ok(None) };
-    parse_integer(arg).and_then(|count| usize::try_from(count).ok()).map(Some).ok_or_else(out_of_range)
+    parse_integer(arg)
+        .and_then(|count| usize::try_from(count).ok())
+        .map(Some)
+        .ok_or_else(out_of_range)
 }

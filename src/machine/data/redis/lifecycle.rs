@@ -56,7 +56,9 @@ impl Redis {
         for signal in signals {
             let (pid, seconds) = (ctx.pid(), ctx.unix_millis() / 1_000);
             let name = if *signal == Signal::Int { "SIGINT" } else { "SIGTERM" };
-            ctx.println(&format!("{pid}:signal-handler ({seconds}) Received {name} scheduling shutdown..."));
+            ctx.println(&format!(
+                "{pid}:signal-handler ({seconds}) Received {name} scheduling shutdown..."
+            ));
             self.stage = Stage::Stopping(ctx.now() + TICK);
         }
         if let Stage::Stopping(at) = self.stage {
@@ -80,7 +82,9 @@ impl Redis {
             Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
             Err(error) => Err(format!("# Fatal error, can't open config file '{file}': {error}")),
         };
-        let ParsedConfig { settings, unknown, ignored: unheeded } = match Settings::read(&argv, text) {
+        let ParsedConfig { settings, unknown, ignored: unheeded } = match Settings::read(
+            &argv, text,
+        ) {
             Ok(read) => read,
             Err(Err(text)) => {
                 self.log_as(pid, 'C', ctx, &text);
@@ -100,7 +104,9 @@ impl Redis {
         }
         let mut log = |text: &str| self.log_as(pid, 'C', ctx, text);
         log("* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
-        log(&format!("* Redis version={VERSION}, bits=64, commit=00000000, modified=0, pid={pid}, just started"));
+        log(&format!(
+            "* Redis version={VERSION}, bits=64, commit=00000000, modified=0, pid={pid}, just started"
+        ));
         log(match argv.len() {
             1 => {
                 "# Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf"
@@ -159,7 +165,10 @@ impl Redis {
             }
             Err(Errno::NotFound) => Ok(()),
             Err(error) => {
-                self.log(ctx, &format!("# Fatal error loading the DB, check server logs: {error}. Exiting."));
+                self.log(
+                    ctx,
+                    &format!("# Fatal error loading the DB, check server logs: {error}. Exiting."),
+                );
                 Err(ExitStatus::Code(1))
             }
         }
@@ -174,13 +183,19 @@ impl Redis {
         let now = ctx.unix_millis();
         let (mut loaded, mut expired) = (0, 0);
         let read = rdb::read(bytes, |index, key, value, expires_at| {
-            if self.load_key(index, &key, value, expires_at, now) { loaded += 1 } else { expired += 1 }
+            if self.load_key(index, &key, value, expires_at, now) {
+                loaded += 1
+            } else {
+                expired += 1
+            }
         });
         let metadata = match read {
             Ok(metadata) => metadata,
             Err(error) => {
                 let text = match error {
-                    RdbError::Signature => "# Wrong signature trying to load DB from file".to_owned(),
+                    RdbError::Signature => {
+                        "# Wrong signature trying to load DB from file".to_owned()
+                    }
                     RdbError::Content(at) => {
                         format!(
                             "# podlab cannot read this file beyond byte {at}: it reads only what its own servers have written"
@@ -193,19 +208,34 @@ impl Redis {
             }
         };
         self.log(ctx, &format!("* Loading RDB produced by version {}", metadata.version));
-        self.log(ctx, &format!("* RDB age {} seconds", (now / 1_000).saturating_sub(metadata.written_at)));
+        self.log(
+            ctx,
+            &format!("* RDB age {} seconds", (now / 1_000).saturating_sub(metadata.written_at)),
+        );
         let hundredths = metadata.memory.saturating_mul(100) / (1 << 20);
-        let text = format!("* RDB memory usage when created {}.{:02} Mb", hundredths / 100, hundredths % 100);
+        let text = format!(
+            "* RDB memory usage when created {}.{:02} Mb",
+            hundredths / 100,
+            hundredths % 100
+        );
         self.log(ctx, &text);
         if is_base {
             self.log(ctx, "* RDB is base AOF");
         }
-        self.log(ctx, &format!("* Done loading RDB, keys loaded: {loaded}, keys expired: {expired}."));
+        self.log(
+            ctx,
+            &format!("* Done loading RDB, keys loaded: {loaded}, keys expired: {expired}."),
+        );
         Ok(())
     }
 
-    /// Does the final save and returns whether the server may exit. `saves` overrides the save points.
-    pub(super) fn prepare_shutdown(&mut self, saves: Option<bool>, ctx: &mut ServerContext<'_, '_>) -> bool {
+    /// Does the final save and returns whether the server may exit. `saves` overrides the save
+    /// points.
+    pub(super) fn prepare_shutdown(
+        &mut self,
+        saves: Option<bool>,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> bool {
         self.log(ctx, "* User requested shutdown...");
         if self.is_saving() && saves != Some(false) {
             self.log(ctx, "# There is a child saving an .rdb. Killing it!");
@@ -218,7 +248,10 @@ impl Redis {
             self.log(ctx, "* Saving the final RDB snapshot before exiting.");
             if !self.save(ctx) {
                 self.log(ctx, "# Error trying to save the DB, can't exit.");
-                self.log(ctx, "# Errors trying to shut down the server. Check the logs for more information.");
+                self.log(
+                    ctx,
+                    "# Errors trying to shut down the server. Check the logs for more information.",
+                );
                 return false;
             }
         }

@@ -16,7 +16,11 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
     let (is_left, texts) = (call.name.starts_with('l'), call.args_from(2));
     call.db.modify(call.key(), |list: &mut List| {
         for text in texts {
-            if is_left { list.push_front(Arc::clone(text)) } else { list.push_back(Arc::clone(text)) }
+            if is_left {
+                list.push_front(Arc::clone(text))
+            } else {
+                list.push_back(Arc::clone(text))
+            }
         }
         (texts.len(), Reply::count(list.len()))
     })
@@ -25,7 +29,10 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
 /// `LPOP`, `RPOP`.
 pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     if call.args.len() > 3 {
-        return Err(RedisError(format!("ERR wrong number of arguments for '{}' command", call.name)));
+        return Err(RedisError(format!(
+            "ERR wrong number of arguments for '{}' command",
+            call.name
+        )));
     }
     let count = optional_count(call, 2)?;
     if call.db.read::<List>(call.key())?.is_empty() {
@@ -37,7 +44,11 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
         let taken: Vec<Text> = (0..count.unwrap_or(1)).map_while(take).collect();
         (taken.len(), taken)
     })?;
-    Ok(if count.is_some() { Reply::list(taken) } else { Reply::text_or_nil(taken.into_iter().next()) })
+    Ok(if count.is_some() {
+        Reply::list(taken)
+    } else {
+        Reply::text_or_nil(taken.into_iter().next())
+    })
 }
 
 /// `BLPOP`, `BRPOP`. Replies nil at once if all lists are empty; the client does the waiting.
@@ -83,7 +94,8 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     if length == 0 {
         return Err(NO_SUCH_KEY.into());
     }
-    let at = resolve_index(call.number(2)?, length).ok_or(RedisError::from("ERR index out of range"))?;
+    let at =
+        resolve_index(call.number(2)?, length).ok_or(RedisError::from("ERR index out of range"))?;
     let text = Arc::clone(&call.args[3]);
     call.db.modify(call.key(), |list: &mut List| {
         list[at] = text;
@@ -93,7 +105,11 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
     let (count, text) = (call.number(2)?, &call.args[3]);
-    let limit = if count == 0 { usize::MAX } else { usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX) };
+    let limit = if count == 0 {
+        usize::MAX
+    } else {
+        usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX)
+    };
     call.db.modify(call.key(), |list: &mut List| {
         let mut positions: Vec<usize> = (0..list.len()).filter(|at| list[*at] == *text).collect();
         if count < 0 {
@@ -131,7 +147,9 @@ pub(super) fn insert(call: &mut Call<'_>) -> CommandResult {
     if list.is_empty() {
         return Ok(Reply::Integer(0));
     }
-    let Some(at) = list.iter().position(|text| *text == call.args[3]) else { return Ok(Reply::Integer(-1)) };
+    let Some(at) = list.iter().position(|text| *text == call.args[3]) else {
+        return Ok(Reply::Integer(-1));
+    };
     drop(list);
     let text = Arc::clone(&call.args[4]);
     call.db.modify(call.key(), |list: &mut List| {
@@ -147,7 +165,8 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
         "right" => Ok(false),
         _ => Err(RedisError::from(SYNTAX)),
     };
-    let (from_left, to_left) = if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
+    let (from_left, to_left) =
+        if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
     let (from, to) = (call.key(), &call.args[2]);
     if call.db.read::<List>(from)?.is_empty() {
         return Ok(Reply::Nil);

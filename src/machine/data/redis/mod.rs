@@ -1,10 +1,12 @@
-//! The simulated Redis server: keys in memory, persisted to `/data` at save points, at shutdown, or with every command.
+//! The simulated Redis server: keys in memory, persisted to `/data` at save points, at shutdown, or
+//! with every command.
 //!
-//! Models Redis 8.8 as its image runs it; messages were compared with a real server. **Not modelled.** Sentinel, clusters,
-//! Lua, streams, pub/sub; `BLPOP` waits in the client. Other missing features report an error that says so.
+//! Models Redis 8.8 as its image runs it; messages were compared with a real server. **Not
+//! modelled.** Sentinel, clusters, Lua, streams, pub/sub; `BLPOP` waits in the client. Other
+//! missing features report an error that says so.
 //!
-//! Reading order: [`resp`], [`value`], [`database`], [`call`], the commands by data type, [`table`], [`connection`],
-//! [`lifecycle`].
+//! Reading order: [`resp`], [`value`], [`database`], [`call`], the commands by data type,
+//! [`table`], [`connection`], [`lifecycle`].
 
 mod admin;
 mod aof;
@@ -90,7 +92,11 @@ pub(crate) fn command_names() -> impl Iterator<Item = &'static str> {
 
 impl Redis {
     /// Answers all commands of a client; `None` when the server closes the connection.
-    pub(crate) fn handle_request(&mut self, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Option<Vec<u8>> {
+    pub(crate) fn handle_request(
+        &mut self,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<Vec<u8>> {
         let mut client = self.clients.take(request, || {
             self.stats.connections += 1;
             Connection::new(&self.settings)
@@ -114,9 +120,10 @@ impl Redis {
                 self.expire(ctx);
                 let reply = self.handle_command(&mut client.state, &args, ctx);
                 match out.len() + reply.approximate_size() > REPLY_MAX_BYTES {
-                    true => {
-                        Reply::Error("ERR podlab does not model answers of more than 16 MiB".to_owned()).write(&mut out)
-                    }
+                    true => Reply::Error(
+                        "ERR podlab does not model answers of more than 16 MiB".to_owned(),
+                    )
+                    .write(&mut out),
                     false => reply.write(&mut out),
                 }
             }
@@ -132,7 +139,8 @@ impl Redis {
     /// Removes expired keys.
     fn expire(&mut self, ctx: &ServerContext<'_, '_>) {
         let now = ctx.unix_millis();
-        self.stats.expired += self.databases.values_mut().map(|database| database.expire(now)).sum::<u64>();
+        self.stats.expired +=
+            self.databases.values_mut().map(|database| database.expire(now)).sum::<u64>();
     }
 
     pub(crate) fn memory_bytes(&self) -> u64 {
@@ -149,7 +157,14 @@ impl Redis {
     }
 
     /// Stores a key read from a file, unless it has expired. Returns whether it was stored.
-    fn load_key(&mut self, index: usize, key: &Text, value: value::Value, expires_at: Option<i64>, now: i64) -> bool {
+    fn load_key(
+        &mut self,
+        index: usize,
+        key: &Text,
+        value: value::Value,
+        expires_at: Option<i64>,
+        now: i64,
+    ) -> bool {
         let is_alive = expires_at.is_none_or(|expires_at| expires_at > now);
         if is_alive {
             self.databases.entry(index).or_default().put(key, value, expires_at);

@@ -1,7 +1,8 @@
 //! The RDB snapshot format (`dump.rdb`). A real Redis can read the files that podlab writes.
 //!
-//! Source: the comments in `rdb.h` and `rdb.c`. Only the plain encodings are written and read. **Not modelled.** Reading a real
-//! server's files, which pack small collections; the optional checksum.
+//! Source: the comments in `rdb.h` and `rdb.c`. Only the plain encodings are written and read.
+//! **Not modelled.** Reading a real server's files, which pack small collections; the optional
+//! checksum.
 
 use std::sync::Arc;
 
@@ -37,7 +38,10 @@ pub(super) enum RdbError {
 }
 
 /// Writes all databases, by number.
-pub(super) fn write<'d>(databases: impl Iterator<Item = (usize, &'d Database)>, metadata: &RdbMetadata) -> Vec<u8> {
+pub(super) fn write<'d>(
+    databases: impl Iterator<Item = (usize, &'d Database)>,
+    metadata: &RdbMetadata,
+) -> Vec<u8> {
     let mut out = HEADER.to_vec();
     let aux_fields = [
         ("redis-ver", metadata.version.clone()),
@@ -202,7 +206,9 @@ impl<'b> RdbReader<'b> {
             0 => Value::Text(self.text()?),
             1 => Value::List(Arc::<List>::new(self.sequence(Self::text)?)),
             2 => Value::Set(Arc::<Set>::new(self.sequence(Self::text)?)),
-            4 => Value::Hash(Arc::<Hash>::new(self.sequence(|input| Ok((input.text()?, input.text()?)))?)),
+            4 => Value::Hash(Arc::<Hash>::new(
+                self.sequence(|input| Ok((input.text()?, input.text()?)))?,
+            )),
             5 => {
                 let member = |input: &mut Self| {
                     let member = input.text()?;

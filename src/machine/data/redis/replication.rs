@@ -32,8 +32,11 @@ pub(super) struct Master {
 
 impl Redis {
     pub(super) fn follow_configured_master(&mut self, ctx: &mut ServerContext<'_, '_>) {
-        let setting = ["replicaof", "slaveof"].iter().find_map(|name| self.settings.text(name).split_once(' '));
-        if let Some((host, Ok(port))) = setting.map(|(host, port)| (host.to_owned(), port.parse())) {
+        let setting = ["replicaof", "slaveof"]
+            .iter()
+            .find_map(|name| self.settings.text(name).split_once(' '));
+        if let Some((host, Ok(port))) = setting.map(|(host, port)| (host.to_owned(), port.parse()))
+        {
             self.follow(host, port, ctx);
         }
     }
@@ -45,16 +48,30 @@ impl Redis {
         self.log(ctx, &line);
     }
 
-    pub(crate) fn answer_replica(&self, request: &[u8], ctx: &ServerContext<'_, '_>) -> (Vec<u8>, SimDuration) {
+    pub(crate) fn answer_replica(
+        &self,
+        request: &[u8],
+        ctx: &ServerContext<'_, '_>,
+    ) -> (Vec<u8>, SimDuration) {
         let request = String::from_utf8_lossy(request);
         let (known, password) = request.split_once('\n').unwrap_or_default();
-        let revision = format!("{} {} {:?}", ctx.hostname(), ctx.started_at().as_micros(), self.replication.announced);
+        let revision = format!(
+            "{} {} {:?}",
+            ctx.hostname(),
+            ctx.started_at().as_micros(),
+            self.replication.announced
+        );
         let reply = if password != self.settings.text("requirepass") {
             Reply::Error(
-                if password.is_empty() { "NOAUTH Authentication required." } else { super::error::WRONG_PASSWORD }
-                    .into(),
+                if password.is_empty() {
+                    "NOAUTH Authentication required."
+                } else {
+                    super::error::WRONG_PASSWORD
+                }
+                .into(),
             )
-        } else if self.replication.master.as_ref().is_some_and(|master| master.revision.is_empty()) {
+        } else if self.replication.master.as_ref().is_some_and(|master| master.revision.is_empty())
+        {
             Reply::Error("NOMASTERLINK Can't SYNC while not connected with my master".into())
         } else if known == revision {
             return (Vec::new(), HEARTBEAT);
@@ -69,8 +86,10 @@ impl Redis {
     /// Returns when to run again.
     pub(super) fn replicate(&mut self, ctx: &mut ServerContext<'_, '_>) -> Option<SimTime> {
         while let Some(Master { poll, revision, .. }) = &mut self.replication.master
-            && let Some(received) =
-                poll.next(|| [SYNC, revision, b"\n", self.settings.text("masterauth").as_bytes()].concat(), ctx)
+            && let Some(received) = poll.next(
+                || [SYNC, revision, b"\n", self.settings.text("masterauth").as_bytes()].concat(),
+                ctx,
+            )
         {
             match read_snapshot(received) {
                 Ok(None) => {}
@@ -99,8 +118,10 @@ impl Redis {
         self.databases.clear();
         self.databases.entry(0).or_default().changes = changes;
         self.replication.snapshots_loaded += 1;
-        if rdb::read(snapshot, |index, key, value, expires_at| _ = self.load_key(index, &key, value, expires_at, now))
-            .is_err()
+        if rdb::read(snapshot, |index, key, value, expires_at| {
+            _ = self.load_key(index, &key, value, expires_at, now)
+        })
+        .is_err()
         {
             self.log(ctx, "# Failed trying to load the MASTER synchronization DB from disk");
         }
@@ -116,7 +137,10 @@ impl Redis {
                 ("role", "slave".to_owned()),
                 ("master_host", master.host.clone()),
                 ("master_port", master.port.to_string()),
-                ("master_link_status", if master.revision.is_empty() { "down" } else { "up" }.to_owned()),
+                (
+                    "master_link_status",
+                    if master.revision.is_empty() { "down" } else { "up" }.to_owned(),
+                ),
             ],
         };
         fields.push(("connected_slaves", long_poll::waiting(ctx).len().to_string()));
@@ -157,10 +181,16 @@ pub(super) fn role(redis: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>)
     }))
 }
 
-pub(super) fn replicaof(redis: &mut Redis, args: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn replicaof(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut ServerContext<'_, '_>,
+) -> CommandResult {
     match (lower(&args[1]), lower(&args[2])) {
         (host, port) if host == "no" && port == "one" => redis.replication.master = None,
-        (host, port) => redis.follow(host, port.parse().map_err(|_| "ERR Invalid master port")?, ctx),
+        (host, port) => {
+            redis.follow(host, port.parse().map_err(|_| "ERR Invalid master port")?, ctx)
+        }
     }
     Ok(Reply::Status("OK"))
 }

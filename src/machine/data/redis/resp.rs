@@ -57,7 +57,9 @@ impl Reply {
             Self::Status(status) => out.extend_from_slice(format!("+{status}\r\n").as_bytes()),
             Self::Error(text) => out.extend_from_slice(format!("-{text}\r\n").as_bytes()),
             Self::Integer(number) => out.extend_from_slice(format!(":{number}\r\n").as_bytes()),
-            Self::ReceivedStatus(status) => out.extend_from_slice(&[b"+", &**status, b"\r\n"].concat()),
+            Self::ReceivedStatus(status) => {
+                out.extend_from_slice(&[b"+", &**status, b"\r\n"].concat())
+            }
             Self::Text(text) => write_text(text, out),
             Self::Nil => out.extend_from_slice(b"$-1\r\n"),
             Self::List(list) => {
@@ -134,19 +136,24 @@ impl<'b> Reader<'b> {
         let line = self.line().ok_or(RespError::Incomplete)?;
         let Some(count) = line.strip_prefix(b"*") else {
             // An inline command, as typed into `nc`.
-            let args = split_args(&String::from_utf8_lossy(line)).ok_or("unbalanced quotes in request")?;
+            let args =
+                split_args(&String::from_utf8_lossy(line)).ok_or("unbalanced quotes in request")?;
             return Ok(args.into_iter().map(Text::from).collect());
         };
-        let count = parse_integer(count).filter(|count| *count <= ARGS_MAX).ok_or("invalid multibulk length")?;
+        let count = parse_integer(count)
+            .filter(|count| *count <= ARGS_MAX)
+            .ok_or("invalid multibulk length")?;
         let mut args = Vec::new();
         for _ in 0..count {
             let line = self.line().ok_or(RespError::Incomplete)?;
             let length = line.strip_prefix(b"$").ok_or_else(|| {
-                let first = line.first().map_or(String::new(), |first| char::from(*first).to_string());
+                let first =
+                    line.first().map_or(String::new(), |first| char::from(*first).to_string());
                 format!("expected '$', got '{first}'")
             })?;
-            let length =
-                parse_integer(length).and_then(|length| usize::try_from(length).ok()).ok_or("invalid bulk length")?;
+            let length = parse_integer(length)
+                .and_then(|length| usize::try_from(length).ok())
+                .ok_or("invalid bulk length")?;
             args.push(Text::from(self.text(length).ok_or(RespError::Incomplete)?));
         }
         Ok(args)
@@ -168,7 +175,9 @@ impl<'b> Reader<'b> {
                 Err(_) => Reply::Nil,
             },
             b'*' => Reply::List(
-                (0..parse_integer(rest)?).map(|_| self.reply_within(depth.checked_sub(1)?)).collect::<Option<_>>()?,
+                (0..parse_integer(rest)?)
+                    .map(|_| self.reply_within(depth.checked_sub(1)?))
+                    .collect::<Option<_>>()?,
             ),
             _ => return None,
         })

@@ -1,4 +1,5 @@
-//! RDB saving: `SAVE`, `BGSAVE` and save points. Source of the messages and intervals: logs of 8.8, `serverCron` in `server.c`.
+//! RDB saving: `SAVE`, `BGSAVE` and save points. Source of the messages and intervals: logs of 8.8,
+//! `serverCron` in `server.c`.
 
 use super::rdb::{self, RdbMetadata};
 use super::{Redis, VERSION};
@@ -49,7 +50,11 @@ impl Redis {
     }
 
     /// Returns the number of keys and the file content.
-    pub(super) fn encode_rdb(&self, ctx: &ServerContext<'_, '_>, is_aof_base: bool) -> (usize, Vec<u8>) {
+    pub(super) fn encode_rdb(
+        &self,
+        ctx: &ServerContext<'_, '_>,
+        is_aof_base: bool,
+    ) -> (usize, Vec<u8>) {
         let metadata = RdbMetadata {
             version: VERSION.to_owned(),
             written_at: ctx.unix_millis() / 1_000,
@@ -65,10 +70,13 @@ impl Redis {
         let (keys, bytes) = self.encode_rdb(ctx, false);
         let length = bytes.len();
         let scratch = format!("temp-{pid}.rdb");
-        let (file, scratch_file) = (self.file_path(self.settings.text("dbfilename")), self.file_path(&scratch));
+        let (file, scratch_file) =
+            (self.file_path(self.settings.text("dbfilename")), self.file_path(&scratch));
         match ctx.replace_file(&file, &scratch_file, bytes) {
             Ok(()) => {
-                let text = format!("* BGSAVE done, {keys} keys saved, 0 keys skipped, {length} bytes written.");
+                let text = format!(
+                    "* BGSAVE done, {keys} keys saved, 0 keys skipped, {length} bytes written."
+                );
                 self.log_as(pid, role, ctx, &text);
                 self.log_as(pid, role, ctx, "* DB saved on disk");
                 true
@@ -112,7 +120,12 @@ impl Redis {
         let child = ctx.allocate_child_pid();
         self.log(ctx, &format!("* Background saving started by pid {child}"));
         if self.write_rdb(child, 'C', ctx) {
-            self.log_as(child, 'C', ctx, "* Fork CoW for RDB: current 0 MB, peak 0 MB, average 0 MB");
+            self.log_as(
+                child,
+                'C',
+                ctx,
+                "* Fork CoW for RDB: current 0 MB, peak 0 MB, average 0 MB",
+            );
             self.record_save(ctx.now());
         } else {
             self.saving.failed_at = Some(ctx.now());
@@ -152,10 +165,19 @@ impl Redis {
     /// When the first save point is reached, if nothing changes until then.
     fn next_save(&self) -> Option<(SimTime, u64, u64)> {
         let changes = self.changes().saturating_sub(self.saving.changes_at_last_save);
-        let points = self.settings.save_points().into_iter().filter(|(_, wanted)| changes >= *wanted && changes > 0);
-        let retry = self.saving.failed_at.map_or(SimTime::ZERO, |at| at + SimDuration::from_secs(RETRY_DELAY_SECS + 1));
+        let points = self
+            .settings
+            .save_points()
+            .into_iter()
+            .filter(|(_, wanted)| changes >= *wanted && changes > 0);
+        let retry = self
+            .saving
+            .failed_at
+            .map_or(SimTime::ZERO, |at| at + SimDuration::from_secs(RETRY_DELAY_SECS + 1));
         // Redis requires strictly more than `seconds`, on a clock of whole seconds.
-        let due = |seconds: u64| (self.saving.last_save_at + SimDuration::from_secs(seconds + 1)).max(retry);
+        let due = |seconds: u64| {
+            (self.saving.last_save_at + SimDuration::from_secs(seconds + 1)).max(retry)
+        };
         points.map(|(seconds, wanted)| (due(seconds), seconds, wanted)).min()
     }
 }

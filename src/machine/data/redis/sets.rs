@@ -53,8 +53,13 @@ pub(super) fn members(call: &mut Call<'_>) -> CommandResult {
 /// `SISMEMBER`, `SMISMEMBER`.
 pub(super) fn is_member(call: &mut Call<'_>) -> CommandResult {
     let set = call.db.read::<Set>(call.key())?;
-    let replies: Vec<Reply> = call.args_from(2).iter().map(|member| Reply::from_bool(set.contains(member))).collect();
-    Ok(if call.name == "smismember" { Reply::List(replies) } else { replies.into_iter().next().unwrap_or(Reply::Nil) })
+    let replies: Vec<Reply> =
+        call.args_from(2).iter().map(|member| Reply::from_bool(set.contains(member))).collect();
+    Ok(if call.name == "smismember" {
+        Reply::List(replies)
+    } else {
+        replies.into_iter().next().unwrap_or(Reply::Nil)
+    })
 }
 
 pub(super) fn len(call: &mut Call<'_>) -> CommandResult {
@@ -71,14 +76,20 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
         set.retain(|member| !removed.contains(member));
         (taken.len(), ())
     })?;
-    Ok(if count.is_some() { Reply::list(taken) } else { Reply::text_or_nil(taken.into_iter().next()) })
+    Ok(if count.is_some() {
+        Reply::list(taken)
+    } else {
+        Reply::text_or_nil(taken.into_iter().next())
+    })
 }
 
 /// A negative count may bring the same member more than once.
 pub(super) fn random(call: &mut Call<'_>) -> CommandResult {
     let set = call.db.read::<Set>(call.key())?;
     if call.args.len() < 3 {
-        return Ok(Reply::text_or_nil(random_members(&*set, 1, false, call.seed).into_iter().next()));
+        return Ok(Reply::text_or_nil(
+            random_members(&*set, 1, false, call.seed).into_iter().next(),
+        ));
     }
     let count = call.number(2)?;
     let amount = usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX);
@@ -92,7 +103,8 @@ pub(super) fn random(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn combine(call: &mut Call<'_>) -> CommandResult {
     let stores = call.name.ends_with("store");
     let keys = call.args_from(if stores { 2 } else { 1 });
-    let sets = keys.iter().map(|key| call.db.read::<Set>(key)).collect::<Result<Vec<_>, RedisError>>()?;
+    let sets =
+        keys.iter().map(|key| call.db.read::<Set>(key)).collect::<Result<Vec<_>, RedisError>>()?;
     let (first, others) = sets.split_first().ok_or(RedisError::from(super::error::SYNTAX))?;
     let mut result = Set::clone(first);
     match call.name.trim_end_matches("store") {
@@ -132,6 +144,8 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let (pattern, ..) = scan_options(call, 3)?;
     let set = call.db.read::<Set>(call.key())?;
-    let found = set.iter().filter(|member| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
+    let found = set
+        .iter()
+        .filter(|member| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
     Ok(Reply::List(vec![Reply::text("0"), Reply::list(found.cloned())]))
 }

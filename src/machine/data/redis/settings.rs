@@ -14,8 +14,7 @@ const SUPPORTED: &str = "appendonly appendfilename appenddirname appendfsync bin
 maxmemory-policy maxmemory-samples port protected-mode requirepass save stop-writes-on-bgsave-error tcp-backlog tcp-keepalive \
 timeout daemonize pidfile rdbcompression rdbchecksum always-show-logo hz dynamic-hz maxclients replicaof slaveof masterauth";
 
-const MEMORY_SETTINGS: &str =
-    "maxmemory auto-aof-rewrite-min-size client-query-buffer-limit proto-max-bulk-len repl-backlog-size";
+const MEMORY_SETTINGS: &str = "maxmemory auto-aof-rewrite-min-size client-query-buffer-limit proto-max-bulk-len repl-backlog-size";
 
 const POLICIES: &str = "volatile-lru, volatile-lfu, volatile-random, volatile-ttl, volatile-lrm, allkeys-lru, allkeys-lfu, \
 allkeys-random, allkeys-lrm, noeviction";
@@ -66,7 +65,8 @@ impl Settings {
 
     /// (seconds, minimum number of changes) pairs.
     pub(super) fn save_points(&self) -> Vec<(u64, u64)> {
-        let numbers: Vec<u64> = self.text("save").split(' ').filter_map(|number| number.parse().ok()).collect();
+        let numbers: Vec<u64> =
+            self.text("save").split(' ').filter_map(|number| number.parse().ok()).collect();
         numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
     }
 
@@ -82,7 +82,8 @@ impl Settings {
         Ok(())
     }
 
-    /// The settings of a command line: the file that it names, then its options. `read` opens a file.
+    /// The settings of a command line: the file that it names, then its options. `read` opens a
+    /// file.
     ///
     /// # Errors
     /// `Ok` with the first invalid line, or `Err` if the file cannot be read.
@@ -93,15 +94,22 @@ impl Settings {
         let mut lines: Vec<(usize, String, Vec<String>)> = Vec::new();
         let mut settings = Self::default();
         let mut options = argv.get(1..).unwrap_or_default();
-        if let Some((file, rest)) = options.split_first().filter(|(first, _)| !first.starts_with('-')) {
+        if let Some((file, rest)) =
+            options.split_first().filter(|(first, _)| !first.starts_with('-'))
+        {
             let text = read(file).map_err(Err)?;
             for (line, index) in text.lines().zip(1..) {
                 let line = line.trim();
                 if !line.is_empty() && !line.starts_with('#') {
                     let args = split_args(line).ok_or_else(|| {
-                        Ok(ConfigError(index, line.to_owned(), "Unbalanced quotes in configuration line".into()))
+                        Ok(ConfigError(
+                            index,
+                            line.to_owned(),
+                            "Unbalanced quotes in configuration line".into(),
+                        ))
                     })?;
-                    let args = args.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+                    let args =
+                        args.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
                     lines.push((index, line.to_owned(), args));
                 }
             }
@@ -137,7 +145,8 @@ impl Settings {
                 unknown.push(line);
                 continue;
             };
-            let takes_many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"].contains(&name);
+            let takes_many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"]
+                .contains(&name);
             let value = match values {
                 [] => return Err(line_error("wrong number of arguments")),
                 [value] => value.clone(),
@@ -175,21 +184,28 @@ fn normalize_value(name: &str, default: &str, value: &str) -> Result<String, Str
     match (name, default) {
         ("save", _) => {
             let numbers: Vec<&str> = value.split(' ').filter(|arg| !arg.is_empty()).collect();
-            let is_valid = numbers.len().is_multiple_of(2) && numbers.iter().all(|text| text.parse::<u32>().is_ok());
+            let is_valid = numbers.len().is_multiple_of(2)
+                && numbers.iter().all(|text| text.parse::<u32>().is_ok());
             if is_valid { Ok(numbers.join(" ")) } else { Err("Invalid save parameters".into()) }
         }
         ("maxmemory-policy", _) if !POLICIES.split(", ").any(|policy| policy == value) => {
             Err(format!("argument(s) must be one of the following: {POLICIES}"))
         }
-        (_, "yes" | "no") if value != "yes" && value != "no" => Err("argument must be 'yes' or 'no'".into()),
-        (_, default) if parse_integer(default.as_bytes()).is_some() && parse_integer(value.as_bytes()).is_none() => {
+        (_, "yes" | "no") if value != "yes" && value != "no" => {
+            Err("argument must be 'yes' or 'no'".into())
+        }
+        (_, default)
+            if parse_integer(default.as_bytes()).is_some()
+                && parse_integer(value.as_bytes()).is_none() =>
+        {
             Err("argument couldn't be parsed into an integer".into())
         }
         _ => Ok(value.to_owned()),
     }
 }
 
-/// Parses sizes such as `100mb`; one-letter units are powers of 1000. Source: `memtoull` in `util.c`.
+/// Parses sizes such as `100mb`; one-letter units are powers of 1000. Source: `memtoull` in
+/// `util.c`.
 fn parse_memory(text: &str) -> Option<u64> {
     let text = text.to_lowercase();
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());

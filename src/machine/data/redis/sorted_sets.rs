@@ -24,7 +24,8 @@ fn put(set: &mut Sorted, new: f64, member: &Text) {
     if let Some(at) = position_of(set, member) {
         set.remove(at);
     }
-    let at = set.partition_point(|(old, own)| *old < new || (*old).total_cmp(&new).is_eq() && own < member);
+    let at = set
+        .partition_point(|(old, own)| *old < new || (*old).total_cmp(&new).is_eq() && own < member);
     // Adding 0.0 turns -0.0 into 0.0.
     set.insert(at, (new + 0.0, Arc::clone(member)));
 }
@@ -64,7 +65,9 @@ impl<'s> ScoreEditor<'s> {
     fn finish(self) {
         if let Some(table) = self.table {
             *self.set = table.into_iter().map(|(member, score)| (score, member)).collect();
-            self.set.sort_by(|(one, member), (two, other)| one.total_cmp(two).then_with(|| member.cmp(other)));
+            self.set.sort_by(|(one, member), (two, other)| {
+                one.total_cmp(two).then_with(|| member.cmp(other))
+            });
         }
     }
 }
@@ -98,7 +101,8 @@ impl ZaddOptions {
         if options.only_new && options.only_existing {
             return Err("ERR XX and NX options at the same time are not compatible".into());
         }
-        if options.greater && options.less || options.only_new && (options.greater || options.less) {
+        if options.greater && options.less || options.only_new && (options.greater || options.less)
+        {
             return Err("ERR GT, LT, and/or NX options at the same time are not compatible".into());
         }
         Ok((options, index))
@@ -185,7 +189,11 @@ pub(super) fn scores(call: &mut Call<'_>) -> CommandResult {
         false => table.get(member).copied(),
     };
     let mut found = members.iter().map(|member| known(member).map_or(Reply::Nil, float_reply));
-    Ok(if call.name == "zmscore" { Reply::List(found.collect()) } else { found.next().unwrap_or(Reply::Nil) })
+    Ok(if call.name == "zmscore" {
+        Reply::List(found.collect())
+    } else {
+        found.next().unwrap_or(Reply::Nil)
+    })
 }
 
 pub(super) fn len(call: &mut Call<'_>) -> CommandResult {
@@ -209,7 +217,9 @@ pub(super) fn rank(call: &mut Call<'_>) -> CommandResult {
 fn score_range(set: &Sorted, low: &[u8], high: &[u8]) -> Result<Range<usize>, RedisError> {
     let bound = |text: &[u8]| {
         let (text, is_open) = text.strip_prefix(b"(").map_or((text, false), |text| (text, true));
-        parse_float(text).map(|score| (score, is_open)).ok_or(RedisError::from("ERR min or max is not a float"))
+        parse_float(text)
+            .map(|score| (score, is_open))
+            .ok_or(RedisError::from("ERR min or max is not a float"))
     };
     let ((low, is_above), (high, is_below)) = (bound(low)?, bound(high)?);
     let start = set.partition_point(|(score, _)| *score < low || is_above && *score <= low);
@@ -227,7 +237,9 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
             "withscores" => with_scores = true,
             "rev" if call.name == "zrange" => is_backwards = true,
             "byscore" if call.name == "zrange" => by_score = true,
-            "bylex" if call.name == "zrange" => return Err("ERR podlab does not model ZRANGE … BYLEX".into()),
+            "bylex" if call.name == "zrange" => {
+                return Err("ERR podlab does not model ZRANGE … BYLEX".into());
+            }
             "limit" => {
                 limit = Some((call.number(index + 1)?, call.number(index + 2)?));
                 index += 2;
@@ -237,7 +249,10 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
         index += 1;
     }
     if limit.is_some() && !by_score {
-        return Err("ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX".into());
+        return Err(
+            "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX"
+                .into(),
+        );
     }
     let set = call.db.read::<Sorted>(call.key())?;
     let found = if by_score {
@@ -252,14 +267,17 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
         found.reverse();
     }
     let (skipped, max_count) = limit.unwrap_or((0, -1));
-    let (skipped, max_count) =
-        (usize::try_from(skipped).unwrap_or(usize::MAX), usize::try_from(max_count).unwrap_or(usize::MAX));
+    let (skipped, max_count) = (
+        usize::try_from(skipped).unwrap_or(usize::MAX),
+        usize::try_from(max_count).unwrap_or(usize::MAX),
+    );
     Ok(members_reply(found.into_iter().skip(skipped).take(max_count), with_scores))
 }
 
 fn members_reply<'s>(found: impl Iterator<Item = &'s (f64, Text)>, with_scores: bool) -> Reply {
-    let parts =
-        found.flat_map(|(own, member)| [Some(Reply::Text(Arc::clone(member))), with_scores.then(|| float_reply(*own))]);
+    let parts = found.flat_map(|(own, member)| {
+        [Some(Reply::Text(Arc::clone(member))), with_scores.then(|| float_reply(*own))]
+    });
     Reply::List(parts.flatten().collect())
 }
 
@@ -295,6 +313,8 @@ pub(super) fn remrange(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let (pattern, ..) = scan_options(call, 3)?;
     let set = call.db.read::<Sorted>(call.key())?;
-    let found = set.iter().filter(|(_, member)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
+    let found = set
+        .iter()
+        .filter(|(_, member)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
     Ok(Reply::List(vec![Reply::text("0"), members_reply(found, true)]))
 }

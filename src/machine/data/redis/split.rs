@@ -45,7 +45,9 @@ fn read_quoted<'r>(quote: u8, mut rest: &'r [u8], arg: &mut Vec<u8>) -> Option<&
             [b'\\', b'x', high, low, after @ ..]
                 if quote == b'"' && high.is_ascii_hexdigit() && low.is_ascii_hexdigit() =>
             {
-                let value = |digit: u8| (digit as char).to_digit(16).and_then(|value| u8::try_from(value).ok());
+                let value = |digit: u8| {
+                    (digit as char).to_digit(16).and_then(|value| u8::try_from(value).ok())
+                };
                 arg.push(value(*high)? * 16 + value(*low)?);
                 after
             }
@@ -75,10 +77,17 @@ mod tests {
     #[test]
     fn quotes_hold_words_together() {
         let words = |line: &str| {
-            split_args(line)
-                .map(|words| words.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect::<Vec<_>>())
+            split_args(line).map(|words| {
+                words
+                    .iter()
+                    .map(|word| String::from_utf8_lossy(word).into_owned())
+                    .collect::<Vec<_>>()
+            })
         };
-        assert_eq!(words(r#"set a "x \"y\"\x41\n" 'it\'s'"#).unwrap(), ["set", "a", "x \"y\"A\n", "it's"]);
+        assert_eq!(
+            words(r#"set a "x \"y\"\x41\n" 'it\'s'"#).unwrap(),
+            ["set", "a", "x \"y\"A\n", "it's"]
+        );
         assert_eq!(words(r#"set a "x"#), None);
         assert_eq!(words(r#"set a "x"y"#), None);
         assert_eq!(words("   ").unwrap(), [""; 0]);

@@ -14,7 +14,10 @@ const BULK_MAX: usize = 512 << 20;
 const LENGTH_MAX: usize = 8 << 20;
 
 /// The expiry time for an option such as `EX 10`; `None` for any other argument.
-pub(super) fn parse_expiry_option(call: &Call<'_>, index: usize) -> Option<Result<i64, RedisError>> {
+pub(super) fn parse_expiry_option(
+    call: &Call<'_>,
+    index: usize,
+) -> Option<Result<i64, RedisError>> {
     let (unit, is_relative) = match call.option(index).as_str() {
         "ex" => (1_000, true),
         "px" => (1, true),
@@ -25,7 +28,12 @@ pub(super) fn parse_expiry_option(call: &Call<'_>, index: usize) -> Option<Resul
     Some(call.number(index + 1).and_then(|amount| expiry_time(call, amount, unit, is_relative)))
 }
 
-fn expiry_time(call: &Call<'_>, amount: i64, unit: i64, is_relative: bool) -> Result<i64, RedisError> {
+fn expiry_time(
+    call: &Call<'_>,
+    amount: i64,
+    unit: i64,
+    is_relative: bool,
+) -> Result<i64, RedisError> {
     let invalid = || RedisError(format!("ERR invalid expire time in '{}' command", call.name));
     let millis = amount.checked_mul(unit).filter(|_| amount > 0).ok_or_else(invalid)?;
     millis.checked_add(if is_relative { call.now } else { 0 }).ok_or_else(invalid)
@@ -54,7 +62,11 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     let exists = call.db.get(key).is_some();
     let writes = must_exist.is_none_or(|wanted| wanted == exists);
     if writes {
-        let expires_at = if keeps_ttl { call.db.get(key).and_then(|entry| entry.expires_at) } else { expires_at };
+        let expires_at = if keeps_ttl {
+            call.db.get(key).and_then(|entry| entry.expires_at)
+        } else {
+            expires_at
+        };
         call.db.put(key, Value::Text(Arc::clone(&call.args[2])), expires_at);
     }
     Ok(if gets {
@@ -67,7 +79,8 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn setex(call: &mut Call<'_>) -> CommandResult {
-    let expires_at = expiry_time(call, call.number(2)?, if call.name == "setex" { 1_000 } else { 1 }, true)?;
+    let expires_at =
+        expiry_time(call, call.number(2)?, if call.name == "setex" { 1_000 } else { 1 }, true)?;
     call.db.put(call.key(), Value::Text(Arc::clone(&call.args[3])), Some(expires_at));
     Ok(Reply::Status("OK"))
 }
@@ -114,7 +127,10 @@ pub(super) fn getex(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
     let pairs = call.args_from(1).chunks_exact(2);
     if !pairs.remainder().is_empty() {
-        return Err(RedisError(format!("ERR wrong number of arguments for '{}' command", call.name)));
+        return Err(RedisError(format!(
+            "ERR wrong number of arguments for '{}' command",
+            call.name
+        )));
     }
     let is_nx = call.name == "msetnx";
     if is_nx && pairs.clone().any(|pair| call.db.get(&pair[0]).is_some()) {
@@ -127,7 +143,10 @@ pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
-    let texts = call.args_from(1).iter().map(|key| Reply::text_or_nil(call.db.text(key).unwrap_or_default()));
+    let texts = call
+        .args_from(1)
+        .iter()
+        .map(|key| Reply::text_or_nil(call.db.text(key).unwrap_or_default()));
     Ok(Reply::List(texts.collect()))
 }
 
@@ -139,8 +158,10 @@ pub(super) fn incr(call: &mut Call<'_>) -> CommandResult {
         false => step,
     };
     let old = call.db.text(call.key())?.map_or(Some(0), |text| parse_integer(&text));
-    let new =
-        old.ok_or(RedisError::from(super::error::NOT_A_NUMBER))?.checked_add(step).ok_or(RedisError::from(OVERFLOW))?;
+    let new = old
+        .ok_or(RedisError::from(super::error::NOT_A_NUMBER))?
+        .checked_add(step)
+        .ok_or(RedisError::from(OVERFLOW))?;
     call.db.put_text(call.key(), new.to_string().as_bytes());
     Ok(Reply::Integer(new))
 }
@@ -148,7 +169,8 @@ pub(super) fn incr(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn incrbyfloat(call: &mut Call<'_>) -> CommandResult {
     let old = call.db.text(call.key())?.map_or(Some(0.0), |text| parse_float(&text));
     let (old, step) = (old.ok_or(RedisError::from(NOT_A_FLOAT))?, call.float(2)?);
-    let new = add_floats(old, step).ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
+    let new = add_floats(old, step)
+        .ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
     call.db.put_text(call.key(), &new);
     Ok(Reply::Text(new))
 }
@@ -176,14 +198,16 @@ pub(super) fn getrange(call: &mut Call<'_>) -> CommandResult {
     let (from, to) = (call.number(2)?, call.number(3)?);
     let text = call.db.text(call.key())?.unwrap_or_default();
     let length = i64::try_from(text.len()).unwrap_or(i64::MAX);
-    // An end index before the string is clamped to 0, unless both indexes are negative and reversed.
+    // An end index before the string is clamped to 0, unless both indexes are negative and
+    // reversed.
     let is_empty = from < 0 && to < 0 && from > to;
     let to = if to < -length && !is_empty { 0 } else { to };
     Ok(Reply::text(&text[resolve_range(from, to, text.len())]))
 }
 
 pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
-    let offset = usize::try_from(call.number(2)?).map_err(|_| RedisError::from("ERR offset is out of range"))?;
+    let offset = usize::try_from(call.number(2)?)
+        .map_err(|_| RedisError::from("ERR offset is out of range"))?;
     let (mut text, piece) = (call.db.text(call.key())?.unwrap_or_default().to_vec(), &call.args[3]);
     if piece.is_empty() {
         return Ok(Reply::count(text.len()));

@@ -202,7 +202,8 @@ mod tests {
 
     #[test]
     fn no_command_is_both_modelled_and_not() {
-        let mut names: Vec<&str> = COMMANDS.iter().map(|command| command.name).chain(NOT_MODELLED.split(' ')).collect();
+        let mut names: Vec<&str> =
+            COMMANDS.iter().map(|command| command.name).chain(NOT_MODELLED.split(' ')).collect();
         let count = names.len();
         names.sort_unstable();
         names.dedup();

@@ -2,21 +2,34 @@
 
 use crate::runtime::tests::Bench;
 use crate::{
-    ContainerConfig, ContainerId, ExecConfig, MachineEventKind, Mount, MountSource, Signal, VolumeHandle, VolumeOptions,
+    ContainerConfig, ContainerId, ExecConfig, MachineEventKind, Mount, MountSource, Signal,
+    VolumeHandle, VolumeOptions,
 };
 use podlab_engine::{CauseId, SimDuration};
 
 impl Bench {
-    /// Runs a command in a container and returns its output, followed by the exit code unless that is 0.
+    /// Runs a command in a container and returns its output, followed by the exit code unless that
+    /// is 0.
     pub(crate) fn run(&mut self, container: ContainerId, argv: &[&str]) -> String {
         let argv = argv.iter().map(|arg| (*arg).to_owned()).collect();
-        let exec = self.machine.exec(self.now, container, ExecConfig { argv, ..Default::default() }, CauseId::NONE);
+        let exec = self.machine.exec(
+            self.now,
+            container,
+            ExecConfig { argv, ..Default::default() },
+            CauseId::NONE,
+        );
         let first_event = self.events.len();
         for _ in 0..3_000 {
             self.advance(SimDuration::from_millis(10));
             let ended = self.events[first_event..].iter().find_map(|event| match &event.what {
-                MachineEventKind::ExecFinished { exec: own, output, exit_code, .. } if *own == exec => {
-                    let end = if *exit_code == 0 { String::new() } else { format!("[exit {exit_code}]\n") };
+                MachineEventKind::ExecFinished { exec: own, output, exit_code, .. }
+                    if *own == exec =>
+                {
+                    let end = if *exit_code == 0 {
+                        String::new()
+                    } else {
+                        format!("[exit {exit_code}]\n")
+                    };
                     Some(String::from_utf8_lossy(output).into_owned() + &end)
                 }
                 _ => None,
@@ -30,7 +43,10 @@ impl Bench {
 
     /// Runs shell lines and returns the transcript.
     pub(crate) fn session(&mut self, container: ContainerId, lines: &[&str]) -> String {
-        lines.iter().map(|line| format!("$ {line}\n{}", self.run(container, &["sh", "-c", line]))).collect()
+        lines
+            .iter()
+            .map(|line| format!("$ {line}\n{}", self.run(container, &["sh", "-c", line])))
+            .collect()
     }
 
     pub(crate) fn log(&self, container: ContainerId) -> String {
@@ -40,14 +56,25 @@ impl Bench {
 
 fn redis(arguments: &[&str], mounts: Vec<Mount>) -> ContainerConfig {
     let args = arguments.iter().map(|arg| (*arg).to_owned()).collect();
-    ContainerConfig { name: "redis".into(), image: "redis:8".into(), args, mounts, ..Default::default() }
+    ContainerConfig {
+        name: "redis".into(),
+        image: "redis:8".into(),
+        args,
+        mounts,
+        ..Default::default()
+    }
 }
 
 /// A volume at `path`.
 pub(crate) fn volume(bench: &mut Bench, path: &str) -> Vec<Mount> {
     let handle = VolumeHandle::new("data");
     bench.machine.create_volume(handle.clone(), VolumeOptions::default());
-    vec![Mount { path: path.into(), source: MountSource::Volume(handle), sub_path: String::new(), read_only: false }]
+    vec![Mount {
+        path: path.into(),
+        source: MountSource::Volume(handle),
+        sub_path: String::new(),
+        read_only: false,
+    }]
 }
 
 #[test]
@@ -58,7 +85,8 @@ fn a_real_redis_answers_the_same() {
     let mut transcript = String::new();
     let recording = include_str!("recording.txt");
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
-        let argv: Vec<&str> = ["redis-cli", "--no-raw"].into_iter().chain(line.split(' ')).collect();
+        let argv: Vec<&str> =
+            ["redis-cli", "--no-raw"].into_iter().chain(line.split(' ')).collect();
         transcript += &format!("> {line}\n{}", bench.run(id, &argv));
     }
     assert_eq!(transcript, recording);

@@ -69,31 +69,51 @@ impl Value {
         }
     }
 
-    /// As `OBJECT ENCODING` says it. Source: the thresholds of `redis.conf` 8 (`hash-max-listpack-entries` and its like).
+    /// As `OBJECT ENCODING` says it. Source: the thresholds of `redis.conf` 8
+    /// (`hash-max-listpack-entries` and its like).
     pub(crate) fn encoding(&self) -> &'static str {
         let is_long = |text: &Text| text.len() > 64;
         match self {
             Self::Text(text) if parse_integer(text).is_some() => "int",
             Self::Text(text) if text.len() <= 44 => "embstr",
             Self::Text(_) => "raw",
-            Self::List(list) if list.iter().map(|text| text.len() + 11).sum::<usize>() > 8_192 => "quicklist",
-            Self::Hash(hash) if hash.len() > 512 || hash.iter().any(|(k, v)| is_long(k) || is_long(v)) => "hashtable",
-            Self::Set(set) if set.len() <= 512 && set.iter().all(|member| parse_integer(member).is_some()) => "intset",
+            Self::List(list) if list.iter().map(|text| text.len() + 11).sum::<usize>() > 8_192 => {
+                "quicklist"
+            }
+            Self::Hash(hash)
+                if hash.len() > 512 || hash.iter().any(|(k, v)| is_long(k) || is_long(v)) =>
+            {
+                "hashtable"
+            }
+            Self::Set(set)
+                if set.len() <= 512 && set.iter().all(|member| parse_integer(member).is_some()) =>
+            {
+                "intset"
+            }
             Self::Set(set) if set.len() > 128 || set.iter().any(is_long) => "hashtable",
-            Self::Sorted(set) if set.len() > 128 || set.iter().any(|(_, member)| is_long(member)) => "skiplist",
+            Self::Sorted(set)
+                if set.len() > 128 || set.iter().any(|(_, member)| is_long(member)) =>
+            {
+                "skiplist"
+            }
             _ => "listpack",
         }
     }
 
-    /// Bytes that it takes with its key. Source: `MEMORY USAGE` of 8.8 for texts of 1 to 100,000 bytes and small collections.
+    /// Bytes that it takes with its key. Source: `MEMORY USAGE` of 8.8 for texts of 1 to 100,000
+    /// bytes and small collections.
     pub(crate) fn size(&self) -> u64 {
-        let parts = |lengths: &mut dyn Iterator<Item = usize>| lengths.map(|length| length as u64 + 2).sum::<u64>();
+        let parts = |lengths: &mut dyn Iterator<Item = usize>| {
+            lengths.map(|length| length as u64 + 2).sum::<u64>()
+        };
         match self {
             Self::Text(text) if parse_integer(text).is_some() => 24,
             Self::Text(text) if text.len() <= 44 => 24 + allocation_size(text.len() as u64 + 4),
             Self::Text(text) => 32 + allocation_size(text.len() as u64 + 5),
             Self::List(list) => 34 + parts(&mut list.iter().map(|text| text.len())),
-            Self::Hash(hash) => 30 + parts(&mut hash.iter().map(|(field, value)| field.len() + value.len() + 2)),
+            Self::Hash(hash) => {
+                30 + parts(&mut hash.iter().map(|(field, value)| field.len() + value.len() + 2))
+            }
             Self::Set(set) => 31 + parts(&mut set.iter().map(|member| member.len())),
             Self::Sorted(set) => 31 + parts(&mut set.iter().map(|(_, member)| member.len() + 2)),
         }

@@ -15,19 +15,26 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    /// Each name comes with the error if it does not exist. Returns the deadline of the one that is being resolved, if any.
+    /// Each name comes with the error if it does not exist. Returns the deadline of the one that is
+    /// being resolved, if any.
     pub(super) fn resolve(
         &mut self,
         names: &[(String, String)],
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Option<SimTime>, String> {
-        while let Some((name, error)) = names.iter().find(|(name, _)| !self.known.contains_key(name)) {
+        while let Some((name, error)) =
+            names.iter().find(|(name, _)| !self.known.contains_key(name))
+        {
             let mut address = resolve_locally(name, ctx.kernel);
             if address.is_none() {
-                let resolver = self.resolver.get_or_insert_with(|| Box::new(Resolver::new(name, ctx.host, ctx.kernel)));
+                let resolver = self
+                    .resolver
+                    .get_or_insert_with(|| Box::new(Resolver::new(name, ctx.host, ctx.kernel)));
                 match resolver.step(ctx.host, ctx.kernel) {
                     Resolution::Waiting(_, until) => return Ok(Some(until)),
-                    Resolution::Records(found, records) => address = resolved_address(&found, &records),
+                    Resolution::Records(found, records) => {
+                        address = resolved_address(&found, &records)
+                    }
                     _ => {}
                 }
             }
@@ -43,7 +50,8 @@ impl Addresses {
     }
 }
 
-/// Whether only the Pod itself can reach a server that listens on this address, which may have a port.
+/// Whether only the Pod itself can reach a server that listens on this address, which may have a
+/// port.
 pub(super) fn is_loopback(address: &str) -> bool {
     ["127.", "localhost", "[::1]"].iter().any(|local| address.starts_with(local))
 }

@@ -6,7 +6,8 @@ use crate::data::context::ServerContext;
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
-/// Further calls are refused, which also ends a server that calls itself. Source: nginx's default `worker_connections`.
+/// Further calls are refused, which also ends a server that calls itself. Source: nginx's default
+/// `worker_connections`.
 const CALLS_MAX: usize = 512;
 
 /// Each call carries a `T` that says what to do with its result.
@@ -40,14 +41,22 @@ impl<T> Calls<T> {
         self.pending.push((connection, purpose));
     }
 
-    pub(super) fn next_done(&mut self, ctx: &mut ServerContext<'_, '_>) -> Option<(T, Result<HttpResponse, Received>)> {
+    pub(super) fn next_done(
+        &mut self,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<(T, Result<HttpResponse, Received>)> {
         self.deadline = None;
         for (index, (connection, _)) in self.pending.iter_mut().enumerate() {
             match connection.receive_response(ctx.host, ctx.kernel) {
                 Ok(outcome) => {
-                    return Some((self.pending.remove(index).1, outcome.and_then(|it| it.ok_or(Received::Closed))));
+                    return Some((
+                        self.pending.remove(index).1,
+                        outcome.and_then(|it| it.ok_or(Received::Closed)),
+                    ));
                 }
-                Err(Step::Wait(_, until)) => self.deadline = self.deadline.into_iter().chain(until).min(),
+                Err(Step::Wait(_, until)) => {
+                    self.deadline = self.deadline.into_iter().chain(until).min()
+                }
                 Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
             }
         }

@@ -11,19 +11,29 @@ use crate::http::{decode_path, split_target};
 pub(super) struct FileServer;
 
 impl Builtin for FileServer {
-    fn serve(&mut self, _socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let path = decode_path(split_target(&request.path).0);
         let view = ctx.view().ok()?;
         let file = if path.ends_with('/') { format!("{path}index.html") } else { path.clone() };
         match (view.read(&file), view.list(&path)) {
             (Ok(bytes), _) => reply(200, &*bytes),
-            (Err(Errno::IsDirectory), _) => {
-                Some((HttpResponse::text(301, "").with_header("Location", &format!("{file}/")), LATENCY))
-            }
+            (Err(Errno::IsDirectory), _) => Some((
+                HttpResponse::text(301, "").with_header("Location", &format!("{file}/")),
+                LATENCY,
+            )),
             (_, Ok(names)) => {
                 let link = |name| {
-                    let is_folder = matches!(view.find(&format!("{path}{name}")), Ok(NodeRef::Directory(_)));
-                    format!("<a href=\"{name}{0}\">{name}{0}</a>\n", if is_folder { "/" } else { "" })
+                    let is_folder =
+                        matches!(view.find(&format!("{path}{name}")), Ok(NodeRef::Directory(_)));
+                    format!(
+                        "<a href=\"{name}{0}\">{name}{0}</a>\n",
+                        if is_folder { "/" } else { "" }
+                    )
                 };
                 reply(200, format!("<pre>\n{}</pre>\n", names.iter().map(link).collect::<String>()))
             }

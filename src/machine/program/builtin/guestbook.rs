@@ -1,4 +1,5 @@
-//! The frontend of the guestbook tutorial: it writes to the Redis leader and reads from the followers.
+//! The frontend of the guestbook tutorial: it writes to the Redis leader and reads from the
+//! followers.
 
 use super::calls::Calls;
 use super::{Builtin, LATENCY, Next, Reply, log_request, reply};
@@ -19,7 +20,12 @@ pub(super) struct Guestbook {
 }
 
 impl Builtin for Guestbook {
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let path = split_target(&request.path).0;
         if path != "/guestbook.php" {
             let page = ctx.read(&format!(".{}", if path == "/" { "/index.html" } else { path }));
@@ -36,7 +42,10 @@ impl Builtin for Guestbook {
         };
         resp::write_command(command, &mut bytes);
         let server = match env.get("GET_HOSTS_FROM").map(String::as_str) {
-            Some("env") => env.get(&format!("REDIS_{}_SERVICE_HOST", role.to_uppercase())).cloned().unwrap_or_default(),
+            Some("env") => env
+                .get(&format!("REDIS_{}_SERVICE_HOST", role.to_uppercase()))
+                .cloned()
+                .unwrap_or_default(),
             _ => format!("redis-{role}"),
         };
         self.calls.start(
@@ -51,12 +60,16 @@ impl Builtin for Guestbook {
 
     fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
         while let Some(((socket, server), result)) = self.calls.next_done(ctx) {
-            let fatal =
-                |text: &str| format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n");
+            let fatal = |text: &str| {
+                format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n")
+            };
             let body = match result.map(|response| resp::Reader::new(&response.body).reply()) {
                 Ok(Some(resp::Reply::ReceivedStatus(_))) => r#"{"message": "Updated"}"#.to_owned(),
                 Ok(Some(resp::Reply::Text(text))) => {
-                    format!(r#"{{"data": {}}}"#, serde_json::Value::from(String::from_utf8_lossy(&text)))
+                    format!(
+                        r#"{{"data": {}}}"#,
+                        serde_json::Value::from(String::from_utf8_lossy(&text))
+                    )
                 }
                 Ok(Some(resp::Reply::Error(text))) => fatal(&text),
                 Ok(_) => r#"{"data": ""}"#.to_owned(),

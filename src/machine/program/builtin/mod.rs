@@ -1,6 +1,8 @@
-//! Programs whose behaviour cannot be described as data, because it depends on files, other servers or a script.
+//! Programs whose behaviour cannot be described as data, because it depends on files, other servers
+//! or a script.
 //!
-//! The catalogue names one in a program's `builtin`, and still describes its signals, memory and CPU.
+//! The catalogue names one in a program's `builtin`, and still describes its signals, memory and
+//! CPU.
 
 mod addresses;
 mod agnhost;
@@ -81,12 +83,18 @@ type Started = Result<Box<dyn Builtin>, i32>;
 type Reply = Option<(HttpResponse, SimDuration)>;
 
 pub(super) trait Builtin: CloneBuiltin + Debug + Send + Sync {
-    /// Runs at the start, at the time that it asked for, and after every request, signal and response.
+    /// Runs at the start, at the time that it asked for, and after every request, signal and
+    /// response.
     fn step(&mut self, _ctx: &mut ServerContext<'_, '_>) -> Next {
         Ok(None)
     }
 
-    fn serve(&mut self, _socket: SocketId, _request: &HttpRequest, _ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        _request: &HttpRequest,
+        _ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         None
     }
 

@@ -1,7 +1,8 @@
-//! `sample-apiserver`, Kubernetes' example of an aggregated API server: Flunders and Fischers of `wardle.example.com/v1alpha1`.
+//! `sample-apiserver`, Kubernetes' example of an aggregated API server: Flunders and Fischers of
+//! `wardle.example.com/v1alpha1`.
 //!
-//! **Simplified:** objects are kept in memory instead of in etcd, and only their metadata is validated. There are no watches,
-//! and only merge patches.
+//! **Simplified:** objects are kept in memory instead of in etcd, and only their metadata is
+//! validated. There are no watches, and only merge patches.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +38,12 @@ struct Key {
 }
 
 impl Builtin for SampleApiServer {
-    fn serve(&mut self, _socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let parts: Vec<&str> = split_target(&request.path).0.trim_matches('/').split('/').collect();
         let (code, body) = match &parts[..] {
             ["healthz" | "livez" | "readyz"] => return reply(200, "ok"),
@@ -48,18 +54,32 @@ impl Builtin for SampleApiServer {
             },
             _ => return not_found(),
         };
-        Some((HttpResponse::text(code, format!("{body}\n")).with_header("Content-Type", "application/json"), LATENCY))
+        Some((
+            HttpResponse::text(code, format!("{body}\n"))
+                .with_header("Content-Type", "application/json"),
+            LATENCY,
+        ))
     }
 }
 
 impl SampleApiServer {
     fn handle(&mut self, key: Key, request: &HttpRequest, now: SimTime) -> Result<Answer, Answer> {
         let body = || serde_json::from_slice::<Value>(&request.body).map_err(bad_request);
-        let stored = self.objects.get(&key).cloned().ok_or_else(|| key.failure(404, "NotFound", "not found"));
+        let stored = self
+            .objects
+            .get(&key)
+            .cloned()
+            .ok_or_else(|| key.failure(404, "NotFound", "not found"));
         let is_merge = request.header("content-type").is_some_and(|it| it.contains("merge-patch"));
-        let is_plain = ["watch", "dryRun"].iter().all(|name| matches!(&*parameter(request, name), "" | "false"));
+        let is_plain = ["watch", "dryRun"]
+            .iter()
+            .all(|name| matches!(&*parameter(request, name), "" | "false"));
         match (&*request.method, key.name.is_empty()) {
-            _ if !is_plain => Err(failure(405, "MethodNotAllowed", "podlab: this server has no watches and dry runs")),
+            _ if !is_plain => Err(failure(
+                405,
+                "MethodNotAllowed",
+                "podlab: this server has no watches and dry runs",
+            )),
             ("GET" | "DELETE", true) => self.collection(&key, request),
             ("GET", false) => Ok((200, stored?)),
             ("DELETE", false) => {
@@ -72,26 +92,38 @@ impl SampleApiServer {
                 let old = stored?;
                 self.store(key, patch::apply_merge(&old, &body()?), &old["metadata"])
             }
-            _ => {
-                Err(failure(405, "MethodNotAllowed", "the server does not allow this method on the requested resource"))
-            }
+            _ => Err(failure(
+                405,
+                "MethodNotAllowed",
+                "the server does not allow this method on the requested resource",
+            )),
         }
     }
 
     /// Lists or deletes what the selectors match.
     fn collection(&mut self, scope: &Key, request: &HttpRequest) -> Result<Answer, Answer> {
         let labels = Selector::parse(&parameter(request, "labelSelector")).map_err(bad_request)?;
-        let fields = FieldSelector::parse(&parameter(request, "fieldSelector")).map_err(bad_request)?;
+        let fields =
+            FieldSelector::parse(&parameter(request, "fieldSelector")).map_err(bad_request)?;
         let is_selected = |key: &Key, object: &Value| {
             let meta = &object["metadata"];
             key.kind == scope.kind
                 && (scope.namespace.is_empty() || scope.namespace == key.namespace)
-                && labels.matches(&serde_json::from_value(meta["labels"].clone()).unwrap_or_default())
-                && fields.matches(|field| Some(meta[field.strip_prefix("metadata.")?].as_str()?.into()))
+                && labels
+                    .matches(&serde_json::from_value(meta["labels"].clone()).unwrap_or_default())
+                && fields
+                    .matches(|field| Some(meta[field.strip_prefix("metadata.")?].as_str()?.into()))
         };
-        let items: Vec<_> = self.objects.iter().filter(|(key, it)| is_selected(key, it)).map(|(_, it)| it).collect();
-        let (kind, meta) = (format!("{}List", scope.kind), json!({"resourceVersion": self.revision.to_string()}));
-        let list = json!({"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "items": items});
+        let items: Vec<_> = self
+            .objects
+            .iter()
+            .filter(|(key, it)| is_selected(key, it))
+            .map(|(_, it)| it)
+            .collect();
+        let (kind, meta) =
+            (format!("{}List", scope.kind), json!({"resourceVersion": self.revision.to_string()}));
+        let list =
+            json!({"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "items": items});
         if &*request.method == "DELETE" {
             self.objects.retain(|key, object| !is_selected(key, object));
         }
@@ -99,7 +131,10 @@ impl SampleApiServer {
     }
 
     fn create(&mut self, scope: Key, object: Value, now: SimTime) -> Result<Answer, Answer> {
-        let key = Key { name: object["metadata"]["name"].as_str().unwrap_or_default().to_owned(), ..scope };
+        let key = Key {
+            name: object["metadata"]["name"].as_str().unwrap_or_default().to_owned(),
+            ..scope
+        };
         if key.name.is_empty() {
             return Err(key.failure(422, "Invalid", "is invalid: metadata.name: Required value"));
         }
@@ -111,7 +146,8 @@ impl SampleApiServer {
     }
 
     fn store(&mut self, key: Key, object: Value, old_meta: &Value) -> Result<Answer, Answer> {
-        let meta: ObjectMeta = serde_json::from_value(object["metadata"].clone()).map_err(bad_request)?;
+        let meta: ObjectMeta =
+            serde_json::from_value(object["metadata"].clone()).map_err(bad_request)?;
         if meta.resource_version.is_some_and(|version| old_meta["resourceVersion"] != version) {
             return Err(key.failure(409, "Conflict", "has been modified"));
         }
@@ -139,7 +175,11 @@ impl Key {
     }
 
     fn failure(&self, code: u16, reason: &str, what: &str) -> Answer {
-        failure(code, reason, &format!("{}s.{GROUP} {:?} {what}", self.kind.to_lowercase(), self.name))
+        failure(
+            code,
+            reason,
+            &format!("{}s.{GROUP} {:?} {what}", self.kind.to_lowercase(), self.name),
+        )
     }
 }
 

@@ -18,9 +18,11 @@ struct Socat {
 }
 
 pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
-    let (own_port, socat) = parse(&ctx.argv())
-        .ok_or_else(|| not_modelled("of socat only TCP-LISTEN:port TCP:server:port is modelled.", ctx))?;
-    ctx.listen(own_port).map_err(|error| fail(&format!("socat: E bind(0.0.0.0:{own_port}): {error}"), ctx))?;
+    let (own_port, socat) = parse(&ctx.argv()).ok_or_else(|| {
+        not_modelled("of socat only TCP-LISTEN:port TCP:server:port is modelled.", ctx)
+    })?;
+    ctx.listen(own_port)
+        .map_err(|error| fail(&format!("socat: E bind(0.0.0.0:{own_port}): {error}"), ctx))?;
     Ok(Box::new(socat))
 }
 
@@ -32,12 +34,26 @@ fn parse(argv: &[String]) -> Option<(u16, Socat)> {
     else {
         return None;
     };
-    Some((own.parse().ok()?, Socat { server: server.to_owned(), port: port.parse().ok()?, calls: Calls::default() }))
+    Some((
+        own.parse().ok()?,
+        Socat { server: server.to_owned(), port: port.parse().ok()?, calls: Calls::default() },
+    ))
 }
 
 impl Builtin for Socat {
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
-        self.calls.start(&self.server, HttpRequest { port: self.port, ..request.clone() }, TIMEOUT, socket, ctx);
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
+        self.calls.start(
+            &self.server,
+            HttpRequest { port: self.port, ..request.clone() },
+            TIMEOUT,
+            socket,
+            ctx,
+        );
         None
     }
 

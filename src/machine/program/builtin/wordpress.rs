@@ -1,11 +1,14 @@
-//! WordPress as far as it shows whether its database works: the installation keeps the title of the site in MySQL.
+//! WordPress as far as it shows whether its database works: the installation keeps the title of the
+//! site in MySQL.
 
 use super::calls::Calls;
 use super::{Builtin, LATENCY, Next, Reply, log_request};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
 use crate::data::context::ServerContext;
 use crate::data::mysql::lexer::quote;
-use crate::data::mysql::protocol::{Answer, ClientSession, Command, PORT, PROTOCOL, Response, decode};
+use crate::data::mysql::protocol::{
+    Answer, ClientSession, Command, PORT, PROTOCOL, Response, decode,
+};
 use crate::http::parameter;
 use podlab_engine::SimDuration;
 
@@ -24,7 +27,12 @@ pub(super) struct Wordpress {
 }
 
 impl Builtin for Wordpress {
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let (env, is_old) = (ctx.env(), is_old_image(ctx));
         let setting = |name: &str, default: &str| {
             env.get(&format!("WORDPRESS_DB_{name}")).map_or(default, String::as_str).to_owned()
@@ -50,15 +58,22 @@ impl Builtin for Wordpress {
         };
         let address = setting("HOST", "mysql");
         let (server, port) = address.split_once(':').unwrap_or((&address, ""));
-        let query =
-            HttpRequest::with_protocol(port.parse().unwrap_or(PORT), PROTOCOL, session.encode(&Command::Query(sql)));
+        let query = HttpRequest::with_protocol(
+            port.parse().unwrap_or(PORT),
+            PROTOCOL,
+            session.encode(&Command::Query(sql)),
+        );
         self.calls.start(server, query, TIMEOUT, (socket, request.clone()), ctx);
         None
     }
 
     fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
         while let Some(((socket, request), result)) = self.calls.next_done(ctx) {
-            let response = render(&request, decode(&result.map(|it| it.body).unwrap_or_default()), is_old_image(ctx));
+            let response = render(
+                &request,
+                decode(&result.map(|it| it.body).unwrap_or_default()),
+                is_old_image(ctx),
+            );
             log_request(&request, response.status, ctx);
             ctx.kernel.respond(socket, response, LATENCY);
         }
@@ -77,12 +92,18 @@ fn is_installing(request: &HttpRequest) -> bool {
 
 fn render(request: &HttpRequest, response: Response, creates_database: bool) -> HttpResponse {
     let installer = |heading, rest| page(200, "WordPress &rsaquo; Installation", heading, rest);
-    match (request.path.starts_with(INSTALLER), response.map(|(_, answer)| answer).map_err(|error| error.code)) {
+    match (
+        request.path.starts_with(INSTALLER),
+        response.map(|(_, answer)| answer).map_err(|error| error.code),
+    ) {
         (true, Ok(Answer::Rows(_)) | Err(TABLE_EXISTS)) => installer("Already Installed", ""),
-        (true, Ok(_)) if is_installing(request) => installer("Success!", r#"<a href="/">Visit Site</a>"#),
+        (true, Ok(_)) if is_installing(request) => {
+            installer("Success!", r#"<a href="/">Visit Site</a>"#)
+        }
         (true, Ok(_) | Err(NO_TABLE)) => installer("Welcome", FORM),
         (false, Ok(Answer::Rows(set))) => {
-            let title = set.rows.into_iter().flatten().flatten().collect::<String>().replace('<', "&lt;");
+            let title =
+                set.rows.into_iter().flatten().flatten().collect::<String>().replace('<', "&lt;");
             page(200, &title, &title, "<p>podlab's WordPress keeps only its title.</p>")
         }
         (false, Err(code)) if code == NO_TABLE || code == NO_DATABASE && creates_database => {
@@ -93,6 +114,9 @@ fn render(request: &HttpRequest, response: Response, creates_database: bool) -> 
 }
 
 fn page(status: u16, title: &str, heading: &str, rest: &str) -> HttpResponse {
-    HttpResponse::text(status, format!("<!DOCTYPE html>\n<title>{title}</title>\n<h1>{heading}</h1>\n{rest}\n"))
-        .with_header("Content-Type", "text/html; charset=utf-8")
+    HttpResponse::text(
+        status,
+        format!("<!DOCTYPE html>\n<title>{title}</title>\n<h1>{heading}</h1>\n{rest}\n"),
+    )
+    .with_header("Content-Type", "text/html; charset=utf-8")
 }

@@ -72,8 +72,14 @@ impl Alerts {
         self.active.values()
     }
 
-    /// Applies the result of a rule evaluation. Returns the alerts that started firing or were resolved.
-    pub fn update(&mut self, rule: &Rule, result: Vec<(Labels, f64)>, now: SimTime) -> Vec<AlertInstance> {
+    /// Applies the result of a rule evaluation. Returns the alerts that started firing or were
+    /// resolved.
+    pub fn update(
+        &mut self,
+        rule: &Rule,
+        result: Vec<(Labels, f64)>,
+        now: SimTime,
+    ) -> Vec<AlertInstance> {
         let mut changed = Vec::new();
         let mut seen = std::collections::BTreeSet::new();
         for (mut labels, value) in result {
@@ -84,8 +90,10 @@ impl Alerts {
                 .map(|(name, text)| (Arc::clone(name), expand_template(text, &labels, value)))
                 .collect();
             labels.extend(added);
-            let summary = rule.annotations.get("summary").or_else(|| rule.annotations.values().next());
-            let summary = summary.map(|text| expand_template(text, &labels, value)).unwrap_or_default();
+            let summary =
+                rule.annotations.get("summary").or_else(|| rule.annotations.values().next());
+            let summary =
+                summary.map(|text| expand_template(text, &labels, value)).unwrap_or_default();
             let key = (Arc::clone(&rule.name), labels.clone());
             seen.insert(key.clone());
             let alert = self.active.entry(key).or_insert_with(|| AlertInstance {
@@ -103,7 +111,9 @@ impl Alerts {
                 changed.push(alert.clone());
             }
         }
-        let ended = |(key, _): &(&(Arc<str>, Labels), &AlertInstance)| key.0 == rule.name && !seen.contains(*key);
+        let ended = |(key, _): &(&(Arc<str>, Labels), &AlertInstance)| {
+            key.0 == rule.name && !seen.contains(*key)
+        };
         let ended: Vec<_> = self.active.iter().filter(ended).map(|(key, _)| key.clone()).collect();
         for key in ended {
             changed.extend(self.resolve(&key, now));
@@ -113,7 +123,9 @@ impl Alerts {
 
     /// Resolves alerts whose rule was removed. Returns those that had fired.
     pub fn retain_rules(&mut self, rules: &[Rule], now: SimTime) -> Vec<AlertInstance> {
-        let is_gone = |key: &&(Arc<str>, Labels)| !rules.iter().any(|rule| rule.is_alert && rule.name == key.0);
+        let is_gone = |key: &&(Arc<str>, Labels)| {
+            !rules.iter().any(|rule| rule.is_alert && rule.name == key.0)
+        };
         let gone: Vec<_> = self.active.keys().filter(is_gone).cloned().collect();
         gone.iter().filter_map(|key| self.resolve(key, now)).collect()
     }

@@ -21,16 +21,21 @@ impl Monitor {
     #[must_use]
     pub fn handle_http(&self, path: &str, now: SimTime) -> Option<(u16, String)> {
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
-        let success = |data: Json| Some((200, json!({"status": "success", "data": data}).to_string()));
+        let success =
+            |data: Json| Some((200, json!({"status": "success", "data": data}).to_string()));
         match path {
             "/-/healthy" => Some((200, "Prometheus Server is Healthy.\n".into())),
             "/-/ready" => Some((200, "Prometheus Server is Ready.\n".into())),
             "/api/v1/query" => {
-                let expression = query.split('&').find_map(|pair| pair.strip_prefix("query=")).unwrap_or_default();
+                let expression = query
+                    .split('&')
+                    .find_map(|pair| pair.strip_prefix("query="))
+                    .unwrap_or_default();
                 match self.query(&url_decode(expression), now) {
                     Ok(value) => success(result_json(&value, now)),
                     Err(error) => {
-                        let body = json!({"status": "error", "errorType": "bad_data", "error": error});
+                        let body =
+                            json!({"status": "error", "errorType": "bad_data", "error": error});
                         Some((400, body.to_string()))
                     }
                 }
@@ -86,9 +91,10 @@ impl Monitor {
         let at = format_unix_seconds(now);
         Ok(match self.query(query, now)? {
             Value::Scalar(value) => format!("scalar: {value} @[{at}]\n"),
-            Value::Vector(all) => {
-                all.iter().map(|(labels, value)| format!("{} => {value} @[{at}]\n", format_series(labels))).collect()
-            }
+            Value::Vector(all) => all
+                .iter()
+                .map(|(labels, value)| format!("{} => {value} @[{at}]\n", format_series(labels)))
+                .collect(),
         })
     }
 }
@@ -97,9 +103,16 @@ impl Monitor {
 #[must_use]
 pub fn format_series(labels: &Labels) -> String {
     let name = labels.get(NAME).map_or("", |name| &**name);
-    let others = labels.iter().filter(|(name, _)| &***name != NAME).map(|(name, value)| format!("{name}={value:?}"));
+    let others = labels
+        .iter()
+        .filter(|(name, _)| &***name != NAME)
+        .map(|(name, value)| format!("{name}={value:?}"));
     let others = others.collect::<Vec<_>>().join(", ");
-    if others.is_empty() && !name.is_empty() { name.to_owned() } else { format!("{name}{{{others}}}") }
+    if others.is_empty() && !name.is_empty() {
+        name.to_owned()
+    } else {
+        format!("{name}{{{others}}}")
+    }
 }
 
 fn format_unix_seconds(now: SimTime) -> String {

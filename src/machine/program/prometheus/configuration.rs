@@ -1,6 +1,7 @@
 //! Parses `prometheus.yml` and rule files.
 //!
-//! Source: <https://prometheus.io/docs/prometheus/latest/configuration/>. Fields without effect in the simulation are ignored.
+//! Source: <https://prometheus.io/docs/prometheus/latest/configuration/>. Fields without effect in
+//! the simulation are ignored.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -126,7 +127,10 @@ struct RuleText {
     annotations: BTreeMap<String, String>,
 }
 
-fn parse_yaml<T: serde::de::DeserializeOwned + Default>(name: &str, text: &str) -> Result<T, String> {
+fn parse_yaml<T: serde::de::DeserializeOwned + Default>(
+    name: &str,
+    text: &str,
+) -> Result<T, String> {
     let documents = yaml::read(name, text).map_err(|error| error.to_string())?;
     let Some(document) = documents.into_iter().next() else { return Ok(T::default()) };
     serde_json::from_value(document.value).map_err(|error| format!("{name}: {error}"))
@@ -141,9 +145,10 @@ impl Configuration {
     /// Reads `prometheus.yml`.
     pub fn read(name: &str, text: &str) -> Result<Self, String> {
         let file: File = parse_yaml(name, text)?;
-        let interval =
-            duration_or(file.global.scrape_interval.as_ref(), DEFAULT_SCRAPE_INTERVAL)?.max(SimDuration::from_secs(1));
-        let jobs = file.scrape_configs.into_iter().map(Scrape::into_job).collect::<Result<_, _>>()?;
+        let interval = duration_or(file.global.scrape_interval.as_ref(), DEFAULT_SCRAPE_INTERVAL)?
+            .max(SimDuration::from_secs(1));
+        let jobs =
+            file.scrape_configs.into_iter().map(Scrape::into_job).collect::<Result<_, _>>()?;
         Ok(Self { interval, jobs, rule_files: file.rule_files })
     }
 }
@@ -151,12 +156,20 @@ impl Configuration {
 impl Scrape {
     fn into_job(self) -> Result<Job, String> {
         let role = match self.kubernetes_sd_configs.first().map(|found| found.role.as_str()) {
-            None => Role::Static(self.static_configs.into_iter().flat_map(|one| one.targets).collect()),
+            None => {
+                Role::Static(self.static_configs.into_iter().flat_map(|one| one.targets).collect())
+            }
             Some("node") => Role::Node,
             Some("pod" | "endpoints" | "endpointslice" | "service") => Role::Pod,
-            Some(other) => return Err(format!("podlab: targets of role {other:?} are not modelled")),
+            Some(other) => {
+                return Err(format!("podlab: targets of role {other:?} are not modelled"));
+            }
         };
-        let relabels = self.metric_relabel_configs.into_iter().map(Change::into_relabel).collect::<Result<_, _>>()?;
+        let relabels = self
+            .metric_relabel_configs
+            .into_iter()
+            .map(Change::into_relabel)
+            .collect::<Result<_, _>>()?;
         Ok(Job { name: self.job_name.as_str().into(), role, relabels })
     }
 }
@@ -164,10 +177,13 @@ impl Scrape {
 impl Change {
     fn into_relabel(self) -> Result<Relabel, String> {
         let action = self.action.unwrap_or_else(|| "replace".into()).to_lowercase();
-        if !["replace", "keep", "drop", "labeldrop", "labelkeep", "labelmap"].contains(&action.as_str()) {
+        if !["replace", "keep", "drop", "labeldrop", "labelkeep", "labelmap"]
+            .contains(&action.as_str())
+        {
             return Err(format!("unknown relabel action {action:?}"));
         }
-        let pattern = regex::Regex::new(&format!("^(?:{})$", self.regex.as_deref().unwrap_or("(.*)")));
+        let pattern =
+            regex::Regex::new(&format!("^(?:{})$", self.regex.as_deref().unwrap_or("(.*)")));
         Ok(Relabel {
             sources: self.source_labels,
             pattern: pattern.map_err(|error| error.to_string())?,
@@ -191,8 +207,10 @@ impl Relabel {
             "labelkeep" => labels.retain(|name, _| &**name == NAME || self.pattern.is_match(name)),
             "labelmap" => {
                 let matching = labels.iter().filter(|(name, _)| self.pattern.is_match(name));
-                let named = |name: &str| self.pattern.replace(name, self.replacement.as_str()).into_owned();
-                let added: Vec<_> = matching.map(|(name, value)| (named(name), Arc::clone(value))).collect();
+                let named =
+                    |name: &str| self.pattern.replace(name, self.replacement.as_str()).into_owned();
+                let added: Vec<_> =
+                    matching.map(|(name, value)| (named(name), Arc::clone(value))).collect();
                 labels.extend(added.into_iter().map(|(name, value)| (name.as_str().into(), value)));
             }
             "replace" => {
@@ -221,9 +239,11 @@ pub fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
             (None, Some(name)) => (name, false),
             _ => return Err("one of 'record' or 'alert' must be set".to_owned()),
         };
-        let query = parse(&rule.expr).map_err(|error| format!("could not parse expression of {name}: {error}"))?;
-        let pairs =
-            |map: BTreeMap<String, String>| map.into_iter().map(|(k, v)| (k.as_str().into(), v.as_str().into()));
+        let query = parse(&rule.expr)
+            .map_err(|error| format!("could not parse expression of {name}: {error}"))?;
+        let pairs = |map: BTreeMap<String, String>| {
+            map.into_iter().map(|(k, v)| (k.as_str().into(), v.as_str().into()))
+        };
         Ok(Rule {
             name: name.as_str().into(),
             is_alert,
@@ -262,7 +282,8 @@ mod tests {
             "groups: [{rules: [{alert: A, expr: up, for: long}]}]",
             "groups: 5",
         ];
-        let errors: Vec<String> = invalid.iter().map(|text| parse_rules("a.yaml", text).unwrap_err()).collect();
+        let errors: Vec<String> =
+            invalid.iter().map(|text| parse_rules("a.yaml", text).unwrap_err()).collect();
         insta::assert_snapshot!(errors.join("\n"), @r#"
         one of 'record' or 'alert' must be set
         could not parse expression of A: 1:6: parse error: unexpected end of input

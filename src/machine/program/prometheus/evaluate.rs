@@ -59,18 +59,28 @@ fn drop_name(mut labels: Labels) -> Labels {
     labels
 }
 
-fn eval_call(name: &str, arguments: &[Query], store: &Store, now: SimTime) -> Result<Value, String> {
+fn eval_call(
+    name: &str,
+    arguments: &[Query],
+    store: &Store,
+    now: SimTime,
+) -> Result<Value, String> {
     let wanted = match name {
         "time" => 0,
         "histogram_quantile" => 2,
         _ => 1,
     };
     if arguments.len() != wanted {
-        return Err(format!("expected {wanted} argument(s) in call to \"{name}\", got {}", arguments.len()));
+        return Err(format!(
+            "expected {wanted} argument(s) in call to \"{name}\", got {}",
+            arguments.len()
+        ));
     }
     if function::takes_range(name) {
         let Query::Range(matchers, range) = &arguments[0] else {
-            return Err(format!("expected type range vector in call to function \"{name}\", got instant vector"));
+            return Err(format!(
+                "expected type range vector in call to function \"{name}\", got instant vector"
+            ));
         };
         return Ok(Value::Vector(over_time(name, matchers, *range, store, now)));
     }
@@ -88,24 +98,39 @@ fn eval_call(name: &str, arguments: &[Query], store: &Store, now: SimTime) -> Re
         }
         "round" => {
             let all = eval_vector(&arguments[0], store, now)?;
-            Value::Vector(all.into_iter().map(|(labels, value)| (drop_name(labels), value.round())).collect())
+            Value::Vector(
+                all.into_iter().map(|(labels, value)| (drop_name(labels), value.round())).collect(),
+            )
         }
-        _ => Value::Vector(quantiles(eval_scalar(&arguments[0], store, now)?, eval_vector(&arguments[1], store, now)?)),
+        _ => Value::Vector(quantiles(
+            eval_scalar(&arguments[0], store, now)?,
+            eval_vector(&arguments[1], store, now)?,
+        )),
     })
 }
 
-fn over_time(name: &str, matchers: &[Matcher], range: SimDuration, store: &Store, now: SimTime) -> Vec<(Labels, f64)> {
+fn over_time(
+    name: &str,
+    matchers: &[Matcher],
+    range: SimDuration,
+    store: &Store,
+    now: SimTime,
+) -> Vec<(Labels, f64)> {
     let from = SimTime::from_micros(now.as_micros().saturating_sub(range.as_micros()));
     let all = store.range_vector(matchers, from, now).into_iter();
-    all.filter_map(|(labels, values)| Some((drop_name(labels), function::over_time(name, &values, range, now)?)))
-        .collect()
+    all.filter_map(|(labels, values)| {
+        Some((drop_name(labels), function::over_time(name, &values, range, now)?))
+    })
+    .collect()
 }
 
-/// The result of `absent` has the labels of the equality matchers. Source: `createLabelsForAbsentFunction`.
+/// The result of `absent` has the labels of the equality matchers. Source:
+/// `createLabelsForAbsentFunction`.
 fn absent_labels(query: &Query) -> Labels {
     let Query::Select(matchers) = query else { return Labels::new() };
-    let exact =
-        matchers.iter().filter(|matcher| matcher.pattern.is_none() && !matcher.is_negated && &*matcher.name != NAME);
+    let exact = matchers.iter().filter(|matcher| {
+        matcher.pattern.is_none() && !matcher.is_negated && &*matcher.name != NAME
+    });
     exact.map(|matcher| (Arc::clone(&matcher.name), Arc::clone(&matcher.value))).collect()
 }
 
@@ -114,10 +139,14 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
     for (labels, value) in buckets {
         let mut labels = drop_name(labels);
         let Some(bound) = labels.remove("le") else { continue };
-        let bound = if &*bound == "+Inf" { f64::INFINITY } else { bound.parse().unwrap_or(f64::NAN) };
+        let bound =
+            if &*bound == "+Inf" { f64::INFINITY } else { bound.parse().unwrap_or(f64::NAN) };
         groups.entry(labels).or_default().push((bound, value));
     }
-    groups.into_iter().filter_map(|(labels, buckets)| Some((labels, function::quantile(share, buckets)?))).collect()
+    groups
+        .into_iter()
+        .filter_map(|(labels, buckets)| Some((labels, function::quantile(share, buckets)?)))
+        .collect()
 }
 
 fn group_key(labels: &Labels, group: &Group) -> Labels {
@@ -154,7 +183,9 @@ fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<
             _ => members.len() as f64,
         }
     };
-    Ok(Value::Vector(groups.into_iter().map(|(labels, members)| (labels, reduce(members))).collect()))
+    Ok(Value::Vector(
+        groups.into_iter().map(|(labels, members)| (labels, reduce(members))).collect(),
+    ))
 }
 
 /// `None` if a comparison filters the sample out.
@@ -188,9 +219,9 @@ fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, St
             Ok(Value::Scalar(apply_operator(binary, left, right).unwrap_or(f64::NAN)))
         }
         (Value::Vector(all), Value::Scalar(right)) => {
-            let kept = all
-                .into_iter()
-                .filter_map(|(labels, left)| Some((named(labels), apply_operator(binary, left, right)?)));
+            let kept = all.into_iter().filter_map(|(labels, left)| {
+                Some((named(labels), apply_operator(binary, left, right)?))
+            });
             Ok(Value::Vector(kept.collect()))
         }
         (Value::Scalar(left), Value::Vector(all)) => {
@@ -214,12 +245,16 @@ fn match_vectors(
 ) -> Result<Value, String> {
     let group = binary.matching.clone().unwrap_or_else(|| Group::Without(Vec::new()));
     let key = |labels: &Labels| group_key(labels, &group);
-    let has = |all: &[(Labels, f64)], labels: &Labels| all.iter().any(|(other, _)| key(other) == key(labels));
+    let has = |all: &[(Labels, f64)], labels: &Labels| {
+        all.iter().any(|(other, _)| key(other) == key(labels))
+    };
     let is_set = matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless);
     if is_set {
         let mut kept = left.clone();
         match binary.operator {
-            Operator::Or => kept.extend(right.into_iter().filter(|(labels, _)| !has(&left, labels))),
+            Operator::Or => {
+                kept.extend(right.into_iter().filter(|(labels, _)| !has(&left, labels)))
+            }
             Operator::And => kept.retain(|(labels, _)| has(&right, labels)),
             _ => kept.retain(|(labels, _)| !has(&right, labels)),
         }
@@ -261,7 +296,11 @@ mod tests {
                 let all = [(NAME, "http_requests_total"), ("service", service), ("code", code)];
                 (labels(all), round as f64 * each)
             };
-            let mut samples = vec![count("shop", "200", 135.0), count("shop", "500", 15.0), count("blog", "200", 30.0)];
+            let mut samples = vec![
+                count("shop", "200", 135.0),
+                count("shop", "500", 15.0),
+                count("blog", "200", 30.0),
+            ];
             if round < 3 {
                 samples.push((labels([(NAME, "up"), ("job", "gone")]), 1.0));
             }
@@ -298,7 +337,10 @@ mod tests {
         };
         let results = queries.iter().map(|text| {
             let result = parse(text).and_then(|query| evaluate(&query, &store, now));
-            format!("{text}\n{}", result.map_or_else(|error| format!("  error: {error}"), format_value))
+            format!(
+                "{text}\n{}",
+                result.map_or_else(|error| format!("  error: {error}"), format_value)
+            )
         });
         insta::assert_snapshot!(results.collect::<Vec<_>>().join("\n"), @r#"
         http_requests_total{service="shop"}

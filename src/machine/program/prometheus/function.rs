@@ -1,6 +1,7 @@
 //! PromQL functions over range vectors and histograms.
 //!
-//! Models `promql/functions.go`. `extrapolatedRate` is reproduced exactly because `rate` is so widely used.
+//! Models `promql/functions.go`. `extrapolatedRate` is reproduced exactly because `rate` is so
+//! widely used.
 
 use podlab_engine::{SimDuration, SimTime};
 
@@ -36,7 +37,12 @@ pub fn takes_range(name: &str) -> bool {
 
 /// Applies a range function to one series. `None` if there are too few samples.
 #[must_use]
-pub fn over_time(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: SimTime) -> Option<f64> {
+pub fn over_time(
+    name: &str,
+    values: &[(SimTime, f64)],
+    range: SimDuration,
+    now: SimTime,
+) -> Option<f64> {
     let samples = || values.iter().map(|(_, value)| *value);
     let count = values.len() as f64;
     match name {
@@ -56,7 +62,12 @@ fn seconds(duration: SimDuration) -> f64 {
 }
 
 /// Extrapolates the increase between the first and last sample to the whole range.
-fn extrapolated_rate(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: SimTime) -> Option<f64> {
+fn extrapolated_rate(
+    name: &str,
+    values: &[(SimTime, f64)],
+    range: SimDuration,
+    now: SimTime,
+) -> Option<f64> {
     let (first, last) = (values.first()?, values.last()?);
     if values.len() < 2 {
         return None;
@@ -65,7 +76,11 @@ fn extrapolated_rate(name: &str, values: &[(SimTime, f64)], range: SimDuration, 
     let mut growth = last.1 - first.1;
     if is_counter {
         // A decrease is a counter reset.
-        growth += values.windows(2).filter(|pair| pair[1].1 < pair[0].1).map(|pair| pair[0].1).sum::<f64>();
+        growth += values
+            .windows(2)
+            .filter(|pair| pair[1].1 < pair[0].1)
+            .map(|pair| pair[0].1)
+            .sum::<f64>();
     }
     let sampled = seconds(last.0.since(first.0));
     let mean = sampled / (values.len() - 1) as f64;
@@ -86,7 +101,8 @@ fn extrapolated_rate(name: &str, values: &[(SimTime, f64)], range: SimDuration, 
     Some(if name == "rate" { whole / seconds(range) } else { whole })
 }
 
-/// `histogram_quantile` over (upper bound, cumulative count) buckets. Source: `bucketQuantile` in `promql/quantile.go`.
+/// `histogram_quantile` over (upper bound, cumulative count) buckets. Source: `bucketQuantile` in
+/// `promql/quantile.go`.
 #[must_use]
 pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
     buckets.sort_by(|one, two| one.0.total_cmp(&two.0));
@@ -112,7 +128,10 @@ mod tests {
     use super::*;
 
     fn every_15(values: &[f64]) -> Vec<(SimTime, f64)> {
-        (1..).map(|number| SimTime::from_secs(1_000 + 15 * number)).zip(values.iter().copied()).collect()
+        (1..)
+            .map(|number| SimTime::from_secs(1_000 + 15 * number))
+            .zip(values.iter().copied())
+            .collect()
     }
 
     #[test]

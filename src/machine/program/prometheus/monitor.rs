@@ -11,7 +11,8 @@ use super::series::{Labels, NAME, Store, labels};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::time;
 
-/// What a series in memory costs. Source: the measurements behind the sizing advice of Prometheus, 3 to 4 KiB each.
+/// What a series in memory costs. Source: the measurements behind the sizing advice of Prometheus,
+/// 3 to 4 KiB each.
 const SERIES_BYTES: u64 = 4_096;
 /// Memory usage without any series.
 const BASE_BYTES: u64 = 40 << 20;
@@ -50,14 +51,20 @@ impl Monitor {
     }
 
     /// Reloads the configuration and rule files. Returns log lines.
-    pub fn load(&mut self, main: (&str, &str), files: Vec<(String, String)>, now: SimTime) -> Vec<String> {
+    pub fn load(
+        &mut self,
+        main: (&str, &str),
+        files: Vec<(String, String)>,
+        now: SimTime,
+    ) -> Vec<String> {
         let configuration = match Configuration::read(main.0, main.1) {
             Ok(configuration) => configuration,
             Err(error) => {
                 let read = vec![(main.0.to_owned(), main.1.to_owned())];
                 self.config_error = Some(error.clone());
                 let is_known = std::mem::replace(&mut self.loaded_files, read) == self.loaded_files;
-                let log = log_line(now, "ERROR", &format!("Error reloading config\" err={error:?}"));
+                let log =
+                    log_line(now, "ERROR", &format!("Error reloading config\" err={error:?}"));
                 return if is_known { Vec::new() } else { vec![log] };
             }
         };
@@ -67,13 +74,18 @@ impl Monitor {
             return Vec::new();
         }
         self.loaded_files = all;
-        let read: Result<Vec<Vec<Rule>>, String> = files.iter().map(|(name, text)| parse_rules(name, text)).collect();
+        let read: Result<Vec<Vec<Rule>>, String> =
+            files.iter().map(|(name, text)| parse_rules(name, text)).collect();
         self.config_error = read.as_ref().err().cloned();
         let log = match read {
             Ok(read) => {
                 self.rules = read.into_iter().flatten().collect();
                 self.unreported_resolved = self.alerts.retain_rules(&self.rules, now);
-                log_line(now, "INFO", &format!("Completed loading of configuration file\" filename={}", main.0))
+                log_line(
+                    now,
+                    "INFO",
+                    &format!("Completed loading of configuration file\" filename={}", main.0),
+                )
             }
             // The previous rules stay in effect.
             Err(error) => log_line(now, "ERROR", &format!("loading groups failed\" err={error:?}")),
@@ -99,12 +111,17 @@ impl Monitor {
         self.configuration.as_ref().map_or_else(Vec::new, |config| config.jobs.clone())
     }
 
-    /// Stores one round of scrapes and evaluates the rules. Returns log lines, and the alerts that started firing or were
-    /// resolved.
-    pub fn ingest(&mut self, round: Vec<(Job, Vec<ScrapeResult>)>, now: SimTime) -> (Vec<String>, Vec<AlertInstance>) {
+    /// Stores one round of scrapes and evaluates the rules. Returns log lines, and the alerts that
+    /// started firing or were resolved.
+    pub fn ingest(
+        &mut self,
+        round: Vec<(Job, Vec<ScrapeResult>)>,
+        now: SimTime,
+    ) -> (Vec<String>, Vec<AlertInstance>) {
         let mut samples: BTreeMap<Labels, f64> = BTreeMap::new();
-        for (job, target) in
-            round.into_iter().flat_map(|(job, targets)| targets.into_iter().map(move |t| (job.clone(), t)))
+        for (job, target) in round
+            .into_iter()
+            .flat_map(|(job, targets)| targets.into_iter().map(move |t| (job.clone(), t)))
         {
             let mut add = |labels: Labels, value: f64| {
                 // Series that are identical after relabeling are summed.
@@ -121,7 +138,8 @@ impl Monitor {
                 for (name, text) in &target_labels {
                     labels.entry(Arc::clone(name)).or_insert_with(|| Arc::clone(text));
                 }
-                let changed = job.relabels.iter().try_fold(labels, |labels, relabel| relabel.apply(labels));
+                let changed =
+                    job.relabels.iter().try_fold(labels, |labels, relabel| relabel.apply(labels));
                 changed.into_iter().for_each(|labels| add(labels, value));
             }
         }
@@ -132,17 +150,25 @@ impl Monitor {
 
     fn add_internal_series(&mut self, samples: &mut BTreeMap<Labels, f64>) {
         samples.extend(std::mem::take(&mut self.recorded));
-        samples.insert(labels([(NAME, "prometheus_tsdb_head_series"), ("job", "prometheus")]), self.store.len() as f64);
+        samples.insert(
+            labels([(NAME, "prometheus_tsdb_head_series"), ("job", "prometheus")]),
+            self.store.len() as f64,
+        );
         for alert in self.alerts.active() {
             let state = if alert.is_firing() { "firing" } else { "pending" };
             let mut all = alert.labels.clone();
-            all.extend(labels([(NAME, "ALERTS"), ("alertname", &*alert.name), ("alertstate", state)]));
+            all.extend(labels([
+                (NAME, "ALERTS"),
+                ("alertname", &*alert.name),
+                ("alertstate", state),
+            ]));
             samples.insert(all, 1.0);
         }
     }
 
     fn evaluate_rules(&mut self, now: SimTime) -> (Vec<String>, Vec<AlertInstance>) {
-        let (mut log, mut changed_alerts) = (Vec::new(), std::mem::take(&mut self.unreported_resolved));
+        let (mut log, mut changed_alerts) =
+            (Vec::new(), std::mem::take(&mut self.unreported_resolved));
         for rule in &self.rules {
             let result = match evaluate(&rule.query, &self.store, now) {
                 Ok(result) => result.into_vector(),
@@ -166,7 +192,8 @@ impl Monitor {
             }
             for alert in self.alerts.update(rule, result, now) {
                 let state = if alert.is_firing() { "firing" } else { "resolved" };
-                let text = format!("alert {state}\" alertname={} summary={:?}", alert.name, alert.summary);
+                let text =
+                    format!("alert {state}\" alertname={} summary={:?}", alert.name, alert.summary);
                 log.push(log_line(now, if alert.is_firing() { "WARN" } else { "INFO" }, &text));
                 changed_alerts.push(alert);
             }
@@ -197,7 +224,10 @@ impl Monitor {
     /// Whether one of the rule's selectors matches no series, which keeps the rule from firing.
     #[must_use]
     pub fn has_empty_selector(&self, rule: &Rule, now: SimTime) -> bool {
-        rule.query.selectors().into_iter().any(|matchers| self.store.instant_vector(matchers, now).is_empty())
+        rule.query
+            .selectors()
+            .into_iter()
+            .any(|matchers| self.store.instant_vector(matchers, now).is_empty())
     }
 
     /// Parses and evaluates an instant query.
@@ -224,6 +254,9 @@ mod tests {
             (monitor.rules().len(), monitor.config_error().is_some())
         };
         let good = "groups: [{name: night, rules: [{alert: Always, expr: vector(1)}]}]";
-        assert_eq!([load(good), load("groups: ["), load(good)], [(1, false), (1, true), (1, false)]);
+        assert_eq!(
+            [load(good), load("groups: ["), load(good)],
+            [(1, false), (1, true), (1, false)]
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! The PromQL parser.
 //!
-//! Models `promql/parser`. Error messages are podlab's own, with the position in Prometheus's format (`1:7: parse error: …`).
+//! Models `promql/parser`. Error messages are podlab's own, with the position in Prometheus's
+//! format (`1:7: parse error: …`).
 
 use std::sync::Arc;
 
@@ -25,7 +26,8 @@ enum Token {
 
 /// Longer symbols first, so that they win over their prefixes.
 const SYMBOLS: [&str; 22] = [
-    "=~", "!~", "==", "!=", ">=", "<=", "=", ">", "<", "+", "-", "*", "/", "%", "(", ")", "{", "}", "[", "]", ",", ":",
+    "=~", "!~", "==", "!=", ">=", "<=", "=", ">", "<", "+", "-", "*", "/", "%", "(", ")", "{", "}",
+    "[", "]", ",", ":",
 ];
 
 /// Parses a query. Errors start with line and column.
@@ -35,7 +37,9 @@ pub fn parse(text: &str) -> Result<Query, String> {
     let query = parser.binary(0)?;
     match parser.tokens.get(parser.next) {
         None => Ok(query),
-        Some((at, token)) => Err(error(text, *at, &format!("unexpected {}", describe_token(token)))),
+        Some((at, token)) => {
+            Err(error(text, *at, &format!("unexpected {}", describe_token(token))))
+        }
     }
 }
 
@@ -73,18 +77,28 @@ fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
         } else if first.is_ascii_digit() || first == '.' {
             let length = taken(|c| c.is_ascii_alphanumeric() || c == '.');
             let word = &rest[..length];
-            let duration = || parse_duration(word).filter(|_| word.ends_with(|c: char| c.is_ascii_alphabetic()));
-            let token = word.parse().ok().map(Token::Number).or_else(|| duration().map(Token::Duration));
-            tokens
-                .push((at, token.ok_or_else(|| error(text, at, &format!("bad number or duration syntax: {word:?}")))?));
+            let duration = || {
+                parse_duration(word).filter(|_| word.ends_with(|c: char| c.is_ascii_alphabetic()))
+            };
+            let token =
+                word.parse().ok().map(Token::Number).or_else(|| duration().map(Token::Duration));
+            tokens.push((
+                at,
+                token.ok_or_else(|| {
+                    error(text, at, &format!("bad number or duration syntax: {word:?}"))
+                })?,
+            ));
             at += length;
         } else if matches!(first, '"' | '\'' | '`') {
-            let Some(length) = rest[1..].find(first) else { return Err(error(text, at, "unterminated quoted string")) };
+            let Some(length) = rest[1..].find(first) else {
+                return Err(error(text, at, "unterminated quoted string"));
+            };
             tokens.push((at, Token::Text(rest[1..=length].to_owned())));
             at += length + 2;
         } else {
             let symbol = SYMBOLS.into_iter().find(|symbol| rest.starts_with(symbol));
-            let symbol = symbol.ok_or_else(|| error(text, at, &format!("unexpected character: '{first}'")))?;
+            let symbol = symbol
+                .ok_or_else(|| error(text, at, &format!("unexpected character: '{first}'")))?;
             tokens.push((at, Token::Symbol(symbol)));
             at += symbol.len();
         }
@@ -162,7 +176,9 @@ impl Parser<'_> {
             return self.fail("the question is nested too deeply");
         }
         let mut left = self.unary_expr()?;
-        while let Some(operator) = self.operator().filter(|operator| operator.precedence() > min_precedence) {
+        while let Some(operator) =
+            self.operator().filter(|operator| operator.precedence() > min_precedence)
+        {
             self.next += 1;
             let is_bool = operator.is_comparison() && self.eat_keyword("bool");
             let matching = if self.eat_keyword("on") {
@@ -183,7 +199,13 @@ impl Parser<'_> {
         if self.eat("-") {
             let (left, right) = (Query::Number(0.0), self.binary(u8::MAX)?);
             let operator = Operator::Subtract;
-            return Ok(Query::Binary(Box::new(Binary { operator, is_bool: false, matching: None, left, right })));
+            return Ok(Query::Binary(Box::new(Binary {
+                operator,
+                is_bool: false,
+                matching: None,
+                left,
+                right,
+            })));
         }
         if self.eat("(") {
             let inner = self.binary(0)?;
@@ -262,15 +284,21 @@ impl Parser<'_> {
         };
         let wanted = if operator == "topk" { 2 } else { 1 };
         if arguments.len() != wanted {
-            return self
-                .fail(&format!("wrong number of arguments for aggregate expression provided, expected {wanted}"));
+            return self.fail(&format!(
+                "wrong number of arguments for aggregate expression provided, expected {wanted}"
+            ));
         }
         let expr = arguments.pop().unwrap_or(Query::Number(0.0));
         Ok(Query::Aggregate(Box::new(Aggregate { operator, group, param: arguments.pop(), expr })))
     }
 
     fn selector(&mut self, name: Option<&str>) -> Result<Query, String> {
-        let is_name = |name: &str| Matcher { name: NAME.into(), value: name.into(), pattern: None, is_negated: false };
+        let is_name = |name: &str| Matcher {
+            name: NAME.into(),
+            value: name.into(),
+            pattern: None,
+            is_negated: false,
+        };
         let mut matchers: Vec<Matcher> = name.map(is_name).into_iter().collect();
         if self.eat("{") {
             while !self.eat("}") {
@@ -297,18 +325,28 @@ impl Parser<'_> {
             return self.fail("expected the name of a label");
         };
         self.next += 1;
-        let operators = [("=~", true, false), ("!~", true, true), ("=", false, false), ("!=", false, true)];
-        let Some((_, is_pattern, is_negated)) = operators.into_iter().find(|(symbol, ..)| self.eat(symbol)) else {
+        let operators =
+            [("=~", true, false), ("!~", true, true), ("=", false, false), ("!=", false, true)];
+        let Some((_, is_pattern, is_negated)) =
+            operators.into_iter().find(|(symbol, ..)| self.eat(symbol))
+        else {
             return self.fail("expected one of \"=\", \"!=\", \"=~\", \"!~\"");
         };
-        let Some(Token::Text(value)) = self.peek().cloned() else { return self.fail("expected a string in quotes") };
+        let Some(Token::Text(value)) = self.peek().cloned() else {
+            return self.fail("expected a string in quotes");
+        };
         let pattern = match is_pattern.then(|| regex::Regex::new(&format!("^(?:{value})$"))) {
             Some(Err(cause)) => return self.fail(&format!("error parsing regexp: {cause}")),
             Some(Ok(pattern)) => Some(pattern),
             None => None,
         };
         self.next += 1;
-        Ok(Matcher { name: name.as_str().into(), value: value.as_str().into(), pattern, is_negated })
+        Ok(Matcher {
+            name: name.as_str().into(),
+            value: value.as_str().into(),
+            pattern,
+            is_negated,
+        })
     }
 }
 

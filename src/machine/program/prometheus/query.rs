@@ -32,7 +32,9 @@ impl Query {
             Self::Call(name, _) if name == "absent" => Vec::new(),
             Self::Call(_, arguments) => arguments.iter().flat_map(Self::selectors).collect(),
             Self::Aggregate(aggregate) => aggregate.expr.selectors(),
-            Self::Binary(binary) => [&binary.left, &binary.right].into_iter().flat_map(Self::selectors).collect(),
+            Self::Binary(binary) => {
+                [&binary.left, &binary.right].into_iter().flat_map(Self::selectors).collect()
+            }
         }
     }
 }
@@ -129,7 +131,8 @@ impl Matcher {
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         let value = labels.get(&self.name).map_or("", |value| &**value);
-        let is_match = self.pattern.as_ref().map_or(*value == *self.value, |pattern| pattern.is_match(value));
+        let is_match =
+            self.pattern.as_ref().map_or(*value == *self.value, |pattern| pattern.is_match(value));
         is_match != self.is_negated
     }
 }

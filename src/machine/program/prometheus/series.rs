@@ -33,7 +33,9 @@ impl Store {
     pub fn append(&mut self, now: SimTime, samples: Vec<(Labels, f64)>) {
         let scraped: BTreeMap<Labels, f64> = samples.into_iter().collect();
         self.series.retain(|labels, samples| {
-            if !scraped.contains_key(labels) && samples.back().is_some_and(|(_, value)| value.is_some()) {
+            if !scraped.contains_key(labels)
+                && samples.back().is_some_and(|(_, value)| value.is_some())
+            {
                 samples.push_back((now, None));
             }
             while samples.front().is_some_and(|(at, _)| now.since(*at) > RETENTION) {
@@ -69,7 +71,9 @@ impl Store {
             let (at, value) = samples.iter().rev().find(|(at, _)| *at <= now)?;
             value.filter(|_| now.since(*at) < LOOKBACK)
         };
-        self.matching(matchers).filter_map(|(labels, samples)| Some((labels.clone(), newest(samples)?))).collect()
+        self.matching(matchers)
+            .filter_map(|(labels, samples)| Some((labels.clone(), newest(samples)?)))
+            .collect()
     }
 
     /// The samples in `(from, now]` of each matching series.
@@ -84,11 +88,17 @@ impl Store {
             let inside = samples.iter().filter(|(at, _)| *at > from && *at <= now);
             inside.filter_map(|(at, value)| Some((*at, (*value)?))).collect()
         };
-        let all = self.matching(matchers).map(|(labels, samples)| (labels.clone(), values(samples)));
+        let all =
+            self.matching(matchers).map(|(labels, samples)| (labels.clone(), values(samples)));
         all.filter(|(_, values)| !values.is_empty()).collect()
     }
 
-    fn matching<'a>(&'a self, matchers: &'a [Matcher]) -> impl Iterator<Item = (&'a Labels, &'a VecDeque<Sample>)> {
-        self.series.iter().filter(|(labels, _)| matchers.iter().all(|matcher| matcher.matches(labels)))
+    fn matching<'a>(
+        &'a self,
+        matchers: &'a [Matcher],
+    ) -> impl Iterator<Item = (&'a Labels, &'a VecDeque<Sample>)> {
+        self.series
+            .iter()
+            .filter(|(labels, _)| matchers.iter().all(|matcher| matcher.matches(labels)))
     }
 }

@@ -42,7 +42,9 @@ impl ArithmeticError {
             (Dialect::Dash, ErrorKind::ExpectedOperand) => {
                 format!("arithmetic expression: expecting primary: \"{text}\"")
             }
-            (Dialect::Dash, ErrorKind::ExpectedColon) => format!("arithmetic expression: expecting ':': \"{text}\""),
+            (Dialect::Dash, ErrorKind::ExpectedColon) => {
+                format!("arithmetic expression: expecting ':': \"{text}\"")
+            }
             (Dialect::Dash, ErrorKind::UnclosedParenthesis) => {
                 format!("arithmetic expression: expecting ')': \"{text}\"")
             }
@@ -50,15 +52,21 @@ impl ArithmeticError {
             (Dialect::Bash, kind) => {
                 let text = text.trim_start();
                 let what = match kind {
-                    ErrorKind::ExpectedOperand | ErrorKind::NotANumber => "syntax error: operand expected",
-                    ErrorKind::TrailingInput if token.starts_with(|c: char| c.is_alphanumeric()) => {
+                    ErrorKind::ExpectedOperand | ErrorKind::NotANumber => {
+                        "syntax error: operand expected"
+                    }
+                    ErrorKind::TrailingInput
+                        if token.starts_with(|c: char| c.is_alphanumeric()) =>
+                    {
                         "syntax error in expression"
                     }
                     ErrorKind::TrailingInput => "syntax error: invalid arithmetic operator",
                     ErrorKind::ExpectedColon => "`:' expected for conditional expression",
                     ErrorKind::DivisionByZero => "division by 0",
                     ErrorKind::InvalidDigit => {
-                        return format!("{token}: value too great for base (error token is \"{token}\")");
+                        return format!(
+                            "{token}: value too great for base (error token is \"{token}\")"
+                        );
                     }
                     ErrorKind::NotAssignable => "attempted assignment to non-variable",
                     ErrorKind::UnclosedParenthesis => "missing `)'",

@@ -66,7 +66,8 @@ impl Evaluator<'_> {
         if let Some(name) = self.name() {
             self.skip_space();
             let operator = ASSIGNMENTS.iter().find(|operator| {
-                self.rest_starts(operator) && !(**operator == "=" && self.text.get(self.at + 1) == Some(&'='))
+                self.rest_starts(operator)
+                    && !(**operator == "=" && self.text.get(self.at + 1) == Some(&'='))
             });
             if let Some(operator) = operator {
                 self.token_start = self.at;
@@ -108,8 +109,12 @@ impl Evaluator<'_> {
         Ok(if condition == 0 { no } else { yes })
     }
 
-    /// Every way in which the evaluator calls itself passes here, so that no expression overflows the stack.
-    fn nested(&mut self, read: fn(&mut Self) -> Result<i64, ArithmeticError>) -> Result<i64, ArithmeticError> {
+    /// Every way in which the evaluator calls itself passes here, so that no expression overflows
+    /// the stack.
+    fn nested(
+        &mut self,
+        read: fn(&mut Self) -> Result<i64, ArithmeticError>,
+    ) -> Result<i64, ArithmeticError> {
         if self.depth >= DEPTH_MAX {
             return Err(self.error(ErrorKind::TooDeep));
         }
@@ -155,9 +160,9 @@ impl Evaluator<'_> {
         'next: loop {
             self.skip_space();
             for (level, operators) in PRECEDENCE_LEVELS.iter().enumerate().skip(loosest) {
-                let found = operators
-                    .iter()
-                    .find(|operator| self.rest_starts(operator) && !self.starts_longer_operator(operator));
+                let found = operators.iter().find(|operator| {
+                    self.rest_starts(operator) && !self.starts_longer_operator(operator)
+                });
                 if let Some(operator) = found {
                     self.token_start = self.at;
                     self.at += operator.len();
@@ -224,7 +229,11 @@ impl Evaluator<'_> {
     fn primary(&mut self) -> Result<i64, ArithmeticError> {
         if self.take("(") {
             let value = self.nested(Self::comma)?;
-            return if self.take(")") { Ok(value) } else { Err(self.error(ErrorKind::UnclosedParenthesis)) };
+            return if self.take(")") {
+                Ok(value)
+            } else {
+                Err(self.error(ErrorKind::UnclosedParenthesis))
+            };
         }
         if let Some(name) = self.name() {
             for (token, step) in [("++", 1), ("--", -1)] {
@@ -235,7 +244,10 @@ impl Evaluator<'_> {
             return self.value_of(&name);
         }
         let start = self.at;
-        while self.text.get(self.at).is_some_and(|c| c.is_ascii_alphanumeric() || (*c == '#' && self.has_extensions()))
+        while self
+            .text
+            .get(self.at)
+            .is_some_and(|c| c.is_ascii_alphanumeric() || (*c == '#' && self.has_extensions()))
         {
             self.at += 1;
         }

@@ -9,10 +9,11 @@ use self::error::{ArithmeticError, ErrorKind};
 use self::evaluator::Evaluator;
 use crate::image::Dialect;
 
-/// How deep parentheses, operators that group to the right, and variables that name variables may go; bash stops at 1024.
+/// How deep parentheses, operators that group to the right, and variables that name variables may
+/// go; bash stops at 1024.
 const DEPTH_MAX: u32 = 40;
-/// How many variables that hold expressions one expression may evaluate. If each names the next twice, their number doubles with
-/// every level.
+/// How many variables that hold expressions one expression may evaluate. If each names the next
+/// twice, their number doubles with every level.
 const INDIRECTIONS_MAX: u32 = 10_000;
 
 /// Variables, as arithmetic sees them.
@@ -26,7 +27,11 @@ pub trait Variables {
 ///
 /// # Errors
 /// The dialect's error message.
-pub fn evaluate(text: &str, dialect: Dialect, variables: &mut dyn Variables) -> Result<i64, String> {
+pub fn evaluate(
+    text: &str,
+    dialect: Dialect,
+    variables: &mut dyn Variables,
+) -> Result<i64, String> {
     evaluate_at(text, dialect, variables, 0, &mut 0).map_err(|error| error.message(dialect))
 }
 

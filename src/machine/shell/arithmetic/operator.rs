@@ -5,10 +5,19 @@ use super::evaluator::Evaluator;
 use crate::image::Dialect;
 
 /// Binary operators from the loosest to the tightest; longer ones first.
-pub(super) const PRECEDENCE_LEVELS: &[&[&str]] =
-    &[&["|"], &["^"], &["&"], &["==", "!="], &["<=", ">=", "<", ">"], &["<<", ">>"], &["+", "-"], &["*", "/", "%"]];
+pub(super) const PRECEDENCE_LEVELS: &[&[&str]] = &[
+    &["|"],
+    &["^"],
+    &["&"],
+    &["==", "!="],
+    &["<=", ">=", "<", ">"],
+    &["<<", ">>"],
+    &["+", "-"],
+    &["*", "/", "%"],
+];
 
-pub(super) const ASSIGNMENTS: &[&str] = &["=", "+=", "-=", "*=", "/=", "%=", "<<=", ">>=", "&=", "|=", "^="];
+pub(super) const ASSIGNMENTS: &[&str] =
+    &["=", "+=", "-=", "*=", "/=", "%=", "<<=", ">>=", "&=", "|=", "^="];
 
 impl Evaluator<'_> {
     /// Whether what stands here is really a longer operator: `&&`, `<<`, `+=`.
@@ -23,7 +32,12 @@ impl Evaluator<'_> {
         }
     }
 
-    pub(super) fn apply(&mut self, operator: &str, left: i64, right: i64) -> Result<i64, ArithmeticError> {
+    pub(super) fn apply(
+        &mut self,
+        operator: &str,
+        left: i64,
+        right: i64,
+    ) -> Result<i64, ArithmeticError> {
         let shift = u32::try_from(right & 63).unwrap_or(0);
         Ok(match operator {
             "+" => left.wrapping_add(right),

@@ -12,7 +12,8 @@ impl Shell {
     /// `declare [-aAirxpgf] [name[=value]…]`
     pub(super) fn builtin_declare(&mut self, argv: &[String]) -> Outcome {
         let letters: String = argv[1..].iter().filter_map(|arg| arg.strip_prefix('-')).collect();
-        let names: Vec<&String> = argv[1..].iter().filter(|arg| !arg.starts_with(['-', '+'])).collect();
+        let names: Vec<&String> =
+            argv[1..].iter().filter(|arg| !arg.starts_with(['-', '+'])).collect();
         if letters.contains('p') || names.is_empty() {
             return self.print_declarations(&names);
         }
@@ -53,12 +54,18 @@ impl Shell {
                 Some(variable) => out += &format_declaration(name, variable),
                 None => {
                     status = 1;
-                    err += &self.state.format_builtin_error("declare", &format!("{name}: not found"));
+                    err +=
+                        &self.state.format_builtin_error("declare", &format!("{name}: not found"));
                 }
             }
         }
         if names.is_empty() {
-            out = self.state.variables.iter().map(|(name, variable)| format_declaration(name, variable)).collect();
+            out = self
+                .state
+                .variables
+                .iter()
+                .map(|(name, variable)| format_declaration(name, variable))
+                .collect();
         }
         Outcome::Done { status, out: out.into_bytes(), err }
     }

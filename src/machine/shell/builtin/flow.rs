@@ -1,4 +1,5 @@
-//! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`, `.`, `command`, `type`, `hash`.
+//! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`,
+//! `.`, `command`, `type`, `hash`.
 
 use super::{Outcome, is_builtin};
 use crate::fs::Errno;
@@ -10,7 +11,12 @@ use crate::shell::start::read_script;
 use crate::shell::{Shell, State, is_keyword};
 
 impl Shell {
-    pub(super) fn builtin_exit(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_exit(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         // In the action of a trap, a bare `exit` means the status before the trap.
         let before_trap = self.frames.iter().rev().find_map(|frame| match frame {
             Frame::Trap { status } => Some(*status),
@@ -29,16 +35,34 @@ impl Shell {
     }
 
     /// Parses the argument of `exit` or `return`.
-    fn parse_exit_code(&self, builtin: &str, arguments: &[String], default: i32) -> Result<i32, Outcome> {
+    fn parse_exit_code(
+        &self,
+        builtin: &str,
+        arguments: &[String],
+        default: i32,
+    ) -> Result<i32, Outcome> {
         let Some(arg) = arguments.first().filter(|arg| *arg != "--") else { return Ok(default) };
-        let code = arg.parse::<i64>().ok().filter(|code| *code >= 0 || self.state.dialect == Dialect::Bash);
+        let code = arg
+            .parse::<i64>()
+            .ok()
+            .filter(|code| *code >= 0 || self.state.dialect == Dialect::Bash);
         code.map(|code| i32::try_from(code & 0xff).unwrap_or(0)).ok_or_else(|| {
             let message = format!("Illegal number: {arg}");
-            self.builtin_error(builtin, &message, &format!("{arg}: numeric argument required"), &message)
+            self.builtin_error(
+                builtin,
+                &message,
+                &format!("{arg}: numeric argument required"),
+                &message,
+            )
         })
     }
 
-    pub(super) fn builtin_return(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_return(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let default = self.state.status;
         let status = match self.parse_exit_code("return", arguments, default) {
             Ok(status) => status,
@@ -60,15 +84,24 @@ impl Shell {
         Outcome::Unwound
     }
 
-    pub(super) fn builtin_break(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_break(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let levels = match argv.get(1) {
             None => 1,
             Some(arg) => match arg.parse::<usize>() {
                 Ok(levels) if levels > 0 => levels,
                 _ => {
                     let message = format!("Illegal number: {arg}");
-                    let outcome =
-                        self.builtin_error(&argv[0], &message, &format!("{arg}: loop count out of range"), &message);
+                    let outcome = self.builtin_error(
+                        &argv[0],
+                        &message,
+                        &format!("{arg}: loop count out of range"),
+                        &message,
+                    );
                     let Outcome::Done { status, err, .. } = outcome else { return outcome };
                     // bash leaves all loops then.
                     Self::write_stderr(&err, host, kernel);
@@ -79,7 +112,10 @@ impl Shell {
             },
         };
         if self.state.dialect == Dialect::Bash && !self.in_loop() {
-            let err = self.state.format_builtin_error(&argv[0], "only meaningful in a `for', `while', or `until' loop");
+            let err = self.state.format_builtin_error(
+                &argv[0],
+                "only meaningful in a `for', `while', or `until' loop",
+            );
             return Outcome::Done { status: 0, out: Vec::new(), err };
         }
         self.leave_loop(levels, argv[0] == "continue", host, kernel);
@@ -93,11 +129,21 @@ impl Shell {
     pub(super) fn builtin_eval(&mut self, arguments: &[String]) -> Outcome {
         let text = arguments.join(" ").into();
         self.state.status = 0;
-        Outcome::Push(vec![Frame::Parse(ScriptCursor { text, at: 0, line: 1, origin: ScriptOrigin::Eval })])
+        Outcome::Push(vec![Frame::Parse(ScriptCursor {
+            text,
+            at: 0,
+            line: 1,
+            origin: ScriptOrigin::Eval,
+        })])
     }
 
     /// `. file [argument…]`
-    pub(super) fn builtin_source(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_source(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let Some(file) = argv.get(1) else {
             return self.builtin_error(
                 &argv[0],
@@ -106,9 +152,18 @@ impl Shell {
                 "filename argument required",
             );
         };
-        let found = if file.contains('/') { Some(file.clone()) } else { self.find_readable(file, host, kernel) };
+        let found = if file.contains('/') {
+            Some(file.clone())
+        } else {
+            self.find_readable(file, host, kernel)
+        };
         let Some(path) = found else {
-            let outcome = self.builtin_error(".", &format!("{file}: not found"), "", &format!("{file}: not found"));
+            let outcome = self.builtin_error(
+                ".",
+                &format!("{file}: not found"),
+                "",
+                &format!("{file}: not found"),
+            );
             if self.state.dialect == Dialect::Bash {
                 let err = self.state.format_error(&format!("{file}: {}", Errno::NotFound));
                 return Outcome::Done { status: 1, out: Vec::new(), err };
@@ -119,14 +174,20 @@ impl Shell {
             Ok(text) => {
                 let State { dialect, source, line, positional, .. } = &mut self.state;
                 let takes_arguments = argv.len() > 2 && *dialect != Dialect::Dash;
-                let saved_positional = takes_arguments.then(|| std::mem::replace(positional, argv[2..].into()));
+                let saved_positional =
+                    takes_arguments.then(|| std::mem::replace(positional, argv[2..].into()));
                 let before = Frame::Sourced {
                     source: source.replace(file.as_str().into()),
                     line: *line,
                     positional: saved_positional,
                 };
                 self.state.status = 0;
-                let text = ScriptCursor { text: text.into(), at: 0, line: 1, origin: ScriptOrigin::Source };
+                let text = ScriptCursor {
+                    text: text.into(),
+                    at: 0,
+                    line: 1,
+                    origin: ScriptOrigin::Source,
+                };
                 Outcome::Push(vec![before, Frame::Parse(text)])
             }
             Err(error) if self.state.dialect == Dialect::Bash => {
@@ -134,7 +195,11 @@ impl Shell {
                 Outcome::Done { status: 1, out: Vec::new(), err }
             }
             Err(error) => {
-                let dash = if error == Errno::NotFound { "No such file".to_owned() } else { error.to_string() };
+                let dash = if error == Errno::NotFound {
+                    "No such file".to_owned()
+                } else {
+                    error.to_string()
+                };
                 self.builtin_error(
                     ".",
                     &format!("cannot open {file}: {dash}"),
@@ -154,7 +219,12 @@ impl Shell {
     }
 
     /// `command -v name`, or `command name …` which skips functions.
-    pub(super) fn builtin_command(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_command(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let arguments = match arguments.first().map(String::as_str) {
             Some("-p" | "--") => &arguments[1..],
             _ => arguments,
@@ -167,7 +237,9 @@ impl Shell {
             return if is_builtin(first, self.state.dialect) {
                 match self.run_builtin(arguments, host, kernel) {
                     // Under `command`, errors of special builtins are not fatal.
-                    Outcome::Fatal { status, err } if first != "exit" => Outcome::Done { status, out: Vec::new(), err },
+                    Outcome::Fatal { status, err } if first != "exit" => {
+                        Outcome::Done { status, out: Vec::new(), err }
+                    }
                     outcome => outcome,
                 }
             } else {
@@ -176,40 +248,61 @@ impl Shell {
         }
         let (mut out, mut missing) = (String::new(), false);
         // dash and busybox look at the first name only.
-        let names =
-            if self.state.dialect == Dialect::Bash { &arguments[1..] } else { arguments.get(1..2).unwrap_or_default() };
+        let names = if self.state.dialect == Dialect::Bash {
+            &arguments[1..]
+        } else {
+            arguments.get(1..2).unwrap_or_default()
+        };
         for name in names {
             match self.describe_command(name, host, kernel) {
                 Some((plain, _)) => out += &format!("{plain}\n"),
                 None => missing = true,
             }
         }
-        let status = if missing && out.is_empty() { self.state.status_by_dialect(127, 1) } else { 0 };
+        let status =
+            if missing && out.is_empty() { self.state.status_by_dialect(127, 1) } else { 0 };
         Outcome::Done { status, out: out.into_bytes(), err: String::new() }
     }
 
-    pub(super) fn builtin_type(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_type(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
         let is_bash = self.state.dialect == Dialect::Bash;
         let wants_kind = is_bash && arguments.first().is_some_and(|arg| arg == "-t");
-        let wants_file =
-            self.state.dialect != Dialect::Dash && arguments.first().is_some_and(|arg| arg == "-p" || arg == "-P");
+        let wants_file = self.state.dialect != Dialect::Dash
+            && arguments.first().is_some_and(|arg| arg == "-p" || arg == "-P");
         for name in &arguments[usize::from(wants_kind || wants_file)..] {
             match self.describe_command(name, host, kernel) {
                 Some((_, description)) if wants_kind => {
-                    let kind =
-                        ["function", "keyword", "builtin", "alias"].into_iter().find(|kind| description.contains(kind));
-                    out += &format!("{}\n", kind.filter(|_| !description.starts_with('/')).unwrap_or("file"));
+                    let kind = ["function", "keyword", "builtin", "alias"]
+                        .into_iter()
+                        .find(|kind| description.contains(kind));
+                    out += &format!(
+                        "{}\n",
+                        kind.filter(|_| !description.starts_with('/')).unwrap_or("file")
+                    );
                 }
                 Some((plain, description)) if wants_file => {
-                    out += &if description.starts_with('/') { format!("{plain}\n") } else { String::new() }
+                    out += &if description.starts_with('/') {
+                        format!("{plain}\n")
+                    } else {
+                        String::new()
+                    }
                 }
                 Some((_, description)) => out += &format!("{name} is {description}\n"),
                 None => {
                     status = self.state.status_by_dialect(127, 1);
                     match self.state.dialect {
                         _ if wants_kind || wants_file => {}
-                        Dialect::Bash => err += &self.state.format_builtin_error("type", &format!("{name}: not found")),
+                        Dialect::Bash => {
+                            err += &self
+                                .state
+                                .format_builtin_error("type", &format!("{name}: not found"))
+                        }
                         _ => out += &format!("{name}: not found\n"),
                     }
                 }
@@ -219,7 +312,12 @@ impl Shell {
     }
 
     /// `hash [-r] [name…]`
-    pub(super) fn builtin_hash(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_hash(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let names = arguments.iter().filter(|arg| !arg.starts_with('-'));
         for name in names {
             if self.describe_command(name, host, kernel).is_none() {
@@ -232,10 +330,19 @@ impl Shell {
     }
 
     /// The output for `command -v`, and the description for `type`.
-    fn describe_command(&self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<(String, String)> {
+    fn describe_command(
+        &self,
+        name: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<(String, String)> {
         if let Some(value) = self.state.aliases.get(name) {
             let description = self.state.by_dialect("an alias for", "aliased to", "an alias for");
-            let value = if self.state.dialect == Dialect::Bash { format!("`{value}'") } else { value.clone() };
+            let value = if self.state.dialect == Dialect::Bash {
+                format!("`{value}'")
+            } else {
+                value.clone()
+            };
             return Some((format!("alias {name}='{value}'"), format!("{description} {value}")));
         }
         if is_keyword(name, self.state.dialect) {
@@ -248,7 +355,8 @@ impl Shell {
             ));
         }
         if is_builtin(name, self.state.dialect) {
-            let is_special = super::is_special(name) && name != "local" && self.state.dialect != Dialect::Bash;
+            let is_special =
+                super::is_special(name) && name != "local" && self.state.dialect != Dialect::Bash;
             return Some((
                 name.to_owned(),
                 if is_special { "a special shell builtin" } else { "a shell builtin" }.to_owned(),

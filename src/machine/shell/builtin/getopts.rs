@@ -22,9 +22,17 @@ impl Shell {
                 outcome => outcome,
             };
         };
-        let args: Vec<String> =
-            if explicit_args.is_empty() { self.state.positional.to_vec() } else { explicit_args.to_vec() };
-        let index = self.state.value("OPTIND").and_then(|value| value.parse::<usize>().ok()).unwrap_or(1).max(1);
+        let args: Vec<String> = if explicit_args.is_empty() {
+            self.state.positional.to_vec()
+        } else {
+            explicit_args.to_vec()
+        };
+        let index = self
+            .state
+            .value("OPTIND")
+            .and_then(|value| value.parse::<usize>().ok())
+            .unwrap_or(1)
+            .max(1);
         let letter_at = std::mem::take(&mut self.state.getopts_offset).max(1);
         let arg = args.get(index - 1).filter(|arg| arg.len() > 1 && arg.starts_with('-'));
         let Some(arg) = arg.filter(|arg| *arg != "--") else {
@@ -37,7 +45,8 @@ impl Shell {
         let mut rest = arg.chars().skip(letter_at);
         let letter = rest.next().unwrap_or('?');
         let rest: String = rest.collect();
-        let (quiet, known) = optstring.strip_prefix(':').map_or((false, optstring.as_str()), |known| (true, known));
+        let (quiet, known) =
+            optstring.strip_prefix(':').map_or((false, optstring.as_str()), |known| (true, known));
         let at = known.find(letter).filter(|_| letter != ':');
         let takes_value = at.is_some_and(|at| known[at + letter.len_utf8()..].starts_with(':'));
         let (mut next, mut value, mut err) = (index, None, String::new());
@@ -54,7 +63,8 @@ impl Shell {
                 next -= 1;
                 given = if quiet { ":" } else { "?" }.to_owned();
                 value = quiet.then(|| letter.to_string());
-                err = self.getopts_error(letter, quiet, "No arg for", "option requires an argument");
+                err =
+                    self.getopts_error(letter, quiet, "No arg for", "option requires an argument");
             }
         } else if rest.is_empty() {
             next += 1;
@@ -67,7 +77,9 @@ impl Shell {
         self.state.set("OPTIND", &next.to_string());
         self.state.getopts_offset = if takes_value || rest.is_empty() { 0 } else { letter_at + 1 };
         self.state.set(name, &given);
-        match value.or_else(|| (self.state.dialect != Dialect::Bash && err.is_empty()).then(String::new)) {
+        match value
+            .or_else(|| (self.state.dialect != Dialect::Bash && err.is_empty()).then(String::new))
+        {
             Some(value) => drop(self.state.set("OPTARG", &value)),
             None => self.state.restore("OPTARG", None),
         }
@@ -78,7 +90,10 @@ impl Shell {
         if quiet {
             return String::new();
         }
-        let message = format!("{others} -{letter}{}\n", if others.starts_with("No") { " option" } else { "" });
+        let message = format!(
+            "{others} -{letter}{}\n",
+            if others.starts_with("No") { " option" } else { "" }
+        );
         let bash = format!("{}: {bash} -- {letter}\n", self.state.name);
         self.state.by_dialect(&message, &bash, &message).to_owned()
     }

@@ -27,7 +27,12 @@ impl Shell {
                 (None, Ok(pid)) => pids.push(pid),
                 (None, Err(_)) if arg.starts_with('%') => {
                     let message = format!("No such job: {arg}");
-                    return self.builtin_error("wait", &message, &format!("{arg}: no such job"), &message);
+                    return self.builtin_error(
+                        "wait",
+                        &message,
+                        &format!("{arg}: no such job"),
+                        &message,
+                    );
                 }
                 (None, Err(_)) => {
                     let message = format!("Illegal number: {arg}");
@@ -57,16 +62,28 @@ impl Shell {
     }
 
     /// `kill`, with job specs replaced by PIDs.
-    pub(super) fn builtin_kill(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_kill(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         let mut args = Vec::new();
         for arg in argv {
             match self.find_job(arg) {
                 // Without job control a job has no group of its own, which is what dash would kill.
-                Some(_) if self.state.dialect == Dialect::Dash => args.push("4294967295".to_owned()),
+                Some(_) if self.state.dialect == Dialect::Dash => {
+                    args.push("4294967295".to_owned())
+                }
                 Some(job) => args.push(job.pid.to_string()),
                 None if arg.starts_with('%') => {
                     let message = format!("No such job: {arg}");
-                    return self.builtin_error("kill", &message, &format!("{arg}: no such job"), &message);
+                    return self.builtin_error(
+                        "kill",
+                        &message,
+                        &format!("{arg}: no such job"),
+                        &message,
+                    );
                 }
                 None => args.push(arg.clone()),
             }
@@ -75,13 +92,23 @@ impl Shell {
     }
 
     /// `jobs` and `disown`. `fg` and `bg` fail, since scripts have no job control.
-    pub(super) fn builtin_jobs(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    pub(super) fn builtin_jobs(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
         if argv[0] == "disown" {
             self.state.jobs.pop();
             return Outcome::status(0);
         }
         if argv[0] != "jobs" {
-            return self.builtin_error(&argv[0], "No current job", "no job control", "No current job");
+            return self.builtin_error(
+                &argv[0],
+                "No current job",
+                "no job control",
+                "No current job",
+            );
         }
         self.reap_children(host, kernel);
         self.state.jobs.retain(|job| !job.is_waited);

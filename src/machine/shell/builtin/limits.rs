@@ -8,8 +8,8 @@ use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::shell::Shell;
 
-/// Option letter, label and default under containerd. Values that are set are stored but not enforced; only the Pod's limits
-/// apply.
+/// Option letter, label and default under containerd. Values that are set are stored but not
+/// enforced; only the Pod's limits apply.
 const LIMITS: [(char, &str, &str); 12] = [
     ('t', "time(seconds)", "unlimited"),
     ('f', "file(blocks)", "unlimited"),
@@ -27,8 +27,15 @@ const LIMITS: [(char, &str, &str); 12] = [
 
 impl Shell {
     /// `umask [-S] [mode]`
-    pub(super) fn builtin_umask(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Outcome::status(1) };
+    pub(super) fn builtin_umask(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let Some(process) = kernel.sandbox.processes.get_mut(&host) else {
+            return Outcome::status(1);
+        };
         let Some(mode) = arguments.iter().find(|arg| *arg != "-S") else {
             if arguments.is_empty() {
                 return Outcome::output(format!("{:04o}\n", process.umask));
@@ -48,7 +55,9 @@ impl Shell {
             Ok(bits) if bits <= 0o777 => Some(bits),
             Ok(_) => None,
             Err(_) if mode.starts_with(|c: char| c.is_ascii_digit()) => None,
-            Err(_) => Some(!crate::command::permissions::apply_mode(!process.umask & 0o777, mode) & 0o777),
+            Err(_) => {
+                Some(!crate::command::permissions::apply_mode(!process.umask & 0o777, mode) & 0o777)
+            }
         };
         match changed {
             Some(bits) => {
@@ -56,7 +65,10 @@ impl Shell {
                 Outcome::status(0)
             }
             None => {
-                let (dash, bash) = (format!("Illegal number: {mode}"), format!("{mode}: octal number out of range"));
+                let (dash, bash) = (
+                    format!("Illegal number: {mode}"),
+                    format!("{mode}: octal number out of range"),
+                );
                 self.builtin_error("umask", &dash, &bash, &format!("illegal mode: {mode}"))
             }
         }
@@ -76,7 +88,8 @@ impl Shell {
             return Outcome::output(LIMITS.iter().map(line).collect());
         }
         // bash calls the number of processes -u.
-        let letter = if letter == 'u' && self.state.dialect == Dialect::Bash { 'p' } else { letter };
+        let letter =
+            if letter == 'u' && self.state.dialect == Dialect::Bash { 'p' } else { letter };
         let Some((_, _, default)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
             return self.ulimit_option_error(letter);
         };
@@ -98,10 +111,19 @@ impl Shell {
     fn ulimit_option_error(&self, letter: char) -> Outcome {
         let usage = "ulimit: usage: ulimit [-SHabcdefiklmnpqrstuvxPRT] [limit]\n";
         let err = match self.state.dialect {
-            Dialect::Dash => self.state.format_builtin_error("ulimit", &format!("Illegal option -{letter}")),
-            Dialect::Bash => self.state.format_builtin_error("ulimit", &format!("-{letter}: invalid option")) + usage,
+            Dialect::Dash => {
+                self.state.format_builtin_error("ulimit", &format!("Illegal option -{letter}"))
+            }
+            Dialect::Bash => {
+                self.state.format_builtin_error("ulimit", &format!("-{letter}: invalid option"))
+                    + usage
+            }
             Dialect::Ash => format!("ulimit: invalid option -- '{letter}'\n"),
         };
-        Outcome::Done { status: if self.state.dialect == Dialect::Ash { 1 } else { 2 }, out: Vec::new(), err }
+        Outcome::Done {
+            status: if self.state.dialect == Dialect::Ash { 1 } else { 2 },
+            out: Vec::new(),
+            err,
+        }
     }
 }

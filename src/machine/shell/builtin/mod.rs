@@ -1,4 +1,5 @@
-//! Builtins: commands that the shell runs itself, because they change the shell or because it is faster.
+//! Builtins: commands that the shell runs itself, because they change the shell or because it is
+//! faster.
 
 mod declare;
 mod flow;
@@ -61,20 +62,23 @@ impl Outcome {
 
 /// Builtins of every dialect.
 const BUILTINS: &[&str] = &[
-    ".", ":", "[", "alias", "bg", "break", "cd", "command", "continue", "echo", "eval", "exec", "exit", "export",
-    "false", "fg", "getopts", "hash", "jobs", "kill", "local", "printf", "pwd", "read", "readonly", "return", "set",
-    "shift", "test", "times", "trap", "true", "type", "ulimit", "umask", "unalias", "unset", "wait",
+    ".", ":", "[", "alias", "bg", "break", "cd", "command", "continue", "echo", "eval", "exec",
+    "exit", "export", "false", "fg", "getopts", "hash", "jobs", "kill", "local", "printf", "pwd",
+    "read", "readonly", "return", "set", "shift", "test", "times", "trap", "true", "type",
+    "ulimit", "umask", "unalias", "unset", "wait",
 ];
 
 /// Builtins of bash and busybox, but not dash.
 const BASHISMS: &[&str] = &["let", "source"];
 
-const BASH_ONLY: &[&str] = &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
+const BASH_ONLY: &[&str] =
+    &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
 
-/// POSIX special builtins. Except in bash, assignments before them persist and their errors exit the shell.
+/// POSIX special builtins. Except in bash, assignments before them persist and their errors exit
+/// the shell.
 const SPECIAL: &[&str] = &[
-    ".", ":", "break", "continue", "eval", "exec", "exit", "export", "local", "readonly", "return", "set", "shift",
-    "times", "trap", "unset",
+    ".", ":", "break", "continue", "eval", "exec", "exit", "export", "local", "readonly", "return",
+    "set", "shift", "times", "trap", "unset",
 ];
 
 #[must_use]
@@ -93,8 +97,14 @@ pub fn is_special(name: &str) -> bool {
 const PREFIXES_MAX: usize = 100;
 
 impl Shell {
-    pub fn run_builtin(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let is_prefix = |word: &&String| matches!(word.as_str(), "builtin" | "command" | "-p" | "--");
+    pub fn run_builtin(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let is_prefix =
+            |word: &&String| matches!(word.as_str(), "builtin" | "command" | "-p" | "--");
         if argv.iter().take_while(is_prefix).nth(PREFIXES_MAX).is_some() {
             let err = self.state.format_builtin_error(&argv[0], "nested too deeply for podlab");
             return Outcome::Done { status: 2, out: Vec::new(), err };
@@ -112,7 +122,8 @@ impl Shell {
             "declare" | "typeset" => self.builtin_declare(argv),
             "eval" => self.builtin_eval(arguments),
             "exec" => {
-                let argv: Vec<String> = arguments.iter().skip_while(|arg| *arg == "--").cloned().collect();
+                let argv: Vec<String> =
+                    arguments.iter().skip_while(|arg| *arg == "--").cloned().collect();
                 if argv.is_empty() { Outcome::KeepRedirects } else { Outcome::Exec(argv) }
             }
             "exit" => self.builtin_exit(arguments, host, kernel),
@@ -139,11 +150,19 @@ impl Shell {
         }
     }
 
-    /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`, `false`.
-    fn run_tool_as_builtin(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let flavour = if self.state.dialect == Dialect::Ash { Flavour::Busybox } else { Flavour::Gnu };
+    /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`,
+    /// `false`.
+    fn run_tool_as_builtin(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let flavour =
+            if self.state.dialect == Dialect::Ash { Flavour::Busybox } else { Flavour::Gnu };
         let env = Arc::default();
-        let mut context = Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);
+        let mut context =
+            Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);
         let status = command::run_immediate(&mut context).unwrap_or(127);
         let (out, err) = (std::mem::take(&mut context.out), std::mem::take(&mut context.err));
         let target = context.variable.take();
@@ -176,9 +195,12 @@ impl Shell {
 
     fn read_only_error(&self, builtin: &str, name: &str) -> Outcome {
         let message = format!("{name}: is read only");
-        let outcome = self.builtin_error(builtin, &message, &format!("{name}: readonly variable"), &message);
+        let outcome =
+            self.builtin_error(builtin, &message, &format!("{name}: readonly variable"), &message);
         match outcome {
-            Outcome::Done { out, .. } if self.state.dialect == Dialect::Bash && builtin != "local" => {
+            Outcome::Done { out, .. }
+                if self.state.dialect == Dialect::Bash && builtin != "local" =>
+            {
                 let err = self.state.format_error(&format!("{name}: readonly variable"));
                 Outcome::Done { status: 1, out, err }
             }

@@ -59,7 +59,9 @@ impl Shell {
         let mut request = ReadRequest::default();
         let known = self.state.by_dialect("rp:", "rsp:t:n:N:d:u:a:ei:", "rsp:t:n:d:u:").to_owned();
         let mut rest = arguments.iter();
-        while let Some(arg) = rest.as_slice().first().filter(|arg| arg.len() > 1 && arg.starts_with('-')) {
+        while let Some(arg) =
+            rest.as_slice().first().filter(|arg| arg.len() > 1 && arg.starts_with('-'))
+        {
             rest.next();
             let mut letters = arg[1..].chars();
             while let Some(letter) = letters.next() {
@@ -99,13 +101,20 @@ impl Shell {
         if request.list.is_none() {
             request.names = rest.cloned().collect();
         }
-        if let Some(name) = request.names.iter().find(|name| name_length(name) != name.len() || name.is_empty()) {
+        if let Some(name) =
+            request.names.iter().find(|name| name_length(name) != name.len() || name.is_empty())
+        {
             if self.state.dialect == Dialect::Ash {
                 let err = self.state.format_error(&format!("read: '{name}': bad variable name"));
                 return Outcome::Done { status: 1, out: Vec::new(), err };
             }
             let message = format!("{name}: bad variable name");
-            return self.builtin_error("read", &message, &format!("`{name}': not a valid identifier"), "");
+            return self.builtin_error(
+                "read",
+                &message,
+                &format!("`{name}': not a valid identifier"),
+                "",
+            );
         }
         if request.names.is_empty() {
             if self.state.dialect == Dialect::Dash {
@@ -119,7 +128,11 @@ impl Shell {
     /// `mapfile [-t] [name]`
     pub(super) fn builtin_mapfile(&mut self, arguments: &[String]) -> Outcome {
         let strips_newlines = arguments.iter().any(|arg| arg == "-t");
-        let name = arguments.iter().find(|arg| !arg.starts_with('-')).map_or("MAPFILE", String::as_str).to_owned();
+        let name = arguments
+            .iter()
+            .find(|arg| !arg.starts_with('-'))
+            .map_or("MAPFILE", String::as_str)
+            .to_owned();
         let list = Some(ArrayMode::Lines(strips_newlines));
         Outcome::Push(vec![Frame::Read(Box::new(ReadRequest {
             names: vec![name],
@@ -130,9 +143,15 @@ impl Shell {
     }
 
     /// Reads until the end of a line; what comes after it stays for the next reader.
-    pub fn step_read(&mut self, mut request: Box<ReadRequest>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn step_read(
+        &mut self,
+        mut request: Box<ReadRequest>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
         let process = kernel.sandbox.processes.get(&host);
-        let open = process.and_then(|process| process.descriptors.get(&request.descriptor)).copied();
+        let open =
+            process.and_then(|process| process.descriptors.get(&request.descriptor)).copied();
         let mut status = 1;
         while let Some(open) = open {
             if request.limit == Some(0) {
@@ -176,14 +195,18 @@ impl Shell {
         Flow::Continue
     }
 
-    /// Assigns one field per variable; the last takes the rest. Returns the name of a read-only variable, if it meets one.
+    /// Assigns one field per variable; the last takes the rest. Returns the name of a read-only
+    /// variable, if it meets one.
     fn assign_read_fields(&mut self, request: &ReadRequest) -> Option<String> {
-        let separators = self.state.value("IFS").map_or(" \t\n".to_owned(), |value| value.to_string());
+        let separators =
+            self.state.value("IFS").map_or(" \t\n".to_owned(), |value| value.to_string());
         let mut values = match request.list {
             Some(ArrayMode::Lines(strips_newlines)) => {
                 let bytes: Vec<u8> = request.line.iter().map(|(byte, _)| *byte).collect();
                 let text = String::from_utf8_lossy(&bytes).into_owned();
-                let line = |line: &str| if strips_newlines { line.trim_end_matches('\n') } else { line }.to_owned();
+                let line = |line: &str| {
+                    if strips_newlines { line.trim_end_matches('\n') } else { line }.to_owned()
+                };
                 text.split_inclusive('\n').map(line).collect()
             }
             Some(ArrayMode::Words) => split::split_for_read(&request.line, &separators, usize::MAX),

@@ -42,7 +42,9 @@ impl Shell {
             rest.next();
             for letter in arg.chars().skip(1) {
                 if letter == 'o' {
-                    let Some(name) = rest.next() else { return Outcome::output(self.list_options(on)) };
+                    let Some(name) = rest.next() else {
+                        return Outcome::output(self.list_options(on));
+                    };
                     if name.len() < 2 || !self.state.options.set_option(name, on, dialect) {
                         return self.set_option_error(name, &format!("-o {name}"), "name");
                     }
@@ -65,12 +67,16 @@ impl Shell {
         if let Outcome::Done { status, err, .. } = &mut outcome {
             *status = 2;
             if kind.is_empty() {
-                err.push_str("set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]\n");
+                err.push_str(
+                    "set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]\n",
+                );
             }
         }
         match outcome {
             // In busybox an invalid `-o name` is not fatal.
-            Outcome::Fatal { err, .. } if self.state.dialect == Dialect::Ash && !kind.is_empty() => {
+            Outcome::Fatal { err, .. }
+                if self.state.dialect == Dialect::Ash && !kind.is_empty() =>
+            {
                 Outcome::Done { status: 1, out: Vec::new(), err }
             }
             outcome => outcome,
@@ -87,22 +93,33 @@ impl Shell {
         if self.state.dialect == Dialect::Bash {
             names.sort_unstable();
         }
-        let mut out =
-            if is_human_readable && self.state.dialect == Dialect::Dash { "Current option settings\n" } else { "" }
-                .to_owned();
+        let mut out = if is_human_readable && self.state.dialect == Dialect::Dash {
+            "Current option settings\n"
+        } else {
+            ""
+        }
+        .to_owned();
         for name in names {
             let is_on = options.option(name).is_some_and(|option| *option);
             out += &match (is_human_readable, self.state.dialect) {
                 (false, _) => format!("set {}o {name}\n", if is_on { '-' } else { '+' }),
-                (true, Dialect::Bash) => format!("{name:<15}\t{}\n", if is_on { "on" } else { "off" }),
+                (true, Dialect::Bash) => {
+                    format!("{name:<15}\t{}\n", if is_on { "on" } else { "off" })
+                }
                 (true, _) => format!("{name:<15} {}\n", if is_on { "on" } else { "off" }),
             };
         }
         out
     }
 
-    pub(super) fn builtin_cd(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let operands: Vec<&String> = arguments.iter().filter(|arg| *arg == "-" || !arg.starts_with('-')).collect();
+    pub(super) fn builtin_cd(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let operands: Vec<&String> =
+            arguments.iter().filter(|arg| *arg == "-" || !arg.starts_with('-')).collect();
         if operands.len() > 1 && self.state.dialect == Dialect::Bash {
             return self.builtin_error("cd", "", "too many arguments", "");
         }
@@ -117,7 +134,9 @@ impl Shell {
             Some(folder) => (folder.to_owned(), false),
             None => match self.state.value("HOME") {
                 Some(home) => (home.to_string(), false),
-                None if self.state.dialect == Dialect::Bash => return self.builtin_error("cd", "", "HOME not set", ""),
+                None if self.state.dialect == Dialect::Bash => {
+                    return self.builtin_error("cd", "", "HOME not set", "");
+                }
                 None => return Outcome::status(0),
             },
         };
@@ -135,7 +154,12 @@ impl Shell {
         };
         if let Some(error) = failure {
             let message = format!("can't cd to {target}");
-            return self.builtin_error("cd", &message, &format!("{target}: {error}"), &format!("{message}: {error}"));
+            return self.builtin_error(
+                "cd",
+                &message,
+                &format!("{target}: {error}"),
+                &format!("{message}: {error}"),
+            );
         }
         if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
             process.cwd = next.as_str().into();
@@ -167,7 +191,9 @@ impl Shell {
                 None => {
                     status = 1;
                     err += &match self.state.dialect {
-                        Dialect::Bash => self.state.format_builtin_error(&argv[0], &format!("{arg}: not found")),
+                        Dialect::Bash => {
+                            self.state.format_builtin_error(&argv[0], &format!("{arg}: not found"))
+                        }
                         _ => format!("{}: {arg} not found\n", argv[0]),
                     };
                 }

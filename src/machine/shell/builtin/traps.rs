@@ -10,12 +10,22 @@ use crate::shell::state::TrapCondition;
 use crate::signal::Signal;
 
 impl Shell {
-    pub(super) fn builtin_trap(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let arguments: Vec<&str> = arguments.iter().map(String::as_str).skip_while(|word| *word == "--").collect();
-        let Some((first, rest)) = arguments.split_first() else { return Outcome::output(self.list_traps()) };
+    pub(super) fn builtin_trap(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let arguments: Vec<&str> =
+            arguments.iter().map(String::as_str).skip_while(|word| *word == "--").collect();
+        let Some((first, rest)) = arguments.split_first() else {
+            return Outcome::output(self.list_traps());
+        };
         // `trap TERM` and `trap - TERM` both give the default back.
         let (action, names) = match *first {
-            "-p" if self.state.dialect == Dialect::Bash => return Outcome::output(self.list_traps()),
+            "-p" if self.state.dialect == Dialect::Bash => {
+                return Outcome::output(self.list_traps());
+            }
             "-l" if self.state.dialect != Dialect::Dash => {
                 return self.builtin_kill(&["kill".into(), "-l".into()], host, kernel);
             }
@@ -27,7 +37,10 @@ impl Shell {
             let Some(condition) = self.parse_trap_condition(name) else {
                 let err = match self.state.dialect {
                     Dialect::Dash => format!("trap: {name}: bad trap\n"),
-                    _ => self.state.format_builtin_error("trap", &format!("{name}: invalid signal specification")),
+                    _ => self.state.format_builtin_error(
+                        "trap",
+                        &format!("{name}: invalid signal specification"),
+                    ),
                 };
                 return Outcome::Done { status: 1, out: Vec::new(), err };
             };
@@ -42,12 +55,20 @@ impl Shell {
             "EXIT" | "exit" | "0" => Some(TrapCondition::Exit),
             "ERR" | "err" if dialect != Dialect::Dash => Some(TrapCondition::Err),
             // dash does not accept the `SIG` prefix.
-            name if dialect == Dialect::Dash && name.to_ascii_uppercase().starts_with("SIG") => None,
+            name if dialect == Dialect::Dash && name.to_ascii_uppercase().starts_with("SIG") => {
+                None
+            }
             name => name.parse().ok().map(TrapCondition::Signal),
         }
     }
 
-    fn set_trap(&mut self, condition: TrapCondition, action: Option<&str>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn set_trap(
+        &mut self,
+        condition: TrapCondition,
+        action: Option<&str>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         match action {
             Some(action) => drop(self.state.traps.insert(condition, action.into())),
             None => drop(self.state.traps.remove(&condition)),
@@ -56,7 +77,11 @@ impl Shell {
             && let Some(process) = kernel.sandbox.processes.get_mut(&host)
         {
             let is_ignored = action == Some("") && !matches!(signal, Signal::Kill | Signal::Stop);
-            process.ignored = if is_ignored { process.ignored.with(signal) } else { process.ignored.without(signal) };
+            process.ignored = if is_ignored {
+                process.ignored.with(signal)
+            } else {
+                process.ignored.without(signal)
+            };
         }
     }
 
@@ -66,9 +91,15 @@ impl Shell {
             let name = match condition {
                 TrapCondition::Exit => "EXIT".to_owned(),
                 TrapCondition::Err => "ERR".to_owned(),
-                TrapCondition::Signal(signal) => format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name()),
+                TrapCondition::Signal(signal) => {
+                    format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name())
+                }
             };
-            let action = if is_bash { format!("'{}'", action.replace('\'', "'\\''")) } else { quote_always(action) };
+            let action = if is_bash {
+                format!("'{}'", action.replace('\'', "'\\''"))
+            } else {
+                quote_always(action)
+            };
             format!("trap -- {action} {name}\n")
         };
         let (err, rest): (Vec<_>, Vec<_>) =

@@ -40,15 +40,29 @@ impl Shell {
     }
 
     /// `None` if `name` is a valid variable name.
-    pub(super) fn invalid_name_error(&self, builtin: &str, name: &str, word: &str) -> Option<Outcome> {
+    pub(super) fn invalid_name_error(
+        &self,
+        builtin: &str,
+        name: &str,
+        word: &str,
+    ) -> Option<Outcome> {
         let name = name.strip_suffix('+').unwrap_or(name);
         let message = format!("{name}: bad variable name");
         let is_bad = name.is_empty() || name_length(name) != name.len();
-        is_bad.then(|| self.builtin_error(builtin, &message, &format!("`{word}': not a valid identifier"), &message))
+        is_bad.then(|| {
+            self.builtin_error(
+                builtin,
+                &message,
+                &format!("`{word}': not a valid identifier"),
+                &message,
+            )
+        })
     }
 
     fn list_exports(&self, is_export: bool) -> String {
-        let is_shown = |variable: &Variable| if is_export { variable.is_exported } else { variable.is_readonly };
+        let is_shown = |variable: &Variable| {
+            if is_export { variable.is_exported } else { variable.is_readonly }
+        };
         let line = |(name, variable): (&String, &Variable)| {
             let value = variable.text();
             if self.state.dialect == Dialect::Bash {
@@ -87,7 +101,8 @@ impl Shell {
                 None => {}
             }
         }
-        let is_associative = arguments.first().is_some_and(|word| word.starts_with('-') && word.contains('A'));
+        let is_associative =
+            arguments.first().is_some_and(|word| word.starts_with('-') && word.contains('A'));
         for word in arguments.iter().filter(|word| is_associative && !word.starts_with('-')) {
             if let Some(variable) = self.state.writable(split_assignment(word).0) {
                 variable.is_associative = true;
@@ -117,7 +132,10 @@ impl Shell {
                 continue;
             }
             let is_bash = self.state.dialect == Dialect::Bash;
-            if is_bash && let Some((list, subscript)) = name.strip_suffix(']').and_then(|name| name.split_once('[')) {
+            if is_bash
+                && let Some((list, subscript)) =
+                    name.strip_suffix(']').and_then(|name| name.split_once('['))
+            {
                 self.unset_element(list, subscript);
                 continue;
             }

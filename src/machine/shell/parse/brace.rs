@@ -55,7 +55,9 @@ impl Sequence {
         let value = i128::from(self.first) + i128::from(self.step) * i128::from(index);
         match self.width {
             Some(width) => format!("{value:0width$}"),
-            None => u8::try_from(value).map_or(String::new(), |letter| char::from(letter).to_string()),
+            None => {
+                u8::try_from(value).map_or(String::new(), |letter| char::from(letter).to_string())
+            }
         }
     }
 }
@@ -71,13 +73,16 @@ impl Parser<'_> {
     /// The words that a word stands for; itself when there is nothing to expand.
     pub(super) fn expand_braces(&mut self, word: Word) -> ParseResult<Vec<Word>> {
         let what = "a brace expansion of more than 1000000 words, 16 MiB or 64 braces";
-        expand(word, &mut self.brace_words_left).map_err(|TooLarge| self.error(SyntaxErrorKind::NotModelled(what)))
+        expand(word, &mut self.brace_words_left)
+            .map_err(|TooLarge| self.error(SyntaxErrorKind::NotModelled(what)))
     }
 }
 
 fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
     let count = |pattern: &str| -> usize {
-        let in_part = |part: &Part| if let Part::Text(text) = part { text.matches(pattern).count() } else { 0 };
+        let in_part = |part: &Part| {
+            if let Part::Text(text) = part { text.matches(pattern).count() } else { 0 }
+        };
         word.parts.iter().map(in_part).sum()
     };
     let braces = count("{");
@@ -110,7 +115,9 @@ fn first_pair(units: &[Unit]) -> Option<(usize, usize, Choices)> {
 fn count_words(units: &[Unit]) -> u64 {
     let Some((_, end, choices)) = first_pair(units) else { return 1 };
     let middles = match choices {
-        Choices::List(choices) => choices.iter().map(|choice| count_words(choice)).fold(0, u64::saturating_add),
+        Choices::List(choices) => {
+            choices.iter().map(|choice| count_words(choice)).fold(0, u64::saturating_add)
+        }
         Choices::Sequence(sequence) => sequence.steps.saturating_add(1),
     };
     middles.saturating_mul(count_words(&units[end + 1..]))
@@ -125,7 +132,8 @@ fn expand_units(units: &[Unit]) -> Result<Vec<Vec<Part>>, TooLarge> {
     let head = into_parts(units[..start].to_vec());
     let tails = expand_units(&units[end + 1..])?;
     let mut words = Words::default();
-    let mut add = |middle: &[Part]| tails.iter().try_for_each(|tail| words.push(join([&head, middle, tail])));
+    let mut add =
+        |middle: &[Part]| tails.iter().try_for_each(|tail| words.push(join([&head, middle, tail])));
     match choices {
         Choices::List(choices) => {
             for choice in choices {
@@ -164,7 +172,8 @@ fn choices(units: &[Unit], start: usize) -> Option<(usize, Choices)> {
                 depth -= 1;
                 if depth == 0 {
                     if choices.is_empty() {
-                        return sequence(&units[start + 1..at]).map(|sequence| (at, Choices::Sequence(sequence)));
+                        return sequence(&units[start + 1..at])
+                            .map(|sequence| (at, Choices::Sequence(sequence)));
                     }
                     choices.push(units[from..at].to_vec());
                     return Some((at, Choices::List(choices)));
@@ -197,11 +206,13 @@ fn sequence(units: &[Unit]) -> Option<Sequence> {
         _ => return None,
     };
     let numbers = first.parse::<i64>().ok().zip(last.parse::<i64>().ok());
-    let letters =
-        |text: &str| text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64);
+    let letters = |text: &str| {
+        text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64)
+    };
     let (from, to) = numbers.or_else(|| letters(first).zip(letters(last)))?;
-    let is_padded =
-        |text: &str| text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0');
+    let is_padded = |text: &str| {
+        text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0')
+    };
     let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
     Some(Sequence {
         first: from,

@@ -42,9 +42,12 @@ impl Parser<'_> {
             let is_over = match self.peek()? {
                 Token::Eof => true,
                 Token::Operator(operator) => {
-                    (!items.is_empty() || may_be_empty) && matches!(*operator, ")" | ";;" | ";&" | ";;&")
+                    (!items.is_empty() || may_be_empty)
+                        && matches!(*operator, ")" | ";;" | ";&" | ";;&")
                 }
-                Token::Word(word) => !items.is_empty() && word.plain.as_deref().is_some_and(ends_list),
+                Token::Word(word) => {
+                    !items.is_empty() && word.plain.as_deref().is_some_and(ends_list)
+                }
                 _ => false,
             };
             if is_over {
@@ -52,7 +55,8 @@ impl Parser<'_> {
             }
             let chain = Arc::new(self.chain()?);
             let is_background = self.take_operator("&")?;
-            let has_separator = is_background || self.take_operator(";")? || matches!(self.peek()?, Token::Newline);
+            let has_separator =
+                is_background || self.take_operator(";")? || matches!(self.peek()?, Token::Newline);
             items.push(Item { chain, is_background });
             if !has_separator {
                 return Ok(items.into());
@@ -141,12 +145,15 @@ impl Parser<'_> {
                     end = word.end;
                     if words.is_empty() {
                         line = word.line;
-                        declares = word.plain.as_deref().is_some_and(|it| DECLARATIONS.contains(&it));
+                        declares =
+                            word.plain.as_deref().is_some_and(|it| DECLARATIONS.contains(&it));
                         first = Some(word.clone());
                     }
                     let value = word.value.filter(|_| declares);
                     if let (Some(value), Some(length)) = (value, word.assignment_prefix_len) {
-                        let mut parts = vec![Part::Quoted(self.text[word.start..word.start + length].to_owned())];
+                        let mut parts = vec![Part::Quoted(
+                            self.text[word.start..word.start + length].to_owned(),
+                        )];
                         parts.extend(value.parts);
                         words.push(Word { parts, is_assignment: true });
                     } else if !self.is_bash() {
@@ -161,7 +168,9 @@ impl Parser<'_> {
                     end = self.at;
                 }
                 Token::Operator("(") => match first {
-                    Some(name) if words.len() == 1 && assignments.is_empty() && redirects.is_empty() => {
+                    Some(name)
+                        if words.len() == 1 && assignments.is_empty() && redirects.is_empty() =>
+                    {
                         return self.function_after_name(&name);
                     }
                     _ => break,
@@ -177,20 +186,29 @@ impl Parser<'_> {
         Ok(Command::Simple(Arc::new(Simple { assignments, words, lists, redirects, line, text })))
     }
 
-    /// Makes a word that begins with `name=`, `name+=` or `name[i]=` an assignment; `None` when it is just a word.
+    /// Makes a word that begins with `name=`, `name+=` or `name[i]=` an assignment; `None` when it
+    /// is just a word.
     fn parse_assignment(&mut self, word: &Lexeme) -> ParseResult<Option<Assignment>> {
         let source = &self.text[word.start..word.end];
         let name = &source[..name_length(source)];
         let Some(length) = word.assignment_prefix_len else { return Ok(None) };
         let is_append = source[..length].ends_with("+=");
-        let value = if self.is_bash() && length == source.len() && self.rest().starts_with('(') && self.peeked.is_none()
+        let value = if self.is_bash()
+            && length == source.len()
+            && self.rest().starts_with('(')
+            && self.peeked.is_none()
         {
             self.at += 1;
             AssignedValue::List(self.elements()?)
         } else {
             AssignedValue::Text(word.value.clone().unwrap_or_default())
         };
-        Ok(Some(Assignment { name: name.into(), subscript: word.subscript.clone(), value, is_append }))
+        Ok(Some(Assignment {
+            name: name.into(),
+            subscript: word.subscript.clone(),
+            value,
+            is_append,
+        }))
     }
 
     /// The elements of `(a b [5]=c)`.
@@ -244,7 +262,8 @@ impl Parser<'_> {
                 return self.unexpected(None);
             };
             let Token::Word(target) = self.take()? else { break };
-            redirects.push(Redirect { descriptor, action: self.redirect_action(operator, target)? });
+            redirects
+                .push(Redirect { descriptor, action: self.redirect_action(operator, target)? });
         }
         Ok(redirects.into())
     }
@@ -265,13 +284,19 @@ impl Parser<'_> {
                 RedirectAction::HereString(Word::new(parts))
             }
             "<&" | ">&" => {
-                let is_number =
-                    |text: &str| text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok();
-                if self.dialect == Dialect::Dash && plain.as_deref().is_some_and(|text| !is_number(text)) {
+                let is_number = |text: &str| {
+                    text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok()
+                };
+                if self.dialect == Dialect::Dash
+                    && plain.as_deref().is_some_and(|text| !is_number(text))
+                {
                     return Err(self.error(SyntaxErrorKind::BadDescriptor));
                 }
                 // `>& file` is bash's old way to write `&> file`.
-                if self.has_bashisms() && operator == ">&" && plain.as_deref().is_some_and(|text| !is_number(text)) {
+                if self.has_bashisms()
+                    && operator == ">&"
+                    && plain.as_deref().is_some_and(|text| !is_number(text))
+                {
                     return Ok(RedirectAction::Both(word, false));
                 }
                 RedirectAction::Duplicate { is_input: operator == "<&", target: word }
@@ -294,7 +319,8 @@ impl Parser<'_> {
 
 /// Whether a list of commands ends before this word.
 fn ends_list(word: &str) -> bool {
-    matches!(word, "then" | "do" | "done" | "fi" | "else" | "elif" | "esac" | "}") && KEYWORDS.contains(&word)
+    matches!(word, "then" | "do" | "done" | "fi" | "else" | "elif" | "esac" | "}")
+        && KEYWORDS.contains(&word)
 }
 
 /// The length of a leading `[…]`, if `=` or `+=` follows it.
@@ -304,7 +330,8 @@ pub(super) fn assignment_subscript_length(text: &str) -> Option<usize> {
         depth += i32::from(c == '[') - i32::from(c == ']');
         depth <= 0 || c == '\n'
     })?;
-    (end > 0 && (text[end..].starts_with("]=") || text[end..].starts_with("]+="))).then_some(end + 1)
+    (end > 0 && (text[end..].starts_with("]=") || text[end..].starts_with("]+=")))
+        .then_some(end + 1)
 }
 
 fn true_command() -> Command {
@@ -324,9 +351,13 @@ fn true_command() -> Command {
 fn with_stderr_piped(command: Command) -> Command {
     let both = Redirect {
         descriptor: Some(2),
-        action: RedirectAction::Duplicate { is_input: false, target: Word::new(vec![Part::Text("1".into())]) },
+        action: RedirectAction::Duplicate {
+            is_input: false,
+            target: Word::new(vec![Part::Text("1".into())]),
+        },
     };
-    let and_both = |redirects: &Arc<[Redirect]>| redirects.iter().cloned().chain([both.clone()]).collect();
+    let and_both =
+        |redirects: &Arc<[Redirect]>| redirects.iter().cloned().chain([both.clone()]).collect();
     match command {
         Command::Simple(simple) => {
             let redirects = and_both(&simple.redirects);

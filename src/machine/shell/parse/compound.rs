@@ -38,7 +38,12 @@ impl Parser<'_> {
             "while" | "until" => {
                 self.take()?;
                 let condition = self.list(false)?;
-                Compound::Loop { is_until: keyword == "until", condition, body: self.body()?, step: None }
+                Compound::Loop {
+                    is_until: keyword == "until",
+                    condition,
+                    body: self.body()?,
+                    step: None,
+                }
             }
             "for" => self.for_clause()?,
             "case" => self.case_clause()?,
@@ -60,9 +65,15 @@ impl Parser<'_> {
                 }
                 return self.function(&self.text[name.start..name.end]).map(Some);
             }
-            "select" if self.is_bash() => return Err(self.error(SyntaxErrorKind::NotModelled("select"))),
-            "coproc" if self.is_bash() => return Err(self.error(SyntaxErrorKind::NotModelled("coproc"))),
-            keyword if KEYWORDS.contains(&keyword) && keyword != "in" => return self.unexpected(None),
+            "select" if self.is_bash() => {
+                return Err(self.error(SyntaxErrorKind::NotModelled("select")));
+            }
+            "coproc" if self.is_bash() => {
+                return Err(self.error(SyntaxErrorKind::NotModelled("coproc")));
+            }
+            keyword if KEYWORDS.contains(&keyword) && keyword != "in" => {
+                return self.unexpected(None);
+            }
             _ => return Ok(None),
         };
         Ok(Some(Command::Compound(Arc::new(compound), Arc::new([]))))
@@ -90,7 +101,10 @@ impl Parser<'_> {
                 return Err(self.unclosed(')'));
             }
             self.at += 2;
-            return Ok(Command::Compound(Arc::new(Compound::Arithmetic(Word::new(inner))), Arc::new([])));
+            return Ok(Command::Compound(
+                Arc::new(Compound::Arithmetic(Word::new(inner))),
+                Arc::new([]),
+            ));
         }
         let items = self.list(false)?;
         if !self.take_operator(")")? {
@@ -119,7 +133,10 @@ impl Parser<'_> {
     fn for_clause(&mut self) -> ParseResult<Compound> {
         let line = self.line;
         self.take()?;
-        if self.is_bash() && matches!(self.peek()?, Token::Operator("(")) && self.rest().starts_with('(') {
+        if self.is_bash()
+            && matches!(self.peek()?, Token::Operator("("))
+            && self.rest().starts_with('(')
+        {
             return self.arithmetic_for();
         }
         let Token::Word(name) = self.peek()?.clone() else {
@@ -179,14 +196,18 @@ impl Parser<'_> {
         let [first, condition, step] = pieces.as_slice() else {
             return Err(self.error(SyntaxErrorKind::NotModelled("such a for ((…))")));
         };
-        let (first, step) = (self.arithmetic_command(first, "0")?, self.arithmetic_command(step, "0")?);
+        let (first, step) =
+            (self.arithmetic_command(first, "0")?, self.arithmetic_command(step, "0")?);
         let condition = self.arithmetic_command(condition, "1")?;
         self.take_operator(";")?;
         self.skip_newlines()?;
         let body = self.body()?;
         let run = Compound::Loop { is_until: false, condition, body, step: Some(step) };
-        let items: Vec<Item> =
-            first.iter().cloned().chain([item(Command::Compound(Arc::new(run), Arc::new([])))]).collect();
+        let items: Vec<Item> = first
+            .iter()
+            .cloned()
+            .chain([item(Command::Compound(Arc::new(run), Arc::new([])))])
+            .collect();
         Ok(Compound::Group(items.into()))
     }
 
@@ -233,8 +254,8 @@ impl Parser<'_> {
             return self.unexpected(Some(")"));
         }
         self.skip_newlines()?;
-        let is_empty =
-            matches!(self.peek()?, Token::Operator(";;" | ";&" | ";;&")) || self.peek_plain()? == Some("esac");
+        let is_empty = matches!(self.peek()?, Token::Operator(";;" | ";&" | ";;&"))
+            || self.peek_plain()? == Some("esac");
         let body = if is_empty { None } else { Some(self.list(false)?) };
         if self.peek_plain()? == Some("esac") {
             return Ok(CaseBranch { patterns, body, next: CaseTerminator::End });
@@ -255,12 +276,18 @@ impl Parser<'_> {
         let (body, redirects) = match self.command()? {
             Command::Compound(body, redirects) => (body, redirects),
             // bash requires a compound command; the others accept any.
-            command if self.dialect != Dialect::Bash => {
-                (Arc::new(Compound::Group(Arc::new([item(command)]))), Arc::new([]) as Arc<[Redirect]>)
-            }
+            command if self.dialect != Dialect::Bash => (
+                Arc::new(Compound::Group(Arc::new([item(command)]))),
+                Arc::new([]) as Arc<[Redirect]>,
+            ),
             _ => return self.unexpected(None),
         };
-        Ok(Command::Function(Arc::new(Function { name: name.into(), body, redirects, source: None })))
+        Ok(Command::Function(Arc::new(Function {
+            name: name.into(),
+            body,
+            redirects,
+            source: None,
+        })))
     }
 }
 

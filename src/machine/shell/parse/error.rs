@@ -69,8 +69,12 @@ impl SyntaxError {
             None => format!("{what} unexpected"),
         };
         match &self.kind {
-            SyntaxErrorKind::UnexpectedEof(expecting) => unexpected("end of file".into(), expecting),
-            SyntaxErrorKind::Unexpected { found, expecting } => unexpected(found.description(), expecting),
+            SyntaxErrorKind::UnexpectedEof(expecting) => {
+                unexpected("end of file".into(), expecting)
+            }
+            SyntaxErrorKind::Unexpected { found, expecting } => {
+                unexpected(found.description(), expecting)
+            }
             SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
             SyntaxErrorKind::Unclosed('}') => "Missing '}'".into(),
             SyntaxErrorKind::Unclosed(')') => "Missing '))'".into(),
@@ -89,8 +93,12 @@ impl SyntaxError {
             None => format!("unexpected {what}"),
         };
         match &self.kind {
-            SyntaxErrorKind::UnexpectedEof(expecting) => unexpected("end of file".into(), expecting),
-            SyntaxErrorKind::Unexpected { found, expecting } => unexpected(found.description(), expecting),
+            SyntaxErrorKind::UnexpectedEof(expecting) => {
+                unexpected("end of file".into(), expecting)
+            }
+            SyntaxErrorKind::Unexpected { found, expecting } => {
+                unexpected(found.description(), expecting)
+            }
             SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
             SyntaxErrorKind::Unclosed('}') => "missing '}'".into(),
             SyntaxErrorKind::Unclosed(')') => "missing '))'".into(),
@@ -107,14 +115,18 @@ impl SyntaxError {
 
     fn bash_messages(&self) -> Vec<String> {
         match &self.kind {
-            SyntaxErrorKind::UnexpectedEof(_) => vec!["syntax error: unexpected end of file".into()],
+            SyntaxErrorKind::UnexpectedEof(_) => {
+                vec!["syntax error: unexpected end of file".into()]
+            }
             SyntaxErrorKind::Unexpected { found, .. } => {
                 vec![
                     format!("syntax error near unexpected token `{}'", found.as_written()),
                     format!("`{}'", self.source),
                 ]
             }
-            SyntaxErrorKind::Unclosed(quote) => vec![format!("unexpected EOF while looking for matching `{quote}'")],
+            SyntaxErrorKind::Unclosed(quote) => {
+                vec![format!("unexpected EOF while looking for matching `{quote}'")]
+            }
             _ => vec![format!("syntax error: {}", self.ash_message())],
         }
     }

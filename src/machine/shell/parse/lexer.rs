@@ -48,11 +48,14 @@ pub(super) struct PendingHeredoc {
 
 /// Longer ones first.
 const OPERATORS: [&str; 11] = ["&&", "||", ";;&", ";;", ";&", "|&", ";", "&", "|", "(", ")"];
-const REDIRECTS: [&str; 12] = ["&>>", "&>", "<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"];
+const REDIRECTS: [&str; 12] =
+    ["&>>", "&>", "<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"];
 
 /// Reserved words, recognized in command position.
-pub const KEYWORDS: [&str; 16] =
-    ["!", "case", "do", "done", "elif", "else", "esac", "fi", "for", "if", "then", "until", "while", "{", "}", "in"];
+pub const KEYWORDS: [&str; 16] = [
+    "!", "case", "do", "done", "elif", "else", "esac", "fi", "for", "if", "then", "until", "while",
+    "{", "}", "in",
+];
 
 impl Parser<'_> {
     pub(super) fn peek(&mut self) -> ParseResult<&Token> {
@@ -114,13 +117,17 @@ impl Parser<'_> {
             Token::Newline => UnexpectedToken::Newline,
             Token::Operator(text) => UnexpectedToken::Token(text.into()),
             Token::Redirect(_, text) => UnexpectedToken::Redirection(text.into()),
-            Token::Word(Lexeme { plain, start, end, .. }) => match plain.filter(|it| KEYWORDS.contains(&it.as_str())) {
-                Some(keyword) => UnexpectedToken::Token(keyword),
-                None => UnexpectedToken::Word(self.text[start..end].to_owned()),
-            },
+            Token::Word(Lexeme { plain, start, end, .. }) => {
+                match plain.filter(|it| KEYWORDS.contains(&it.as_str())) {
+                    Some(keyword) => UnexpectedToken::Token(keyword),
+                    None => UnexpectedToken::Word(self.text[start..end].to_owned()),
+                }
+            }
         };
         let mut error = self.error(SyntaxErrorKind::Unexpected { found, expecting });
-        error.line -= usize::from(matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash());
+        error.line -= usize::from(
+            matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash(),
+        );
         Err(error)
     }
 
@@ -140,7 +147,9 @@ impl Parser<'_> {
         if let Some(token) = self.redirect(rest) {
             return Ok(token);
         }
-        if let Some(operator) = OPERATORS.into_iter().find(|it| rest.starts_with(it) && self.supports_operator(it)) {
+        if let Some(operator) =
+            OPERATORS.into_iter().find(|it| rest.starts_with(it) && self.supports_operator(it))
+        {
             self.at += operator.len();
             return Ok(Token::Operator(operator));
         }
@@ -151,14 +160,18 @@ impl Parser<'_> {
         let (start, line) = (self.at, self.line);
         let length = name_length(self.rest());
         let mut subscript = None;
-        if length > 0 && self.is_bash() && assignment_subscript_length(&self.rest()[length..]).is_some() {
+        if length > 0
+            && self.is_bash()
+            && assignment_subscript_length(&self.rest()[length..]).is_some()
+        {
             self.at += length;
             subscript = Some(self.subscript()?);
         }
         let head = self.at - start;
         let after = &self.rest()[if subscript.is_some() { 0 } else { length }..];
         let sign = if after.starts_with('=') { 1 } else { 2 };
-        let is_assigned = length > 0 && (after.starts_with('=') || (self.is_bash() && after.starts_with("+=")));
+        let is_assigned =
+            length > 0 && (after.starts_with('=') || (self.is_bash() && after.starts_with("+=")));
         let assignment_prefix_len = is_assigned.then_some(length.max(head) + sign);
         let (mut parts, mut value) = (Vec::new(), None);
         if let Some(length) = assignment_prefix_len {
@@ -180,7 +193,16 @@ impl Parser<'_> {
             [Part::Text(text)] => Some(text.clone()),
             _ => None,
         };
-        Ok(Lexeme { word: Word::new(parts), plain, assignment_prefix_len, subscript, value, start, end: self.at, line })
+        Ok(Lexeme {
+            word: Word::new(parts),
+            plain,
+            assignment_prefix_len,
+            subscript,
+            value,
+            start,
+            end: self.at,
+            line,
+        })
     }
 
     fn supports_operator(&self, operator: &str) -> bool {
@@ -212,7 +234,10 @@ impl Parser<'_> {
         if !after.starts_with(['<', '>']) && (digits > 0 || !after.starts_with("&>")) {
             return None;
         }
-        if self.has_bashisms() && digits == 0 && (after.starts_with("<(") || after.starts_with(">(")) {
+        if self.has_bashisms()
+            && digits == 0
+            && (after.starts_with("<(") || after.starts_with(">("))
+        {
             return None;
         }
         let supports = |operator: &str| match operator {
@@ -220,7 +245,9 @@ impl Parser<'_> {
             "<<<" => self.is_bash(),
             _ => true,
         };
-        let operator = REDIRECTS.into_iter().find(|operator| after.starts_with(operator) && supports(operator))?;
+        let operator = REDIRECTS
+            .into_iter()
+            .find(|operator| after.starts_with(operator) && supports(operator))?;
         self.at += digits + operator.len();
         Some(Token::Redirect(rest[..digits].parse().ok(), operator))
     }
@@ -242,7 +269,9 @@ impl Parser<'_> {
             }
             if !is_ended {
                 let PendingHeredoc { line, delimiter: end, .. } = &document;
-                let text = format!("warning: here-document at line {line} delimited by end-of-file (wanted `{end}')");
+                let text = format!(
+                    "warning: here-document at line {line} delimited by end-of-file (wanted `{end}')"
+                );
                 let last = self.line - usize::from(self.text.ends_with('\n') && self.line > 1);
                 self.warnings.push((last, text));
             }
@@ -252,7 +281,9 @@ impl Parser<'_> {
                 let mut parser = Parser::new(&body, 0, self.line, self.dialect);
                 parser.depth = self.depth;
                 // A body that does not parse is taken literally.
-                Word::new(parser.parts(Until::End).unwrap_or_else(|_| vec![Part::Quoted(body.clone())]))
+                Word::new(
+                    parser.parts(Until::End).unwrap_or_else(|_| vec![Part::Quoted(body.clone())]),
+                )
             };
             let _first = document.text.set(word);
         }

@@ -1,10 +1,12 @@
-//! The shell parser. Like real shells it parses one complete line at a time, so commands before a syntax error still run.
+//! The shell parser. Like real shells it parses one complete line at a time, so commands before a
+//! syntax error still run.
 //!
-//! It distinguishes three dialects: `function f {` defines a function in bash and busybox but is a command in dash; `a=(1 2)`
-//! is an array only in bash; and each has its own error messages. Models dash's `src/parser.c` and the observed behaviour of
-//! bash 5.2 and busybox 1.35.
+//! It distinguishes three dialects: `function f {` defines a function in bash and busybox but is a
+//! command in dash; `a=(1 2)` is an array only in bash; and each has its own error messages. Models
+//! dash's `src/parser.c` and the observed behaviour of bash 5.2 and busybox 1.35.
 //!
-//! Reading order: [`lexer`], [`word`], [`parameter`], [`command`], [`compound`], [`mod@test`], [`brace`], [`error`].
+//! Reading order: [`lexer`], [`word`], [`parameter`], [`command`], [`compound`], [`mod@test`],
+//! [`brace`], [`error`].
 
 mod brace;
 mod command;
@@ -73,7 +75,8 @@ impl<'t> Parser<'t> {
         self.text[self.at..].trim().is_empty()
     }
 
-    /// The commands up to the end of the line at which they are complete; `None` at the end of the text.
+    /// The commands up to the end of the line at which they are complete; `None` at the end of the
+    /// text.
     pub fn next_line(&mut self) -> ParseResult<Option<List>> {
         while let Token::Newline = self.peek()? {
             self.take()?;

@@ -15,7 +15,9 @@ impl Parser<'_> {
         let (name, length) = if length > 0 {
             (Name::Variable(rest[..length].to_owned()), length)
         } else {
-            let Some(name) = rest.chars().next().and_then(special_parameter) else { return Ok(None) };
+            let Some(name) = rest.chars().next().and_then(special_parameter) else {
+                return Ok(None);
+            };
             (name, 1)
         };
         self.at += length;
@@ -46,7 +48,8 @@ impl Parser<'_> {
     /// `None` for a bad substitution.
     fn inside_braces(&mut self, quotes: Quotes) -> ParseResult<Option<Parameter>> {
         let rest = self.rest();
-        let is_length = rest.starts_with('#') && !rest[1..].starts_with(['}', ':', '-', '=', '+', '%', '#'])
+        let is_length = rest.starts_with('#')
+            && !rest[1..].starts_with(['}', ':', '-', '=', '+', '%', '#'])
             || rest.starts_with("#-}")
             || rest.starts_with("##}");
         let is_indirect = self.is_bash() && rest.starts_with('!') && name_length(&rest[1..]) > 0;
@@ -56,7 +59,11 @@ impl Parser<'_> {
             return Ok(Some(Parameter { name, operation: Operation::Length }));
         }
         if is_indirect {
-            let operation = if matches!(name, Name::Elements(..)) { Operation::Keys } else { Operation::Indirect };
+            let operation = if matches!(name, Name::Elements(..)) {
+                Operation::Keys
+            } else {
+                Operation::Indirect
+            };
             return Ok(Some(Parameter { name, operation }));
         }
         let operation = self.operation(quotes)?;
@@ -68,7 +75,8 @@ impl Parser<'_> {
         let length = name_length(rest);
         if length == 0 {
             let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
-            self.at += digits.max(usize::from(rest.chars().next().and_then(special_parameter).is_some()));
+            self.at +=
+                digits.max(usize::from(rest.chars().next().and_then(special_parameter).is_some()));
             return Ok(match rest[..digits].parse() {
                 Ok(0) => Some(Name::Shell),
                 Ok(number) => Some(Name::Positional(number)),
@@ -190,14 +198,16 @@ impl Parser<'_> {
 
     /// The word after an operator.
     fn operand(&mut self, quotes: Quotes) -> ParseResult<Word> {
-        self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace }).map(Word::new)
+        self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace })
+            .map(Word::new)
     }
 }
 
 /// The length of the variable name at the start of `text`; 0 if there is none.
 #[must_use]
 pub fn name_length(text: &str) -> usize {
-    let length = text.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count();
+    let length =
+        text.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count();
     if is_name(&text[..length]) { length } else { 0 }
 }
 

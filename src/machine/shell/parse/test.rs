@@ -5,8 +5,9 @@ use super::word::Until;
 use super::{ParseResult, Parser};
 use crate::shell::ast::{Part, Test, Word};
 
-const BINARY: [&str; 15] =
-    ["==", "=~", "=", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef"];
+const BINARY: [&str; 15] = [
+    "==", "=~", "=", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef",
+];
 
 impl Parser<'_> {
     /// Parses up to and including `]]`.
@@ -79,11 +80,18 @@ impl Parser<'_> {
         }
         self.skip_lines();
         let rest = self.rest();
-        let is_whole =
-            |operator: &&&str| rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n']);
-        let Some(operator) = BINARY.iter().find(is_whole) else { return Ok(Test::Unary("-n".into(), first)) };
+        let is_whole = |operator: &&&str| {
+            rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n'])
+        };
+        let Some(operator) = BINARY.iter().find(is_whole) else {
+            return Ok(Test::Unary("-n".into(), first));
+        };
         self.at += operator.len();
-        let right = self.test_word(if *operator == "=~" && self.is_bash() { Until::Regex } else { Until::Blank })?;
+        let right = self.test_word(if *operator == "=~" && self.is_bash() {
+            Until::Regex
+        } else {
+            Until::Blank
+        })?;
         Ok(Test::Binary((*operator).into(), first, right))
     }
 

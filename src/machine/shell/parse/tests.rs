@@ -13,7 +13,9 @@ fn error_message(dialect: Dialect, script: &str) -> String {
 #[test]
 fn each_dialect_has_its_own_syntax_errors() {
     let all = |script: &str| {
-        [Dialect::Dash, Dialect::Bash, Dialect::Ash].map(|dialect| error_message(dialect, script)).join("\n")
+        [Dialect::Dash, Dialect::Bash, Dialect::Ash]
+            .map(|dialect| error_message(dialect, script))
+            .join("\n")
     };
     insta::assert_snapshot!(all("while true; do echo; fi"), @r#"
     1: Syntax error: "fi" unexpected (expecting "done")
@@ -34,7 +36,8 @@ fn each_dialect_has_its_own_syntax_errors() {
 
 #[test]
 fn excessive_nesting_is_rejected() {
-    for unit in ["(", "{ ", "$(", "${x:-", "if ", "\"$(", "$((", "while ", "f() ", "case x in x) "] {
+    for unit in ["(", "{ ", "$(", "${x:-", "if ", "\"$(", "$((", "while ", "f() ", "case x in x) "]
+    {
         assert_ne!(error_message(Dialect::Bash, &unit.repeat(5_000)), "fine", "{unit}");
         assert_ne!(error_message(Dialect::Dash, &unit.repeat(5_000)), "fine", "{unit}");
     }

@@ -46,7 +46,9 @@ impl Until {
     fn is_end(self, rest: &str, open: usize) -> bool {
         match self {
             Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
-            Self::Regex => rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')')),
+            Self::Regex => {
+                rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')'))
+            }
             Self::Quote => rest.starts_with('"'),
             Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
             Self::Slash => rest.starts_with(['/', '}']),
@@ -87,7 +89,11 @@ impl PartsBuilder {
     fn finish(&mut self) {
         if let Some(quotes) = self.quotes.take() {
             let text = std::mem::take(&mut self.text);
-            self.done.push(if quotes == Quotes::Inside { Part::Quoted(text) } else { Part::Text(text) });
+            self.done.push(if quotes == Quotes::Inside {
+                Part::Quoted(text)
+            } else {
+                Part::Text(text)
+            });
         }
     }
 
@@ -132,7 +138,8 @@ impl Parser<'_> {
                 }
                 '"' if until != Until::End => {
                     self.at += 1;
-                    let inner = if quotes == Quotes::Outside { self.double_quoted()? } else { Vec::new() };
+                    let inner =
+                        if quotes == Quotes::Outside { self.double_quoted()? } else { Vec::new() };
                     if quotes == Quotes::Outside {
                         // An empty pair of quotes still makes a word.
                         parts.add("", Quotes::Inside);
@@ -152,7 +159,8 @@ impl Parser<'_> {
                     self.line += usize::from(c == '\n');
                     parts.add(c.encode_utf8(&mut [0; 4]), quotes);
                     // `PATH=~/a:~/b`.
-                    if until == Until::Blank && c == ':' && follows_assignment(&self.text[..start]) {
+                    if until == Until::Blank && c == ':' && follows_assignment(&self.text[..start])
+                    {
                         self.tilde(&mut parts);
                     }
                 }
@@ -217,7 +225,9 @@ impl Parser<'_> {
     /// `~`, `~/x`, `~name`.
     fn tilde(&mut self, parts: &mut PartsBuilder) {
         let Some(after) = self.rest().strip_prefix('~') else { return };
-        let length = after.find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-').unwrap_or(after.len());
+        let length = after
+            .find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-')
+            .unwrap_or(after.len());
         let is_whole = after[length..].is_empty()
             || after[length..].starts_with(['/', ':', ' ', '\t', '\n', ';', '&', '|', ')', '}']);
         if is_whole {
@@ -326,7 +336,10 @@ impl Parser<'_> {
             is_end
         });
         let Some(end) = end else { return Err(self.unclosed('`')) };
-        let text = escape::unescape_backquoted(&inside[..end], quotes == Quotes::Inside && until != Until::End);
+        let text = escape::unescape_backquoted(
+            &inside[..end],
+            quotes == Quotes::Inside && until != Until::End,
+        );
         let mut parser = Parser::new(&text, 0, self.line, self.dialect);
         parser.depth = self.depth;
         let list = parser.nested(|parser| parser.list(true))?;
@@ -342,8 +355,13 @@ impl Parser<'_> {
 /// In bash `$(<file)` means `$(cat <file)`.
 fn file_content(list: &List) -> Option<List> {
     let [item] = &list[..] else { return None };
-    let ([Command::Simple(simple)], []) = (&item.chain.first.commands[..], &item.chain.rest[..]) else { return None };
-    let ([], [Redirect { action: RedirectAction::Read(_), .. }]) = (&simple.words[..], &simple.redirects[..]) else {
+    let ([Command::Simple(simple)], []) = (&item.chain.first.commands[..], &item.chain.rest[..])
+    else {
+        return None;
+    };
+    let ([], [Redirect { action: RedirectAction::Read(_), .. }]) =
+        (&simple.words[..], &simple.redirects[..])
+    else {
         return None;
     };
     let (mut item, mut simple) = (item.clone(), Arc::clone(simple));

@@ -48,7 +48,10 @@ fn declare_cidr(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn parse_ip(text: &str) -> Result<Ip, String> {
-    if text.split_once('%').is_some_and(|(address, zone)| !zone.is_empty() && address.parse::<IpAddr>().is_ok()) {
+    if text
+        .split_once('%')
+        .is_some_and(|(address, zone)| !zone.is_empty() && address.parse::<IpAddr>().is_ok())
+    {
         return Err(format!("IP address {text:?} with zone value is not allowed"));
     }
     let address = text.parse().map_err(|_| {
@@ -70,7 +73,11 @@ fn parse_cidr(text: &str) -> Result<Cidr, String> {
 /// Addresses such as `::ffff:1.2.3.4` have an ambiguous family.
 fn reject_ipv4_mapped(text: &str, address: IpAddr) -> Result<(), String> {
     let is_mapped = matches!(address, IpAddr::V6(address) if address.to_ipv4_mapped().is_some());
-    if is_mapped { Err(format!("IPv4-mapped IPv6 address {text:?} is not allowed")) } else { Ok(()) }
+    if is_mapped {
+        Err(format!("IPv4-mapped IPv6 address {text:?} is not allowed"))
+    } else {
+        Ok(())
+    }
 }
 
 fn ip(text: &CelString<'_>) -> Result<Ip, ExecutionError> {
@@ -120,7 +127,10 @@ fn is_link_local_unicast(ip: &Ip) -> CelBool {
 }
 
 fn is_global_unicast(ip: &Ip) -> CelBool {
-    let is_special = ip.0.is_unspecified() || ip.0.is_loopback() || ip.0.is_multicast() || is_local_unicast(ip.0);
+    let is_special = ip.0.is_unspecified()
+        || ip.0.is_loopback()
+        || ip.0.is_multicast()
+        || is_local_unicast(ip.0);
     CelBool::from(!is_special && ip.0 != Ipv4Addr::BROADCAST)
 }
 

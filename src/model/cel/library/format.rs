@@ -29,15 +29,25 @@ const RULES: [(&str, Function, Check); 13] = [
     ("dns1123Subdomain", constant::<1>, names::dns1123_subdomain),
     ("dns1035Label", constant::<2>, names::dns1035_label),
     ("qualifiedName", constant::<3>, names::label_key),
-    ("dns1123LabelPrefix", constant::<4>, |text| names::dns1123_label(&names::mask_trailing_dash(text))),
-    ("dns1123SubdomainPrefix", constant::<5>, |text| names::dns1123_subdomain(&names::mask_trailing_dash(text))),
-    ("dns1035LabelPrefix", constant::<6>, |text| names::dns1035_label(&names::mask_trailing_dash(text))),
+    ("dns1123LabelPrefix", constant::<4>, |text| {
+        names::dns1123_label(&names::mask_trailing_dash(text))
+    }),
+    ("dns1123SubdomainPrefix", constant::<5>, |text| {
+        names::dns1123_subdomain(&names::mask_trailing_dash(text))
+    }),
+    ("dns1035LabelPrefix", constant::<6>, |text| {
+        names::dns1035_label(&names::mask_trailing_dash(text))
+    }),
     ("labelValue", constant::<7>, names::label_value),
     ("uri", constant::<8>, |text| urls::parse_error(text).into_iter().collect()),
     ("uuid", constant::<9>, |text| require(is_uuid(text), "does not match the UUID format")),
     ("byte", constant::<10>, |text| require(STANDARD.decode(text).is_ok(), "invalid base64")),
-    ("date", constant::<11>, |text| require(text.parse::<jiff::civil::Date>().is_ok(), "invalid date")),
-    ("datetime", constant::<12>, |text| require(text.parse::<jiff::Timestamp>().is_ok(), "invalid datetime")),
+    ("date", constant::<11>, |text| {
+        require(text.parse::<jiff::civil::Date>().is_ok(), "invalid date")
+    }),
+    ("datetime", constant::<12>, |text| {
+        require(text.parse::<jiff::Timestamp>().is_ok(), "invalid datetime")
+    }),
 ];
 
 pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
@@ -49,7 +59,9 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     add_member_overload!(env, fn validate: (Format, CelString) -> CelOptional)
 }
 
-fn constant<'b, 'v, const INDEX: usize>(_: Vec<CowVal<'b, 'v>>) -> Result<CowVal<'b, 'v>, ExecutionError> {
+fn constant<'b, 'v, const INDEX: usize>(
+    _: Vec<CowVal<'b, 'v>>,
+) -> Result<CowVal<'b, 'v>, ExecutionError> {
     Ok(CowVal::owned(Format(INDEX)))
 }
 
@@ -71,7 +83,8 @@ fn require(is_valid: bool, message: &str) -> Vec<String> {
 }
 
 fn is_uuid(text: &str) -> bool {
-    static UUID: LazyLock<Option<Regex>> =
-        LazyLock::new(|| Regex::new("(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$").ok());
+    static UUID: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new("(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$").ok()
+    });
     UUID.as_ref().is_some_and(|uuid| uuid.is_match(text))
 }

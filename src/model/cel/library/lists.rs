@@ -16,7 +16,13 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     env.add_member_overload("min", "list_min", LIST_TYPE, vec![], min)?;
     env.add_member_overload("max", "list_max", LIST_TYPE, vec![], max)?;
     env.add_member_overload("indexOf", "list_index_of", LIST_TYPE, vec![DYN_TYPE], index_of)?;
-    env.add_member_overload("lastIndexOf", "list_last_index_of", LIST_TYPE, vec![DYN_TYPE], last_index_of)
+    env.add_member_overload(
+        "lastIndexOf",
+        "list_last_index_of",
+        LIST_TYPE,
+        vec![DYN_TYPE],
+        last_index_of,
+    )
 }
 
 fn no_overload(function: &str) -> ExecutionError {
@@ -43,7 +49,9 @@ fn sum<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
             return Err(no_overload("sum"));
         }
         total = Some(match total {
-            Some(before) => before.as_adder().ok_or_else(|| no_overload("sum"))?.add(element)?.into_owned(),
+            Some(before) => {
+                before.as_adder().ok_or_else(|| no_overload("sum"))?.add(element)?.into_owned()
+            }
             None => element.clone_as_boxed(),
         });
     }
@@ -66,7 +74,8 @@ fn extreme<'b, 'v>(function: &str, side: Ordering, list: &(dyn Val + 'v)) -> Cal
             best = Some(element);
         }
     }
-    let empty_error = || ExecutionError::function_error(function, format!("{function} called on empty list"));
+    let empty_error =
+        || ExecutionError::function_error(function, format!("{function} called on empty list"));
     best.map(|best| CowVal::Owned(best.clone_as_boxed())).ok_or_else(empty_error)
 }
 

@@ -11,7 +11,8 @@ macro_rules! opaque {
             }
 
             fn cel_type() -> &'static ::cel::common::types::Type {
-                static TYPE: ::cel::common::types::Type = ::cel::common::types::Type::new_unspecified_type($name);
+                static TYPE: ::cel::common::types::Type =
+                    ::cel::common::types::Type::new_unspecified_type($name);
                 &TYPE
             }
 

@@ -28,8 +28,9 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn quantity(text: &CelString<'_>) -> Result<Amount, ExecutionError> {
-    let to_error =
-        |error: crate::quantity::QuantityError| ExecutionError::function_error("quantity", error.to_string());
+    let to_error = |error: crate::quantity::QuantityError| {
+        ExecutionError::function_error("quantity", error.to_string())
+    };
     Quantity::parse(text.inner()).map(Amount).map_err(to_error)
 }
 
@@ -46,7 +47,8 @@ fn is_integer(amount: &Amount) -> CelBool {
 }
 
 fn as_integer(amount: &Amount) -> Result<CelInt, ExecutionError> {
-    let to_error = || ExecutionError::function_error("asInteger", "cannot convert value to integer");
+    let to_error =
+        || ExecutionError::function_error("asInteger", "cannot convert value to integer");
     is_whole(amount).then(|| CelInt::from(amount.0.value())).ok_or_else(to_error)
 }
 

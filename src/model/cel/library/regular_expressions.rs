@@ -1,4 +1,5 @@
-//! The CEL regex functions `matches`, `find` and `findAll`. Source: `regex.go`, and cel-go's own `matches`.
+//! The CEL regex functions `matches`, `find` and `findAll`. Source: `regex.go`, and cel-go's own
+//! `matches`.
 
 use ::cel::common::types::{CelBool, CelInt, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
@@ -15,7 +16,8 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn compile(pattern: &CelString<'_>) -> Result<Regex, ExecutionError> {
-    let to_error = |error| ExecutionError::function_error("matches", format!("error parsing regexp: {error}"));
+    let to_error =
+        |error| ExecutionError::function_error("matches", format!("error parsing regexp: {error}"));
     Regex::new(pattern.inner()).map_err(to_error)
 }
 
@@ -23,7 +25,10 @@ fn matches(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<CelBool, Exe
     Ok(CelBool::from(compile(pattern)?.is_match(text.inner())))
 }
 
-fn find(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<CelString<'static>, ExecutionError> {
+fn find(
+    text: &CelString<'_>,
+    pattern: &CelString<'_>,
+) -> Result<CelString<'static>, ExecutionError> {
     let found = compile(pattern)?.find(text.inner()).map_or("", |found| found.as_str()).to_owned();
     Ok(CelString::from(found))
 }
@@ -33,8 +38,14 @@ fn find_all(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<List, Execu
 }
 
 /// Returns at most `limit` matches, or all if it is negative.
-fn find_some(text: &CelString<'_>, pattern: &CelString<'_>, limit: &CelInt) -> Result<List, ExecutionError> {
+fn find_some(
+    text: &CelString<'_>,
+    pattern: &CelString<'_>,
+    limit: &CelInt,
+) -> Result<List, ExecutionError> {
     let limit = usize::try_from(*limit.inner()).unwrap_or(usize::MAX);
     let expression = compile(pattern)?;
-    Ok(List::new(expression.find_iter(text.inner()).take(limit).map(|found| value::text(found.as_str()))))
+    Ok(List::new(
+        expression.find_iter(text.inner()).take(limit).map(|found| value::text(found.as_str())),
+    ))
 }

@@ -48,7 +48,8 @@ fn semver(text: &CelString<'_>) -> Result<Version, ExecutionError> {
 }
 
 fn semver_of(text: &CelString<'_>, is_tolerant: &CelBool) -> Result<Version, ExecutionError> {
-    parse(text.inner(), *is_tolerant.inner()).map_err(|why| ExecutionError::function_error("semver", why))
+    parse(text.inner(), *is_tolerant.inner())
+        .map_err(|why| ExecutionError::function_error("semver", why))
 }
 
 fn is_semver(text: &CelString<'_>) -> CelBool {

@@ -25,7 +25,10 @@ fn quantities() {
         "quantity('200M').compareTo(quantity('0.2G')) == 0 && !isQuantity('200K')",
     ]);
     assert_eq!(error_for("quantity('1.5').asInteger() == 1"), "cannot convert value to integer");
-    assert_eq!(error_for("quantity('five') == quantity('5')").split(' ').next(), Some("quantities"));
+    assert_eq!(
+        error_for("quantity('five') == quantity('5')").split(' ').next(),
+        Some("quantities")
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! The CEL URL library. Parsing follows Go's `net/url`, which differs from both RFC 3986 and browsers. Source: `urls.go`.
+//! The CEL URL library. Parsing follows Go's `net/url`, which differs from both RFC 3986 and
+//! browsers. Source: `urls.go`.
 
 use std::collections::BTreeMap;
 
@@ -83,7 +84,10 @@ fn split_scheme(text: &str) -> Result<(String, &str), String> {
     let end = text.find(|ch: char| !ch.is_ascii_alphanumeric() && !"+-.".contains(ch));
     match end {
         Some(0) if text.starts_with(':') => Err("missing protocol scheme".to_owned()),
-        Some(end) if text[end..].starts_with(':') && text.starts_with(|first: char| first.is_ascii_alphabetic()) => {
+        Some(end)
+            if text[end..].starts_with(':')
+                && text.starts_with(|first: char| first.is_ascii_alphabetic()) =>
+        {
             Ok((text[..end].to_ascii_lowercase(), &text[end + 1..]))
         }
         _ => Ok((String::new(), text)),
@@ -99,8 +103,9 @@ fn parse_host(authority: &str) -> Result<String, String> {
     } else {
         host.rfind(':').map_or("", |colon| &host[colon..])
     };
-    let is_port =
-        |port: &str| port.strip_prefix(':').is_some_and(|port| port.bytes().all(|digit| digit.is_ascii_digit()));
+    let is_port = |port: &str| {
+        port.strip_prefix(':').is_some_and(|port| port.bytes().all(|digit| digit.is_ascii_digit()))
+    };
     if !port.is_empty() && !is_port(port) {
         return Err(format!("invalid port {port:?} after host"));
     }
@@ -122,8 +127,12 @@ fn check_escapes(text: &str) -> Result<(), String> {
 }
 
 fn url(text: &CelString<'_>) -> Result<Url, ExecutionError> {
-    let to_error =
-        |why| ExecutionError::function_error("url", format!("URL parse error during conversion from string: {why}"));
+    let to_error = |why| {
+        ExecutionError::function_error(
+            "url",
+            format!("URL parse error during conversion from string: {why}"),
+        )
+    };
     if let Some(error) = parse_error(text.inner()) {
         return Err(to_error(error));
     }
@@ -171,7 +180,8 @@ fn get_escaped_path(url: &Url) -> CelString<'static> {
 }
 
 fn get_query(url: &Url) -> Map {
-    let decode = |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
+    let decode =
+        |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
     let mut found: BTreeMap<String, Vec<Any>> = BTreeMap::new();
     // Go drops pairs that contain a semicolon or an invalid escape.
     let pairs = url.query.split('&').filter(|pair| !pair.is_empty() && !pair.contains(';'));

@@ -1,6 +1,8 @@
-//! The YAML writer for `-o yaml`. It matches sigs.k8s.io/yaml, that is goyaml.v2's emitter with libyaml's rules.
+//! The YAML writer for `-o yaml`. It matches sigs.k8s.io/yaml, that is goyaml.v2's emitter with
+//! libyaml's rules.
 //!
-//! Keys are in natural sort order, sequences are not indented under their key, and long lines fold at a space after column 80.
+//! Keys are in natural sort order, sequences are not indented under their key, and long lines fold
+//! at a space after column 80.
 
 mod order;
 mod scalar;
@@ -9,7 +11,8 @@ use serde_json::{Map, Number, Value};
 
 const INDENT: usize = 2;
 
-/// Longer keys, in bytes, use the explicit `? key` form (libyaml's `yaml_emitter_check_simple_key`).
+/// Longer keys, in bytes, use the explicit `? key` form (libyaml's
+/// `yaml_emitter_check_simple_key`).
 const SIMPLE_KEY_LENGTH_MAX: usize = 128;
 
 /// The YAML of `value`, with a newline at the end.

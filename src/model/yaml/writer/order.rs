@@ -1,4 +1,5 @@
-//! Natural sort order of mapping keys: letters by code point, digit runs by value (goyaml.v2's `keyList`).
+//! Natural sort order of mapping keys: letters by code point, digit runs by value (goyaml.v2's
+//! `keyList`).
 
 use std::cmp::Ordering;
 
@@ -19,8 +20,8 @@ pub(super) fn compare(one: &str, other: &str) -> Ordering {
     }
 }
 
-/// The number whose digits start at `at`, and where they end. Where one side goes on with a zero, digits before it that
-/// both share count as a leading 1.
+/// The number whose digits start at `at`, and where they end. Where one side goes on with a zero,
+/// digits before it that both share count as a leading 1.
 fn number(key: &[char], at: usize, other: &[char]) -> (i64, usize) {
     let meets_zero = key[at] == '0' || other[at] == '0';
     let shared = key[..at].iter().rev().take_while(|ch| ch.is_numeric());
@@ -28,7 +29,9 @@ fn number(key: &[char], at: usize, other: &[char]) -> (i64, usize) {
     let digits = key[at..].iter().take_while(|ch| ch.is_numeric());
     let mut end = at;
     for &digit in digits {
-        number = number.wrapping_mul(10).wrapping_add(i64::from(u32::from(digit)) - i64::from(u32::from('0')));
+        number = number
+            .wrapping_mul(10)
+            .wrapping_add(i64::from(u32::from(digit)) - i64::from(u32::from('0')));
         end += 1;
     }
     (number, end)

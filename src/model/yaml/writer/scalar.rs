@@ -64,7 +64,12 @@ impl Writer {
             if let Some(escape) = escape(ch) {
                 self.put(&escape);
                 after_blank = false;
-            } else if ch == ' ' && role == Role::Value && inside && !after_blank && self.column > COLUMN_MAX {
+            } else if ch == ' '
+                && role == Role::Value
+                && inside
+                && !after_blank
+                && self.column > COLUMN_MAX
+            {
                 self.new_line(indent);
                 if chars.get(at + 1) == Some(&' ') {
                     self.put("\\");
@@ -100,22 +105,29 @@ fn choose_style(text: &str, role: Role) -> Style {
     let breaks_after_blank = text.contains(" \n");
     let is_multiline = text.contains(['\n', '\u{85}', '\u{2028}', '\u{2029}']);
     if text.contains('\n') {
-        let block_fits = !is_special && !breaks_after_blank && !text.ends_with(' ') && role == Role::Value;
+        let block_fits =
+            !is_special && !breaks_after_blank && !text.ends_with(' ') && role == Role::Value;
         return if block_fits { Style::Literal } else { Style::DoubleQuoted };
     }
     if is_special || !resolves_to_string(text) {
         return Style::DoubleQuoted;
     }
     let has_edge_blank = text.starts_with(' ') || text.ends_with(' ');
-    if is_multiline || has_edge_blank || has_indicator(text) { Style::SingleQuoted } else { Style::Plain }
+    if is_multiline || has_edge_blank || has_indicator(text) {
+        Style::SingleQuoted
+    } else {
+        Style::Plain
+    }
 }
 
 /// Whether the unquoted text would parse back as a string.
 fn resolves_to_string(text: &str) -> bool {
-    let is_word =
-        matches!(text, "" | "~" | "null" | "Null" | "NULL" | "<<") || resolve::is_true(text) || resolve::is_false(text);
+    let is_word = matches!(text, "" | "~" | "null" | "Null" | "NULL" | "<<")
+        || resolve::is_true(text)
+        || resolve::is_false(text);
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let is_float_word = matches!(unsigned, ".inf" | ".Inf" | ".INF") || matches!(text, ".nan" | ".NaN" | ".NAN");
+    let is_float_word =
+        matches!(unsigned, ".inf" | ".Inf" | ".INF") || matches!(text, ".nan" | ".NaN" | ".NAN");
     !(is_word || is_float_word || resolve::is_number(text) || is_timestamp(text) || is_base60(text))
 }
 
@@ -123,21 +135,31 @@ fn resolves_to_string(text: &str) -> bool {
 fn is_timestamp(text: &str) -> bool {
     let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
     let mut parts = text.splitn(3, '-');
-    let (Some(year), Some(month), Some(rest)) = (parts.next(), parts.next(), parts.next()) else { return false };
-    if year.len() != 4 || digits(year) != 4 || !matches!(month.len(), 1 | 2) || digits(month) != month.len() {
+    let (Some(year), Some(month), Some(rest)) = (parts.next(), parts.next(), parts.next()) else {
+        return false;
+    };
+    if year.len() != 4
+        || digits(year) != 4
+        || !matches!(month.len(), 1 | 2)
+        || digits(month) != month.len()
+    {
         return false;
     }
     let day = digits(rest);
     match rest.get(day..).unwrap_or_default().as_bytes() {
         [] => day == 2 && month.len() == 2,
         [b'T' | b't' | b' ', time @ ..] => {
-            matches!(day, 1 | 2) && time.len() > 4 && time[0].is_ascii_digit() && time.contains(&b':')
+            matches!(day, 1 | 2)
+                && time.len() > 4
+                && time[0].is_ascii_digit()
+                && time.contains(&b':')
         }
         _ => false,
     }
 }
 
-/// YAML 1.1 sexagesimal numbers such as `12:30:45`: `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
+/// YAML 1.1 sexagesimal numbers such as `12:30:45`:
+/// `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
 fn is_base60(text: &str) -> bool {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
@@ -165,14 +187,16 @@ fn has_indicator(text: &str) -> bool {
             ':' => before_blank,
             '#' => at == 0 || after_blank,
             '?' | '-' => at == 0 && before_blank,
-            ',' | '[' | ']' | '{' | '}' | '&' | '*' | '!' | '|' | '>' | '\'' | '"' | '%' | '@' | '`' => at == 0,
+            ',' | '[' | ']' | '{' | '}' | '&' | '*' | '!' | '|' | '>' | '\'' | '"' | '%' | '@'
+            | '`' => at == 0,
             _ => false,
         }
     })
 }
 
 fn is_printable(ch: char) -> bool {
-    matches!(ch, ' '..='~' | '\u{85}' | '\u{a0}'..='\u{d7ff}' | '\u{e000}'..='\u{fffd}') && ch != '\u{feff}'
+    matches!(ch, ' '..='~' | '\u{85}' | '\u{a0}'..='\u{d7ff}' | '\u{e000}'..='\u{fffd}')
+        && ch != '\u{feff}'
 }
 
 fn escape(ch: char) -> Option<String> {

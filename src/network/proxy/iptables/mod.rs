@@ -1,7 +1,9 @@
-//! The rules of kube-proxy's iptables mode. They are made only to be listed; [`route`](super::route) decides without them.
+//! The rules of kube-proxy's iptables mode. They are made only to be listed;
+//! [`route`](super::route) decides without them.
 //!
 //! Models `syncProxyRules` of `pkg/proxy/iptables/proxier.go`, with `--detect-local-mode=NodeCIDR`.
-//! **Not modelled.** `KUBE-FORWARD`, `KUBE-FIREWALL`, health check ports, and the chains of the network plugin.
+//! **Not modelled.** `KUBE-FORWARD`, `KUBE-FIREWALL`, health check ports, and the chains of the
+//! network plugin.
 
 mod table;
 
@@ -66,9 +68,15 @@ impl RuleSet {
         for (target, comment, chains) in [
             (FIREWALL, "kubernetes load balancer firewall", &["INPUT", "FORWARD", "OUTPUT"][..]),
             (SERVICES, PORTALS, &["FORWARD", "OUTPUT"]),
-            (EXTERNAL_SERVICES, "kubernetes externally-visible service portals", &["INPUT", "FORWARD"]),
+            (
+                EXTERNAL_SERVICES,
+                "kubernetes externally-visible service portals",
+                &["INPUT", "FORWARD"],
+            ),
         ] {
-            let rule = Rule::jump(target).matching("conntrack --ctstate NEW", "ctstate NEW").comment(comment);
+            let rule = Rule::jump(target)
+                .matching("conntrack --ctstate NEW", "ctstate NEW")
+                .comment(comment);
             chains.iter().for_each(|chain| self.filter.append(chain, rule.clone()));
         }
         for chain in ["PREROUTING", "OUTPUT"] {
@@ -81,7 +89,11 @@ impl RuleSet {
         for (chain, rule) in [
             ("POSTROUTING", Rule::jump(POSTROUTING).comment("kubernetes postrouting rules")),
             (MARK_MASQ, Rule::jump("MARK").option("--set-xmark 0x4000/0x4000", "MARK or 0x4000")),
-            (POSTROUTING, Rule::jump("RETURN").matching("mark ! --mark 0x4000/0x4000", "mark match ! 0x4000/0x4000")),
+            (
+                POSTROUTING,
+                Rule::jump("RETURN")
+                    .matching("mark ! --mark 0x4000/0x4000", "mark match ! 0x4000/0x4000"),
+            ),
             (POSTROUTING, Rule::jump("MARK").option("--set-xmark 0x4000/0x0", "MARK xor 0x4000")),
             (POSTROUTING, snat.option("--random-fully", "random-fully")),
         ] {
@@ -91,11 +103,17 @@ impl RuleSet {
 
     fn add_refusals(&mut self, port: &ProgrammedPort) {
         let is_rejected = port.endpoints.is_empty();
-        let (target, reason) =
-            if is_rejected { ("REJECT", "has no endpoints") } else { ("DROP", "has no local endpoints") };
+        let (target, reason) = if is_rejected {
+            ("REJECT", "has no endpoints")
+        } else {
+            ("DROP", "has no local endpoints")
+        };
         let mut add = |chain, mut rule: Rule| {
             if is_rejected {
-                rule = rule.option("--reject-with icmp-port-unreachable", "reject-with icmp-port-unreachable");
+                rule = rule.option(
+                    "--reject-with icmp-port-unreachable",
+                    "reject-with icmp-port-unreachable",
+                );
             }
             self.filter.append(chain, rule);
         };
@@ -107,7 +125,8 @@ impl RuleSet {
                 add(EXTERNAL_SERVICES, address_rule(port, *ip, reason, target));
             }
             if port.node_port.is_some() {
-                let rule = Rule::jump(target).comment(&format!("{} {reason}", port.name)).local("dst");
+                let rule =
+                    Rule::jump(target).comment(&format!("{} {reason}", port.name)).local("dst");
                 add(EXTERNAL_SERVICES, rule.protocol(&port.protocol, port.node_port));
             }
         }
@@ -120,7 +139,10 @@ impl RuleSet {
         let (chain, ip) = (policy_chain(port, port.is_internal_local), port.address.ip());
         self.nat.append(SERVICES, address_rule(port, ip, "cluster IP", &chain));
         if let Some(range) = pod_range {
-            self.nat.append(&chain, address_rule(port, ip, "cluster IP", MARK_MASQ).source_outside(range));
+            self.nat.append(
+                &chain,
+                address_rule(port, ip, "cluster IP", MARK_MASQ).source_outside(range),
+            );
         }
     }
 
@@ -143,15 +165,18 @@ impl RuleSet {
             self.nat.append(&firewall, Rule::jump(&external).source(range).comment(&comment));
         }
         if port.node_port.is_some() {
-            self.nat
-                .append(NODE_PORTS, Rule::jump(&external).comment(&port.name).protocol(&port.protocol, port.node_port));
+            self.nat.append(
+                NODE_PORTS,
+                Rule::jump(&external).comment(&port.name).protocol(&port.protocol, port.node_port),
+            );
         }
     }
 
     fn add_external_chain(&mut self, port: &ProgrammedPort, pod_range: Option<&str>) {
         let (chain, cluster) = (chain_name("EXT", port, None), policy_chain(port, false));
         let rule = |target, what: &str| {
-            Rule::jump(target).comment(&format!("{what} traffic for {} external destinations", port.name))
+            Rule::jump(target)
+                .comment(&format!("{what} traffic for {} external destinations", port.name))
         };
         if port.is_external_local {
             if let Some(range) = pod_range {
@@ -186,16 +211,23 @@ impl RuleSet {
                 rule = recent(rule, "--set", "SET", &chain);
             }
             let rule = rule.protocol(&port.protocol, None);
-            self.nat.append(&chain, rule.option(&format!("--to-destination {endpoint}"), &format!("to:{endpoint}")));
+            self.nat.append(
+                &chain,
+                rule.option(&format!("--to-destination {endpoint}"), &format!("to:{endpoint}")),
+            );
         }
     }
 
     fn add_choice(&mut self, chain: &str, port: &ProgrammedPort, endpoints: &[SocketAddr]) {
         let target = |endpoint: &SocketAddr| chain_name("SEP", port, Some(*endpoint));
-        let jump = |endpoint| Rule::jump(&target(endpoint)).comment(&format!("{} -> {endpoint}", port.name));
+        let jump = |endpoint| {
+            Rule::jump(&target(endpoint)).comment(&format!("{} -> {endpoint}", port.name))
+        };
         if let Some(seconds) = port.affinity.map(|timeout| timeout.as_secs()) {
-            let (saved, listed) =
-                (format!("--rcheck --seconds {seconds} --reap"), format!("CHECK seconds: {seconds} reap"));
+            let (saved, listed) = (
+                format!("--rcheck --seconds {seconds} --reap"),
+                format!("CHECK seconds: {seconds} reap"),
+            );
             for endpoint in endpoints {
                 self.nat.append(chain, recent(jump(endpoint), &saved, &listed, &target(endpoint)));
             }

@@ -43,14 +43,19 @@ impl Rule {
         let name = protocol.to_lowercase();
         self.protocol = Some(name.clone());
         match port {
-            Some(port) => self.matching(&format!("{name} --dport {port}"), &format!("{name} dpt:{port}")),
+            Some(port) => {
+                self.matching(&format!("{name} --dport {port}"), &format!("{name} dpt:{port}"))
+            }
             None => self.matching(&name, &name),
         }
     }
 
     /// Matches if the address on `side` (`src` or `dst`) is one of the node's own.
     pub(super) fn local(self, side: &str) -> Self {
-        self.matching(&format!("addrtype --{side}-type LOCAL"), &format!("ADDRTYPE match {side}-type LOCAL"))
+        self.matching(
+            &format!("addrtype --{side}-type LOCAL"),
+            &format!("ADDRTYPE match {side}-type LOCAL"),
+        )
     }
 
     pub(super) fn matching(mut self, saved: &str, listed: &str) -> Self {
@@ -67,18 +72,27 @@ impl Rule {
 
     fn saved(&self, chain: &str) -> String {
         let mut text = format!("-A {chain}");
-        text.extend(self.source.iter().map(|(range, not)| format!("{} -s {range}", if *not { " !" } else { "" })));
+        text.extend(
+            self.source
+                .iter()
+                .map(|(range, not)| format!("{} -s {range}", if *not { " !" } else { "" })),
+        );
         text.extend(self.destination.iter().map(|range| format!(" -d {range}")));
         text.extend(self.protocol.iter().map(|name| format!(" -p {name}")));
         format!("{text}{} -j {}{}\n", self.matches, self.target, self.options)
     }
 
     fn listed(&self) -> String {
-        let (source, not) = self.source.as_ref().map_or((ANYWHERE, false), |(range, not)| (range, *not));
-        let [source, destination] =
-            [source, self.destination.as_deref().unwrap_or(ANYWHERE)].map(|range| range.trim_end_matches("/32"));
-        let (protocol, not) = (self.protocol.as_deref().unwrap_or("all"), if not { '!' } else { ' ' });
-        format!("{:<9}  {protocol:<4} -- {not}{source:<20} {destination:<20}{}\n", self.target, self.listed)
+        let (source, not) =
+            self.source.as_ref().map_or((ANYWHERE, false), |(range, not)| (range, *not));
+        let [source, destination] = [source, self.destination.as_deref().unwrap_or(ANYWHERE)]
+            .map(|range| range.trim_end_matches("/32"));
+        let (protocol, not) =
+            (self.protocol.as_deref().unwrap_or("all"), if not { '!' } else { ' ' });
+        format!(
+            "{:<9}  {protocol:<4} -- {not}{source:<20} {destination:<20}{}\n",
+            self.target, self.listed
+        )
     }
 }
 
@@ -113,20 +127,27 @@ impl Table {
 
     /// The names, each with whether the chain is built in; those come first.
     fn chains<'a>(&'a self, only: Option<&'a str>) -> impl Iterator<Item = (&'a str, bool)> {
-        let own =
-            self.rules.keys().map(|name| (name.as_str(), false)).filter(|(name, _)| !self.built_in.contains(name));
+        let own = self
+            .rules
+            .keys()
+            .map(|name| (name.as_str(), false))
+            .filter(|(name, _)| !self.built_in.contains(name));
         let all = self.built_in.iter().map(|name| (*name, true)).chain(own);
         all.filter(move |(name, _)| only.is_none_or(|only| only == *name))
     }
 
     fn saved_rules(&self, only: Option<&str>) -> String {
-        self.chains(only).flat_map(|(name, _)| self.rules[name].iter().map(move |rule| rule.saved(name))).collect()
+        self.chains(only)
+            .flat_map(|(name, _)| self.rules[name].iter().map(move |rule| rule.saved(name)))
+            .collect()
     }
 
     /// `iptables-save`
     #[must_use]
     pub fn save(&self) -> String {
-        let declare = |(name, is_built_in)| format!(":{name} {} [0:0]\n", if is_built_in { "ACCEPT" } else { "-" });
+        let declare = |(name, is_built_in)| {
+            format!(":{name} {} [0:0]\n", if is_built_in { "ACCEPT" } else { "-" })
+        };
         let chains: String = self.chains(None).map(declare).collect();
         format!("*{}\n{chains}{}COMMIT\n", self.name, self.saved_rules(None))
     }
@@ -134,8 +155,9 @@ impl Table {
     /// `iptables -S [CHAIN]`
     #[must_use]
     pub fn list_rules(&self, only: Option<&str>) -> String {
-        let declare =
-            |(name, is_built_in)| if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") };
+        let declare = |(name, is_built_in)| {
+            if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") }
+        };
         self.chains(only).map(declare).chain([self.saved_rules(only)]).collect()
     }
 

@@ -72,7 +72,10 @@ fn rows_are_those_of_get() {
         "node-2 | Ready | <none> | 10d | v1.36.2 | 192.168.56.12 | <none> | Ubuntu 24.04.1 LTS | 6.8.0-45-generic (amd64) | \
          containerd://2.1.4"
     );
-    assert_eq!(row(&first(include_str!("deployment.yaml"))), "web | 0/3 | 3 | 3 | 60m | web | nginx:1.27 | app=web");
+    assert_eq!(
+        row(&first(include_str!("deployment.yaml"))),
+        "web | 0/3 | 3 | 3 | 60m | web | nginx:1.27 | app=web"
+    );
     assert_eq!(
         row(&first(include_str!("claim.yaml"))),
         "pend | Pending |  |  |  | standard | <unset> | <unknown> | Filesystem"
@@ -80,7 +83,10 @@ fn rows_are_those_of_get() {
     let service = "{apiVersion: v1, kind: Service, metadata: {name: lb}, spec: {type: LoadBalancer, clusterIP: 10.96.12.34, \
                    clusterIPs: [10.96.12.34], ports: [{port: 80, nodePort: 31234, protocol: TCP}], selector: {app: web}}}";
     let service = format!("---\n# not JSON\n{service}");
-    assert_eq!(row(&service), "lb | LoadBalancer | 10.96.12.34 | <pending> | 80:31234/TCP | <unknown> | app=web");
+    assert_eq!(
+        row(&service),
+        "lb | LoadBalancer | 10.96.12.34 | <pending> | 80:31234/TCP | <unknown> | app=web"
+    );
     let quota = "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: compute}\nstatus:\n  hard: {limits.cpu: '2', pods: '3'}\n  \
                  used: {limits.cpu: '1', pods: '0'}\n";
     assert_eq!(row(quota), "compute | pods: 0/3 | limits.cpu: 1/2 | <unknown>");

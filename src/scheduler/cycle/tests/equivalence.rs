@@ -1,5 +1,5 @@
-//! Compares the fast and the slow path: with the same random cluster, both must make the same decisions. Also checks
-//! invariants.
+//! Compares the fast and the slow path: with the same random cluster, both must make the same
+//! decisions. Also checks invariants.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -27,7 +27,11 @@ fn pick<'a>(random: &mut Stream, all: &[&'a str]) -> &'a str {
 }
 
 fn random_node(number: usize, random: &mut Stream) -> NodeFixture {
-    let mut one = node(&format!("n-{number:03}"), pick(random, &["1", "2", "4"]), pick(random, &["2Gi", "4Gi", "8Gi"]));
+    let mut one = node(
+        &format!("n-{number:03}"),
+        pick(random, &["1", "2", "4"]),
+        pick(random, &["2Gi", "4Gi", "8Gi"]),
+    );
     if random.chance(900_000) {
         one = one.label(ZONE, pick(random, &["a", "b", "c"]));
     }
@@ -63,16 +67,21 @@ fn term(app: &str, key: &str) -> Value {
 fn kind(number: usize) -> PodFixture {
     let apps = ["web", "cache", "db", "batch"];
     let app = apps[number % apps.len()];
-    let base = pod("p")
-        .meta("labels", json!({"app": app}))
-        .requests(["100m", "250m", "500m", "700m"][number / 2 % 4], ["64Mi", "256Mi", "512Mi"][number % 3]);
+    let base = pod("p").meta("labels", json!({"app": app})).requests(
+        ["100m", "250m", "500m", "700m"][number / 2 % 4],
+        ["64Mi", "256Mi", "512Mi"][number % 3],
+    );
     let required = "requiredDuringSchedulingIgnoredDuringExecution";
     let preferred = "preferredDuringSchedulingIgnoredDuringExecution";
     match number {
-        0 => base.spec("topologySpreadConstraints", json!([spread(app, ZONE, 1, "DoNotSchedule", &[])])),
+        0 => base
+            .spec("topologySpreadConstraints", json!([spread(app, ZONE, 1, "DoNotSchedule", &[])])),
         1 => base.spec(
             "topologySpreadConstraints",
-            json!([spread(app, HOST, 1, "DoNotSchedule", &[]), spread(app, ZONE, 2, "ScheduleAnyway", &[])]),
+            json!([
+                spread(app, HOST, 1, "DoNotSchedule", &[]),
+                spread(app, ZONE, 2, "ScheduleAnyway", &[])
+            ]),
         ),
         2 => base.spec("affinity", json!({"podAntiAffinity": {required: [term(app, HOST)]}})),
         3 => base.spec("affinity", json!({"podAffinity": {required: [term(app, ZONE)]}})),
@@ -100,15 +109,20 @@ fn kind(number: usize) -> PodFixture {
                 ]
             )]),
         ),
-        10 => base.spec("affinity", json!({"podAntiAffinity": {required: [term("web", ZONE), term("cache", HOST)]}})),
+        10 => base.spec(
+            "affinity",
+            json!({"podAntiAffinity": {required: [term("web", ZONE), term("cache", HOST)]}}),
+        ),
         11 => {
-            let term =
-                json!({"weight": 7, "preference": {"matchExpressions": [{"key": "disk", "operator": "Exists"}]}});
+            let term = json!({"weight": 7, "preference": {"matchExpressions": [{"key": "disk", "operator": "Exists"}]}});
             base.spec("affinity", json!({"nodeAffinity": {preferred: [term]}}))
         }
         12 => base.spec(
             "topologySpreadConstraints",
-            json!([spread(app, ZONE, 1, "ScheduleAnyway", &[]), spread(app, "disk", 1, "ScheduleAnyway", &[])]),
+            json!([
+                spread(app, ZONE, 1, "ScheduleAnyway", &[]),
+                spread(app, "disk", 1, "ScheduleAnyway", &[])
+            ]),
         ),
         13 => pod("p").meta("labels", json!({"app": "lone"})),
         _ => base,
@@ -131,8 +145,7 @@ impl World {
         let mut random = Seed(seed).stream("world");
         let mut snapshot = Snapshot::default();
         (0..NODES).for_each(|number| snapshot.set_node(random_node(number, &mut random).object()));
-        let service =
-            json!({"metadata": {"name": "batch", "namespace": "default"}, "spec": {"selector": {"app": "batch"}}});
+        let service = json!({"metadata": {"name": "batch", "namespace": "default"}, "spec": {"selector": {"app": "batch"}}});
         snapshot.workloads.set(&object(Kind::Service, service));
         let budget = json!({"metadata": {"name": "db", "namespace": "default"}, "spec": {"selector": {"matchLabels": {"app": "db"}}},
             "status": {"disruptionsAllowed": 0, "currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1}});
@@ -158,10 +171,17 @@ impl World {
         let mut fixture = kind(number);
         fixture.0["metadata"]["name"] = json!(name);
         fixture.0["metadata"]["uid"] = json!(name);
-        let info = Arc::new(self.demands.info(Arc::clone(fixture.object().get::<podlab_model::Pod>().unwrap())));
+        let info = Arc::new(
+            self.demands.info(Arc::clone(fixture.object().get::<podlab_model::Pod>().unwrap())),
+        );
         match self.algorithm.schedule_pod(&info, &self.snapshot, &mut self.tie_break) {
             Ok(placement) => {
-                self.history.push(format!("{} of {} {:?}", placement.node, placement.feasible.len(), placement.totals));
+                self.history.push(format!(
+                    "{} of {} {:?}",
+                    placement.node,
+                    placement.feasible.len(),
+                    placement.totals
+                ));
                 self.bind(info, &placement.node);
             }
             Err(Unplaced::NoNodes) => self.history.push("no nodes".to_owned()),
@@ -176,7 +196,10 @@ impl World {
         self.snapshot.add_pod(node, Arc::clone(&info));
         let node_info = self.snapshot.node(node).unwrap();
         let (has, used) = (&node_info.allocatable, &node_info.requested);
-        assert!(used.milli_cpu <= has.milli_cpu && used.memory <= has.memory, "requests never exceed what there is");
+        assert!(
+            used.milli_cpu <= has.milli_cpu && used.memory <= has.memory,
+            "requests never exceed what there is"
+        );
         assert!(node_info.pods.len() as i64 <= has.pods);
         self.placed.insert(info.uid.to_string(), (Arc::clone(node), info));
     }
@@ -186,8 +209,13 @@ impl World {
         match self.algorithm.post_filter(info, &self.snapshot, &error, state, offset) {
             PostFilterOutcome::Room(candidate) => {
                 self.check_budgets(info, &error, state, &candidate);
-                let victims: Vec<_> = candidate.victims.iter().map(|victim| victim.uid.to_string()).collect();
-                self.history.push(format!("{} makes room on {}: {victims:?}", info.name(), candidate.node));
+                let victims: Vec<_> =
+                    candidate.victims.iter().map(|victim| victim.uid.to_string()).collect();
+                self.history.push(format!(
+                    "{} makes room on {}: {victims:?}",
+                    info.name(),
+                    candidate.node
+                ));
                 for uid in victims {
                     let (node, _) = self.placed.remove(&uid).unwrap();
                     self.snapshot.remove_pod(&node, &uid);
@@ -215,20 +243,29 @@ impl World {
         }
         let mut free = self.snapshot.clone();
         free.budgets = Budgets::default();
-        let without = Algorithm::new(Profile::default_scheduler()).post_filter(info, &free, error, state, 0);
+        let without =
+            Algorithm::new(Profile::default_scheduler()).post_filter(info, &free, error, state, 0);
         let PostFilterOutcome::Room(other) = without else { panic!("there was room with budgets") };
         let (violating, _) = self.snapshot.budgets.split(&other.victims);
-        assert!(!violating.is_empty(), "room could have been made on {} without breaking a budget", other.node);
+        assert!(
+            !violating.is_empty(),
+            "room could have been made on {} without breaking a budget",
+            other.node
+        );
     }
 
     /// Labels stay, so only the counts that honour taints are made again.
     fn toggle_taints_of_a_zone(&mut self) {
         let zone = pick(&mut self.random, &["a", "b", "c"]);
-        let in_zone = self.snapshot.nodes().filter(|info| info.labels().get(ZONE).is_some_and(|it| it == zone));
+        let in_zone = self
+            .snapshot
+            .nodes()
+            .filter(|info| info.labels().get(ZONE).is_some_and(|it| it == zone));
         let nodes: Vec<_> = in_zone.filter_map(|info| info.node.as_deref().cloned()).collect();
         for mut node in nodes {
             let taints = &mut node.spec.get_or_insert_default().taints;
-            let taint = Taint { key: "dedicated".into(), effect: "NoSchedule".into(), ..Taint::default() };
+            let taint =
+                Taint { key: "dedicated".into(), effect: "NoSchedule".into(), ..Taint::default() };
             *taints = taints.is_none().then(|| vec![taint]);
             self.snapshot.set_node(Arc::new(node));
         }
@@ -238,14 +275,17 @@ impl World {
     fn stir(&mut self, turn: usize) {
         match turn % 13 {
             3 => {
-                let changed = random_node(self.random.below(NODES as u64) as usize, &mut self.random);
+                let changed =
+                    random_node(self.random.below(NODES as u64) as usize, &mut self.random);
                 self.snapshot.set_node(changed.object());
             }
             4 | 7 | 9 => self.toggle_taints_of_a_zone(),
             5 => {
                 let number = self.random.below(NODES as u64);
                 let name = format!("n-{number:03}");
-                if turn.is_multiple_of(2) && self.snapshot.node(&name).is_some_and(|node| node.pods.is_empty()) {
+                if turn.is_multiple_of(2)
+                    && self.snapshot.node(&name).is_some_and(|node| node.pods.is_empty())
+                {
                     self.snapshot.remove_node(&name);
                 }
             }
@@ -262,7 +302,8 @@ impl World {
                 let nth = self.random.below(self.placed.len().max(1) as u64) as usize;
                 if let Some((node, known)) = self.placed.values_mut().nth(nth) {
                     let mut leaving = (*known.pod).clone();
-                    leaving.metadata.deletion_timestamp = Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
+                    leaving.metadata.deletion_timestamp =
+                        Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
                     let renewed = Arc::new(self.demands.renewed(known, Arc::new(leaving)));
                     self.snapshot.replace_pod(node, known, Arc::clone(&renewed));
                     *known = renewed;

@@ -48,13 +48,29 @@ impl Counter for AffinityCounter<'_> {
 
 impl Counter for AntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        entries(self.0.demand.terms.anti_affinity.iter().filter(|term| term.matches(&other.pod, self.1)), all)
+        entries(
+            self.0
+                .demand
+                .terms
+                .anti_affinity
+                .iter()
+                .filter(|term| term.matches(&other.pod, self.1)),
+            all,
+        )
     }
 }
 
 impl Counter for ExistingAntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        entries(other.demand.terms.anti_affinity.iter().filter(|term| term.matches(&self.0.pod, self.1)), all)
+        entries(
+            other
+                .demand
+                .terms
+                .anti_affinity
+                .iter()
+                .filter(|term| term.matches(&self.0.pod, self.1)),
+            all,
+        )
     }
 }
 
@@ -76,7 +92,11 @@ impl Bulk for InterPodAffinity {
         if !terms.affinity.is_empty() {
             let keys = || {
                 Entries::of(
-                    terms.affinity.iter().map(|term| term.key.clone()).collect::<std::collections::BTreeSet<_>>(),
+                    terms
+                        .affinity
+                        .iter()
+                        .map(|term| term.key.clone())
+                        .collect::<std::collections::BTreeSet<_>>(),
                 )
             };
             let tallies = &mut context.cache.of::<AffinityTallies>().0;
@@ -85,7 +105,8 @@ impl Bulk for InterPodAffinity {
             }
             tallies.update(snapshot, context.topologies, &AffinityCounter(pod, namespaces));
             let is_nowhere = tallies.all().iter().all(|tally| tally.sum == 0);
-            let is_first = is_nowhere && terms.affinity.iter().all(|term| term.matches(&pod.pod, namespaces));
+            let is_first =
+                is_nowhere && terms.affinity.iter().all(|term| term.matches(&pod.pod, namespaces));
             masks.extend(tallies.all().iter().map(|tally| affinity_mask(tally, is_first)));
         }
         if !terms.anti_affinity.is_empty() {
@@ -95,13 +116,23 @@ impl Bulk for InterPodAffinity {
         }
         if snapshot.has_anti_affinity() {
             let tallies = &mut context.cache.of::<ExistingAntiAffinityTallies>().0;
-            tallies.update(snapshot, context.topologies, &ExistingAntiAffinityCounter(pod, namespaces));
+            tallies.update(
+                snapshot,
+                context.topologies,
+                &ExistingAntiAffinityCounter(pod, namespaces),
+            );
             masks.extend(anti_affinity_masks(tallies, REASON_EXISTING));
         }
         masks
     }
 
-    fn score(&self, context: &mut BulkContext<'_>, feasible: &[usize], weight: i64, totals: &mut [i64]) {
+    fn score(
+        &self,
+        context: &mut BulkContext<'_>,
+        feasible: &[usize],
+        weight: i64,
+        totals: &mut [i64],
+    ) {
         if !self.has_preferences(context.pod, context.snapshot) {
             return;
         }
@@ -125,10 +156,12 @@ impl Bulk for InterPodAffinity {
     }
 }
 
-/// Allows the domains with matching Pods. The first Pod of a group that matches itself may use any domain.
+/// Allows the domains with matching Pods. The first Pod of a group that matches itself may use any
+/// domain.
 fn affinity_mask(tally: &Tally, is_first: bool) -> Mask {
     let held = &tally.counts[..tally.domains.len];
-    let mut verdicts: Vec<u8> = held.iter().map(|count| u8::from(!is_first && *count <= 0)).collect();
+    let mut verdicts: Vec<u8> =
+        held.iter().map(|count| u8::from(!is_first && *count <= 0)).collect();
     verdicts.push(1);
     let answers = vec![Rejection::unresolvable(REASON_AFFINITY)];
     Mask { domains: Arc::clone(&tally.domains), verdicts, answers }

@@ -9,7 +9,10 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-use super::{Domains, InterPodAffinity, REASON_AFFINITY, REASON_ANTI_AFFINITY, REASON_EXISTING, domain, raise};
+use super::{
+    Domains, InterPodAffinity, REASON_AFFINITY, REASON_ANTI_AFFINITY, REASON_EXISTING, domain,
+    raise,
+};
 
 #[derive(Clone, Default)]
 struct Counted {
@@ -23,7 +26,12 @@ struct Counted {
 }
 
 impl PreFilter for InterPodAffinity {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         let terms = &pod.demand.terms;
         let asks = !terms.affinity.is_empty() || !terms.anti_affinity.is_empty();
         if !asks && !snapshot.has_anti_affinity() {
@@ -31,7 +39,11 @@ impl PreFilter for InterPodAffinity {
         }
         let mut counted = Counted { namespaces: snapshot.namespaces.clone(), ..Counted::default() };
         for node in snapshot.nodes() {
-            for other in node.pods.iter().filter(|other| asks || !other.demand.terms.anti_affinity.is_empty()) {
+            for other in node
+                .pods
+                .iter()
+                .filter(|other| asks || !other.demand.terms.anti_affinity.is_empty())
+            {
                 counted.count(pod, other, node, 1);
             }
         }
@@ -46,7 +58,13 @@ impl PreFilter for InterPodAffinity {
         recount(state, pod, added, node, 1);
     }
 
-    fn remove_pod(&self, state: &mut CycleState, pod: &PodInfo, removed: &PodInfo, node: &NodeInfo) {
+    fn remove_pod(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        removed: &PodInfo,
+        node: &NodeInfo,
+    ) {
         recount(state, pod, removed, node, -1);
     }
 }
@@ -57,8 +75,9 @@ impl Filter for InterPodAffinity {
         if !counted.has_affinity_match(pod, node) {
             return Err(Rejection::unresolvable(REASON_AFFINITY));
         }
-        let is_violated =
-            |term: &Term| domain(&term.key, node).is_some_and(|domain| held(&counted.anti_affinity, &domain));
+        let is_violated = |term: &Term| {
+            domain(&term.key, node).is_some_and(|domain| held(&counted.anti_affinity, &domain))
+        };
         if pod.demand.terms.anti_affinity.iter().any(is_violated) {
             return Err(Rejection::unschedulable(REASON_ANTI_AFFINITY));
         }
@@ -75,13 +94,24 @@ impl Filter for InterPodAffinity {
 impl Counted {
     fn count(&mut self, pod: &PodInfo, other: &PodInfo, node: &NodeInfo, change: i64) {
         let (terms, namespaces) = (&pod.demand.terms, &self.namespaces);
-        if !terms.affinity.is_empty() && terms.affinity.iter().all(|term| term.matches(&other.pod, namespaces)) {
-            terms.affinity.iter().for_each(|term| raise(&mut self.affinity, &term.key, node, change));
+        if !terms.affinity.is_empty()
+            && terms.affinity.iter().all(|term| term.matches(&other.pod, namespaces))
+        {
+            terms
+                .affinity
+                .iter()
+                .for_each(|term| raise(&mut self.affinity, &term.key, node, change));
         }
         for term in terms.anti_affinity.iter().filter(|term| term.matches(&other.pod, namespaces)) {
             raise(&mut self.anti_affinity, &term.key, node, change);
         }
-        for term in other.demand.terms.anti_affinity.iter().filter(|term| term.matches(&pod.pod, namespaces)) {
+        for term in other
+            .demand
+            .terms
+            .anti_affinity
+            .iter()
+            .filter(|term| term.matches(&pod.pod, namespaces))
+        {
             raise(&mut self.existing, &term.key, node, change);
         }
     }
@@ -92,7 +122,8 @@ impl Counted {
         let domains: Option<Vec<_>> = affinity.iter().map(|term| domain(&term.key, node)).collect();
         let Some(domains) = domains else { return false };
         domains.iter().all(|domain| held(&self.affinity, domain))
-            || (self.affinity.is_empty() && affinity.iter().all(|term| term.matches(&pod.pod, &self.namespaces)))
+            || (self.affinity.is_empty()
+                && affinity.iter().all(|term| term.matches(&pod.pod, &self.namespaces)))
     }
 }
 

@@ -1,6 +1,7 @@
 //! # InterPodAffinity
-//! A Pod can require or prefer to run near other Pods with certain labels, or away from them. "Near" means in the
-//! same topology domain, such as a zone or a node. The terms of existing Pods count, too.
+//! A Pod can require or prefer to run near other Pods with certain labels, or away from them.
+//! "Near" means in the same topology domain, such as a zone or a node. The terms of existing Pods
+//! count, too.
 //!
 //! Models `pkg/scheduler/framework/plugins/interpodaffinity`.
 //!
@@ -37,7 +38,10 @@ pub struct InterPodAffinity {
 
 impl Default for InterPodAffinity {
     fn default() -> Self {
-        Self { hard_affinity_weight: HARD_AFFINITY_WEIGHT, ignores_preferences_of_existing_pods: false }
+        Self {
+            hard_affinity_weight: HARD_AFFINITY_WEIGHT,
+            ignores_preferences_of_existing_pods: false,
+        }
     }
 }
 
@@ -75,9 +79,9 @@ impl Enqueue for InterPodAffinity {
         };
         match event {
             ClusterEvent::PodAssigned(other) => any_matches(&terms.affinity, other).into(),
-            ClusterEvent::PodDeleted(other) => {
-                (any_matches(&terms.anti_affinity, other) || any_matches(&other.demand.terms.anti_affinity, pod)).into()
-            }
+            ClusterEvent::PodDeleted(other) => (any_matches(&terms.anti_affinity, other)
+                || any_matches(&other.demand.terms.anti_affinity, pod))
+            .into(),
             ClusterEvent::PodUpdated(old, new) => {
                 let changed = |terms: &[_]| any_matches(terms, old) != any_matches(terms, new);
                 (changed(&terms.affinity)
@@ -86,8 +90,10 @@ impl Enqueue for InterPodAffinity {
                 .into()
             }
             ClusterEvent::NodeUpdated(old, new) => {
-                let mut keys = terms.affinity.iter().chain(&terms.anti_affinity).map(|term| &term.key);
-                (old.labels() != new.labels() && keys.any(|key| old.labels().get(key) != new.labels().get(key))
+                let mut keys =
+                    terms.affinity.iter().chain(&terms.anti_affinity).map(|term| &term.key);
+                (old.labels() != new.labels()
+                    && keys.any(|key| old.labels().get(key) != new.labels().get(key))
                     || terms.affinity.is_empty() && old.labels() != new.labels())
                 .into()
             }
@@ -130,19 +136,28 @@ mod tests {
 
     #[test]
     fn required_affinity_without_a_matching_pod() {
-        let nodes = [node("node-1", "2", "4Gi").label("zone", "a"), node("node-2", "2", "4Gi").label("zone", "a")];
+        let nodes = [
+            node("node-1", "2", "4Gi").label("zone", "a"),
+            node("node-2", "2", "4Gi").label("zone", "a"),
+        ];
         let wanted = pod("near-cache").spec("affinity", terms("podAffinity", "cache", "zone"));
         insta::assert_snapshot!(message(&snapshot(&nodes, &[]), &wanted), @"0/2 nodes are available: 2 node(s) didn't match pod affinity rules. no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.");
-        let itself = labelled("cache", "cache").spec("affinity", terms("podAffinity", "cache", "zone"));
+        let itself =
+            labelled("cache", "cache").spec("affinity", terms("podAffinity", "cache", "zone"));
         assert!(message(&snapshot(&nodes, &[]), &itself).starts_with("placed on"));
-        let there = snapshot(&[nodes[0].clone(), node("node-3", "2", "4Gi")], &[labelled("c", "cache").on("node-1")]);
+        let there = snapshot(
+            &[nodes[0].clone(), node("node-3", "2", "4Gi")],
+            &[labelled("c", "cache").on("node-1")],
+        );
         assert_eq!(message(&there, &wanted), "placed on node-1");
     }
 
     #[test]
     fn anti_affinity_between_three_pods_on_two_nodes() {
         let nodes = [node("node-1", "2", "4Gi"), node("node-2", "2", "4Gi")];
-        let lonely = |name: &str| labelled(name, "lonely").spec("affinity", terms("podAntiAffinity", "lonely", HOST));
+        let lonely = |name: &str| {
+            labelled(name, "lonely").spec("affinity", terms("podAntiAffinity", "lonely", HOST))
+        };
         let two = [lonely("a").on("node-1"), lonely("b").on("node-2")];
         insta::assert_snapshot!(message(&snapshot(&nodes, &two), &lonely("c")), @"0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules. no new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.");
         insta::assert_snapshot!(message(&snapshot(&nodes, &two), &labelled("d", "lonely")), @"0/2 nodes are available: 2 node(s) didn't satisfy existing pods anti-affinity rules. no new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.");

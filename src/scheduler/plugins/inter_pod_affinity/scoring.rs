@@ -26,7 +26,9 @@ impl InterPodAffinity {
         let preferences = own.preferred.iter().map(|(weight, term)| (term, *weight, other));
         let required = others.affinity.iter().map(|term| (term, self.hard_affinity_weight, pod));
         let others_preferences = others.preferred.iter().map(|(weight, term)| (term, *weight, pod));
-        let all = preferences.chain(required.filter(|(_, weight, _)| *weight > 0)).chain(others_preferences);
+        let all = preferences
+            .chain(required.filter(|(_, weight, _)| *weight > 0))
+            .chain(others_preferences);
         all.filter(|(term, _, meant)| term.matches(&meant.pod, namespaces))
             .map(|(term, weight, _)| (term, weight))
             .collect()
@@ -40,17 +42,25 @@ impl InterPodAffinity {
 }
 
 impl Score for InterPodAffinity {
-    fn pre_score(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot, _: &[usize]) -> bool {
+    fn pre_score(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+        _: &[usize],
+    ) -> bool {
         if !self.has_preferences(pod, snapshot) {
             return false;
         }
         let has_own = !pod.demand.terms.preferred.is_empty();
         let mut scores = Domains::new();
         for node in snapshot.nodes() {
-            for other in node.pods.iter().filter(|other| has_own || !other.demand.terms.is_empty()) {
+            for other in node.pods.iter().filter(|other| has_own || !other.demand.terms.is_empty())
+            {
                 for (term, weight) in self.weighted_terms(pod, other, &snapshot.namespaces) {
                     if let Some(value) = node.labels().get(&term.key) {
-                        *scores.entry((term.key.clone(), value.clone())).or_default() += i64::from(weight);
+                        *scores.entry((term.key.clone(), value.clone())).or_default() +=
+                            i64::from(weight);
                     }
                 }
             }
@@ -73,9 +83,14 @@ impl Score for InterPodAffinity {
 
 /// The lowest score becomes 0 and the highest 100. If all are equal, they become 0.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let (least, most) = (scores.iter().copied().min().unwrap_or(0), scores.iter().copied().max().unwrap_or(0));
+    let (least, most) =
+        (scores.iter().copied().min().unwrap_or(0), scores.iter().copied().max().unwrap_or(0));
     for score in scores {
-        let share = if most > least { 100.0 * ((*score - least) as f64 / (most - least) as f64) } else { 0.0 };
+        let share = if most > least {
+            100.0 * ((*score - least) as f64 / (most - least) as f64)
+        } else {
+            0.0
+        };
         *score = share as i64;
     }
 }

@@ -22,7 +22,8 @@ struct HardCounts(Counts);
 #[derive(Default)]
 struct SoftCounts(Counts, Buffers);
 
-/// Vectors that are reused for the next cycle. They have one entry per node, and new allocations would be slow.
+/// Vectors that are reused for the next cycle. They have one entry per node, and new allocations
+/// would be slow.
 #[derive(Default)]
 struct Buffers {
     ignored: Vec<bool>,
@@ -69,7 +70,8 @@ impl Counter for Spread<'_> {
         if self.counts_hosts_everywhere && constraint.key == HOSTNAME {
             return true;
         }
-        (!self.requires_all || has_all_labels(self.constraints, node)) && includes(constraint, self.pod, node)
+        (!self.requires_all || has_all_labels(self.constraints, node))
+            && includes(constraint, self.pod, node)
     }
 
     fn reads_taints(&self) -> bool {
@@ -79,9 +81,15 @@ impl Counter for Spread<'_> {
 
 impl Counts {
     /// Applies all changes. Returns `false` if there are no constraints.
-    fn update(&mut self, plugin: &PodTopologySpread, is_hard: bool, context: &mut BulkContext<'_>) -> bool {
+    fn update(
+        &mut self,
+        plugin: &PodTopologySpread,
+        is_hard: bool,
+        context: &mut BulkContext<'_>,
+    ) -> bool {
         let snapshot = context.snapshot;
-        let epochs = Some([snapshot.workloads.epoch, snapshot.topology_epoch(), snapshot.taint_epoch()]);
+        let epochs =
+            Some([snapshot.workloads.epoch, snapshot.topology_epoch(), snapshot.taint_epoch()]);
         let is_stale = self.epochs != epochs;
         if is_stale {
             self.set_constraints(plugin.constraints(context.pod, is_hard, context.snapshot));
@@ -108,7 +116,11 @@ impl Counts {
     /// Keeps the counts if the constraints are the same.
     fn set_constraints(&mut self, constraints: Vec<Constraint>) {
         let is_same = self.constraints.len() == constraints.len()
-            && self.constraints.iter().zip(&constraints).all(|(a, b)| a.key == b.key && a.selector == b.selector);
+            && self
+                .constraints
+                .iter()
+                .zip(&constraints)
+                .all(|(a, b)| a.key == b.key && a.selector == b.selector);
         if !is_same {
             self.tallies = Tallies::new(Entries::of(constraints.iter().map(|one| one.key.clone())));
             self.constraints = constraints;
@@ -125,35 +137,58 @@ impl Bulk for PodTopologySpread {
         let mut masks = Vec::new();
         if counts.update(self, true, context) {
             let all = counts.constraints.iter().zip(counts.tallies.all()).zip(&counts.present);
-            masks.extend(all.map(|((constraint, tally), present)| mask(constraint, tally, present)));
+            masks
+                .extend(all.map(|((constraint, tally), present)| mask(constraint, tally, present)));
         }
         context.cache.of::<HardCounts>().0 = counts;
         masks
     }
 
-    fn score(&self, context: &mut BulkContext<'_>, feasible: &[usize], weight: i64, totals: &mut [i64]) {
+    fn score(
+        &self,
+        context: &mut BulkContext<'_>,
+        feasible: &[usize],
+        weight: i64,
+        totals: &mut [i64],
+    ) {
         let SoftCounts(mut counts, mut buffers) = std::mem::take(context.cache.of::<SoftCounts>());
         if counts.update(self, false, context) {
             let requires_all = self.requires_all_labels(context.pod);
             if !score_by_host(&counts, requires_all, feasible, weight, totals) {
                 buffers.score(&counts, requires_all, context, feasible);
-                totals.iter_mut().zip(&buffers.raw).for_each(|(total, score)| *total += weight * score);
+                totals
+                    .iter_mut()
+                    .zip(&buffers.raw)
+                    .for_each(|(total, score)| *total += weight * score);
             }
         }
         *context.cache.of::<SoftCounts>() = SoftCounts(counts, buffers);
     }
 }
 
-/// The usual case: one constraint for hosts, all of which hold few of the Pods, and a second for a few zones. Then
-/// nodes differ in few ways, and each is scored once. Returns `false`, and adds nothing, in any other case.
-fn score_by_host(counts: &Counts, requires_all: bool, feasible: &[usize], weight: i64, totals: &mut [i64]) -> bool {
-    let ([by_host, by_zone], [hosts, zones]) = (&counts.constraints[..], counts.tallies.all()) else { return false };
-    let is_usual = by_host.key == HOSTNAME && by_zone.key != HOSTNAME && zones.domains.len < CASES_MAX;
+/// The usual case: one constraint for hosts, all of which hold few of the Pods, and a second for a
+/// few zones. Then nodes differ in few ways, and each is scored once. Returns `false`, and adds
+/// nothing, in any other case.
+fn score_by_host(
+    counts: &Counts,
+    requires_all: bool,
+    feasible: &[usize],
+    weight: i64,
+    totals: &mut [i64],
+) -> bool {
+    let ([by_host, by_zone], [hosts, zones]) = (&counts.constraints[..], counts.tallies.all())
+    else {
+        return false;
+    };
+    let is_usual =
+        by_host.key == HOSTNAME && by_zone.key != HOSTNAME && zones.domains.len < CASES_MAX;
     if requires_all || !is_usual || hosts.domains.len != hosts.domains.by_node.len() {
         return false;
     }
     // Every node is a domain of its own, and they are numbered in search order.
-    let case_of = |node_index: usize| (zones.domains.by_node[node_index] as usize, hosts.counts[node_index] as usize);
+    let case_of = |node_index: usize| {
+        (zones.domains.by_node[node_index] as usize, hosts.counts[node_index] as usize)
+    };
     let mut held_by_zone = [0_u32; CASES_MAX];
     for (zone, held) in feasible.iter().map(|node_index| case_of(*node_index)) {
         if held >= CASES_MAX {
@@ -166,14 +201,17 @@ fn score_by_host(counts: &Counts, requires_all: bool, feasible: &[usize], weight
     let cases = || cases().filter(|(zone, held)| held_by_zone[*zone] & 1 << held != 0);
     let weights = [feasible.len(), present().count()].map(normalizing_weight);
     let raw = |(zone, held): (usize, usize)| {
-        let of_zone = (zone < zones.domains.len).then(|| part(zones.counts[zone].into(), by_zone, weights[1]));
+        let of_zone = (zone < zones.domains.len)
+            .then(|| part(zones.counts[zone].into(), by_zone, weights[1]));
         rounded(part(held as i64, by_host, weights[0]) + of_zone.unwrap_or(0.0))
     };
     let mut scores: Vec<i64> = cases().map(raw).collect();
     normalize(&mut scores, |_| false);
     let mut table = [[0_i32; CASES_MAX]; CASES_MAX];
     cases().zip(scores).for_each(|((zone, held), score)| table[zone][held] = score as i32);
-    for (total, (zone, held)) in totals.iter_mut().zip(feasible.iter().map(|node_index| case_of(*node_index))) {
+    for (total, (zone, held)) in
+        totals.iter_mut().zip(feasible.iter().map(|node_index| case_of(*node_index)))
+    {
         *total += weight * i64::from(table[zone][held]);
     }
     true
@@ -191,12 +229,14 @@ fn mask(constraint: &Constraint, tally: &Tally, present: &[bool]) -> Mask {
     let (number, least) = if tally.is_everywhere() {
         (domains, counts.iter().copied().min())
     } else {
-        let held = || counts.iter().zip(present).filter(|(_, present)| **present).map(|(count, _)| *count);
+        let held =
+            || counts.iter().zip(present).filter(|(_, present)| **present).map(|(count, _)| *count);
         (held().count(), held().min())
     };
     let least = if number < constraint.min_domains { 0 } else { i64::from(least.unwrap_or(0)) };
     let most = constraint.max_skew + least - i64::from(constraint.counts_itself);
-    let mut verdicts: Vec<u8> = counts.iter().map(|count| u8::from(i64::from(*count) > most)).collect();
+    let mut verdicts: Vec<u8> =
+        counts.iter().map(|count| u8::from(i64::from(*count) > most)).collect();
     verdicts.push(2);
     let answers = vec![Rejection::unschedulable(REASON), Rejection::unresolvable(REASON_LABEL)];
     Mask { domains: std::sync::Arc::clone(&tally.domains), verdicts, answers }
@@ -204,19 +244,32 @@ fn mask(constraint: &Constraint, tally: &Tally, present: &[bool]) -> Mask {
 
 impl Buffers {
     /// Writes the normalized score of each feasible node to `raw`.
-    fn score(&mut self, counts: &Counts, requires_all: bool, context: &BulkContext<'_>, feasible: &[usize]) {
+    fn score(
+        &mut self,
+        counts: &Counts,
+        requires_all: bool,
+        context: &BulkContext<'_>,
+        feasible: &[usize],
+    ) {
         let hosts = self.find_ignored(counts, requires_all, feasible);
         self.scores.clear();
         self.scores.resize(feasible.len(), 0.0);
         for (constraint, tally) in counts.constraints.iter().zip(counts.tallies.all()) {
             let domains = &tally.domains;
-            let size = if constraint.key == HOSTNAME { hosts } else { self.distinct(domains, feasible) };
+            let size =
+                if constraint.key == HOSTNAME { hosts } else { self.distinct(domains, feasible) };
             let one = normalizing_weight(size);
             let scores = self.scores.iter_mut().zip(feasible);
             if constraint.key == HOSTNAME && !domains.is_one_each {
                 // Several nodes have the same hostname label, so each is counted separately.
-                for (score, node_index) in scores.filter(|(_, node_index)| domains.at(**node_index).is_some()) {
-                    *score += part(held_on(context.snapshot.at(*node_index), constraint, context.pod), constraint, one);
+                for (score, node_index) in
+                    scores.filter(|(_, node_index)| domains.at(**node_index).is_some())
+                {
+                    *score += part(
+                        held_on(context.snapshot.at(*node_index), constraint, context.pod),
+                        constraint,
+                        one,
+                    );
                 }
                 continue;
             }
@@ -236,10 +289,15 @@ impl Buffers {
     /// Finds the feasible nodes without a required label. Returns the number of the others.
     fn find_ignored(&mut self, counts: &Counts, requires_all: bool, feasible: &[usize]) -> usize {
         let tallies = counts.tallies.all();
-        let lacks = |domains: &Domains, node_index: usize| domains.by_node[node_index] as usize >= domains.len;
-        let is_ignored = |node_index: usize| tallies.iter().any(|tally| lacks(&tally.domains, node_index));
-        let may_ignore =
-            requires_all && tallies.iter().any(|tally| tally.domains.by_node.contains(&(tally.domains.len as u32)));
+        let lacks = |domains: &Domains, node_index: usize| {
+            domains.by_node[node_index] as usize >= domains.len
+        };
+        let is_ignored =
+            |node_index: usize| tallies.iter().any(|tally| lacks(&tally.domains, node_index));
+        let may_ignore = requires_all
+            && tallies
+                .iter()
+                .any(|tally| tally.domains.by_node.contains(&(tally.domains.len as u32)));
         self.ignored.clear();
         if may_ignore {
             self.ignored.extend(feasible.iter().map(|node_index| is_ignored(*node_index)));

@@ -21,7 +21,12 @@ struct Counted {
 }
 
 impl PreFilter for PodTopologySpread {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         let constraints = self.constraints(pod, true, snapshot);
         if constraints.is_empty() {
             return PreFilterOutcome::Skip;
@@ -30,7 +35,9 @@ impl PreFilter for PodTopologySpread {
         for node in snapshot.nodes().filter(|node| has_all_labels(&constraints, node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
                 if includes(constraint, pod, node) {
-                    let counts = |other: &&std::sync::Arc<PodInfo>| constraint.counts(pod.namespace(), &other.pod);
+                    let counts = |other: &&std::sync::Arc<PodInfo>| {
+                        constraint.counts(pod.namespace(), &other.pod)
+                    };
                     let counted = node.pods.iter().filter(counts).count() as i64;
                     *domains.entry(node.labels()[&constraint.key].clone()).or_default() += counted;
                 }
@@ -44,7 +51,13 @@ impl PreFilter for PodTopologySpread {
         recount(state, pod, added, node, 1);
     }
 
-    fn remove_pod(&self, state: &mut CycleState, pod: &PodInfo, removed: &PodInfo, node: &NodeInfo) {
+    fn remove_pod(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        removed: &PodInfo,
+        node: &NodeInfo,
+    ) {
         recount(state, pod, removed, node, -1);
     }
 }
@@ -67,8 +80,8 @@ impl Filter for PodTopologySpread {
     }
 }
 
-/// Updates the counts for a Pod that preemption adds or removes. Unlike the first count, this one includes
-/// terminating Pods, as upstream's `updateWithPod` does.
+/// Updates the counts for a Pod that preemption adds or removes. Unlike the first count, this one
+/// includes terminating Pods, as upstream's `updateWithPod` does.
 fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, node: &NodeInfo, change: i64) {
     let Some(counted) = state.read::<Counted>() else { return };
     if other.namespace() != pod.namespace() || !has_all_labels(&counted.constraints, node) {
@@ -76,7 +89,9 @@ fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, node: &NodeIn
     }
     let mut counted = counted.clone();
     for (constraint, domains) in counted.constraints.iter().zip(&mut counted.domains) {
-        if constraint.selector.matches(other.pod.metadata.label_map()) && includes(constraint, pod, node) {
+        if constraint.selector.matches(other.pod.metadata.label_map())
+            && includes(constraint, pod, node)
+        {
             *domains.entry(node.labels()[&constraint.key].clone()).or_default() += change;
         }
     }

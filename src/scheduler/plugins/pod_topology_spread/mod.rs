@@ -1,7 +1,7 @@
 //! # PodTopologySpread
-//! Spreads similar Pods over zones or nodes: no domain may have more than `maxSkew` Pods more than the one with the
-//! fewest. With `ScheduleAnyway`, and for Pods without constraints that belong to a Service or controller, this is
-//! only a preference.
+//! Spreads similar Pods over zones or nodes: no domain may have more than `maxSkew` Pods more than
+//! the one with the fewest. With `ScheduleAnyway`, and for Pods without constraints that belong to
+//! a Service or controller, this is only a preference.
 //!
 //! Models `pkg/scheduler/framework/plugins/podtopologyspread`.
 //!
@@ -24,7 +24,8 @@ use super::node_affinity;
 
 pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
 /// The node does not have the topology label.
-pub const REASON_LABEL: &str = "node(s) didn't match pod topology spread constraints (missing required label)";
+pub const REASON_LABEL: &str =
+    "node(s) didn't match pod topology spread constraints (missing required label)";
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 const ZONE: &str = "topology.kubernetes.io/zone";
@@ -75,14 +76,22 @@ impl PodTopologySpread {
     /// The hard or soft constraints of a Pod, or the default ones.
     fn constraints(&self, pod: &PodInfo, is_hard: bool, snapshot: &Snapshot) -> Vec<Constraint> {
         if !pod.demand.spread.is_empty() {
-            return pod.demand.spread.iter().filter(|one| one.is_hard == is_hard).cloned().collect();
+            return pod
+                .demand
+                .spread
+                .iter()
+                .filter(|one| one.is_hard == is_hard)
+                .cloned()
+                .collect();
         }
         let listed: Vec<(&str, i64)> = match &self.defaults {
             Defaults::System if is_hard => Vec::new(),
             Defaults::System => vec![(HOSTNAME, 3), (ZONE, 5)],
-            Defaults::List(list) => {
-                list.iter().filter(|one| one.2 == is_hard).map(|(key, skew, _)| (key.as_str(), *skew)).collect()
-            }
+            Defaults::List(list) => list
+                .iter()
+                .filter(|one| one.2 == is_hard)
+                .map(|(key, skew, _)| (key.as_str(), *skew))
+                .collect(),
         };
         if listed.is_empty() {
             return Vec::new();
@@ -91,7 +100,10 @@ impl PodTopologySpread {
         if selector.is_empty() {
             return Vec::new();
         }
-        listed.into_iter().map(|(key, skew)| Constraint::built_in(key, skew, selector.clone())).collect()
+        listed
+            .into_iter()
+            .map(|(key, skew)| Constraint::built_in(key, skew, selector.clone()))
+            .collect()
     }
 
     /// Whether nodes without one of the labels are not scored.
@@ -103,15 +115,19 @@ impl PodTopologySpread {
 impl Enqueue for PodTopologySpread {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
         let hard = || pod.demand.spread.iter().filter(|one| one.is_hard);
-        let matches =
-            |other: &Pod| hard().any(|one| one.selector.matches(podlab_model::Meta::label_map(&other.metadata)));
+        let matches = |other: &Pod| {
+            hard().any(|one| one.selector.matches(podlab_model::Meta::label_map(&other.metadata)))
+        };
         let counted = |other: &PodInfo| other.namespace() == pod.namespace() && matches(&other.pod);
         let in_domains = |node: &NodeInfo| hard().all(|one| node.labels().contains_key(&one.key));
         match event {
-            ClusterEvent::PodAssigned(other) | ClusterEvent::PodDeleted(other) => counted(other).into(),
+            ClusterEvent::PodAssigned(other) | ClusterEvent::PodDeleted(other) => {
+                counted(other).into()
+            }
             ClusterEvent::PodUpdated(old, new) => (counted(old) != counted(new)).into(),
             ClusterEvent::NodeUpdated(old, new) => {
-                let is_moved = hard().any(|one| old.labels().get(&one.key) != new.labels().get(&one.key));
+                let is_moved =
+                    hard().any(|one| old.labels().get(&one.key) != new.labels().get(&one.key));
                 (is_moved || old.taints() != new.taints()).into()
             }
             ClusterEvent::NodeAdded(node) => in_domains(node).into(),
@@ -144,7 +160,8 @@ mod tests {
     #[test]
     fn a_full_zone_blocks_an_even_spread() {
         let zone = "topology.kubernetes.io/zone";
-        let nodes = [node("a-1", "8", "4Gi").label(zone, "a"), node("b-1", "1", "4Gi").label(zone, "b")];
+        let nodes =
+            [node("a-1", "8", "4Gi").label(zone, "a"), node("b-1", "1", "4Gi").label(zone, "b")];
         let even = |name: &str| {
             let constraint = json!([{"maxSkew": 1, "topologyKey": zone, "whenUnsatisfiable": "DoNotSchedule",
                 "labelSelector": {"matchLabels": {"app": "even"}}}]);

@@ -1,5 +1,5 @@
-//! The Score of PodTopologySpread: prefers domains with few matching Pods. The more domains there are, the more each
-//! Pod counts.
+//! The Score of PodTopologySpread: prefers domains with few matching Pods. The more domains there
+//! are, the more each Pod counts.
 //!
 //! Models `scoring.go`, including its floating-point arithmetic and rounding.
 
@@ -27,7 +27,13 @@ struct Counted {
 }
 
 impl Score for PodTopologySpread {
-    fn pre_score(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot, feasible: &[usize]) -> bool {
+    fn pre_score(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+        feasible: &[usize],
+    ) -> bool {
         let constraints = self.constraints(pod, false, snapshot);
         if constraints.is_empty() {
             return false;
@@ -38,7 +44,9 @@ impl Score for PodTopologySpread {
         let ignored: Vec<bool> = nodes().map(|node| is_ignored(node)).collect();
         let mut domains = vec![BTreeMap::<String, i64>::new(); constraints.len()];
         for (node, _) in nodes().zip(&ignored).filter(|(_, ignored)| !**ignored) {
-            for (constraint, domains) in constraints.iter().zip(&mut domains).filter(|(one, _)| one.key != HOSTNAME) {
+            for (constraint, domains) in
+                constraints.iter().zip(&mut domains).filter(|(one, _)| one.key != HOSTNAME)
+            {
                 let domain = domain_of(node, constraint);
                 if !domains.contains_key(domain) {
                     domains.insert(domain.to_owned(), 0);
@@ -46,8 +54,10 @@ impl Score for PodTopologySpread {
             }
         }
         let hosts = ignored.iter().filter(|ignored| !**ignored).count();
-        let sizes =
-            constraints.iter().zip(&domains).map(|(one, all)| if one.key == HOSTNAME { hosts } else { all.len() });
+        let sizes = constraints
+            .iter()
+            .zip(&domains)
+            .map(|(one, all)| if one.key == HOSTNAME { hosts } else { all.len() });
         let weights = sizes.map(normalizing_weight).collect();
         for node in snapshot.nodes().filter(|node| !is_ignored(node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
@@ -68,7 +78,9 @@ impl Score for PodTopologySpread {
             return 0;
         }
         let mut score = 0.0;
-        for ((constraint, domains), weight) in counted.constraints.iter().zip(&counted.domains).zip(&counted.weights) {
+        for ((constraint, domains), weight) in
+            counted.constraints.iter().zip(&counted.domains).zip(&counted.weights)
+        {
             let Some(domain) = node.labels().get(&constraint.key) else { continue };
             let held = match &*constraint.key {
                 HOSTNAME => held_on(node, constraint, pod),
@@ -92,13 +104,16 @@ pub(super) fn part(held: i64, constraint: &Constraint, weight: f64) -> f64 {
 
 /// The lowest score becomes 100. Ignored nodes get 0.
 pub(super) fn normalize(scores: &mut [i64], is_ignored: impl Fn(usize) -> bool) {
-    let counted = || scores.iter().enumerate().filter(|(index, _)| !is_ignored(*index)).map(|(_, score)| *score);
+    let counted = || {
+        scores.iter().enumerate().filter(|(index, _)| !is_ignored(*index)).map(|(_, score)| *score)
+    };
     let (least, most) = (counted().min().unwrap_or(0), counted().max().unwrap_or(0).max(0));
     for (index, score) in scores.iter_mut().enumerate() {
         *score = match (is_ignored(index), most) {
             (true, _) => 0,
             (false, 0) => 100,
-            // Below 2^53 the truncated quotient equals Go's integer division, and the compiler can vectorize it.
+            // Below 2^53 the truncated quotient equals Go's integer division, and the compiler can
+            // vectorize it.
             (false, most) => ((100 * (most + least - *score)) as f64 / most as f64) as i64,
         };
     }

@@ -1,5 +1,6 @@
-//! The weight of a topology with a given number of domains: ln(size + 2). The logarithm is calculated here, because
-//! the last bit of the platform's result can differ between machines, and from Go's.
+//! The weight of a topology with a given number of domains: ln(size + 2). The logarithm is
+//! calculated here, because the last bit of the platform's result can differ between machines, and
+//! from Go's.
 
 /// Source: `scoring.go`, `topologyNormalizingWeight`.
 pub(super) fn normalizing_weight(size: usize) -> f64 {

@@ -51,7 +51,11 @@ impl ClaimSet {
                 set.bound.push(Bound { volume: volumes.volume(volume_name(claim)).cloned() });
             } else if let Some(class) = delaying_class(claim, volumes)? {
                 let open = volumes.open_to(claim).cloned().collect();
-                set.delayed.push(Delayed { claim: Arc::clone(claim), class: Arc::clone(class), open });
+                set.delayed.push(Delayed {
+                    claim: Arc::clone(claim),
+                    class: Arc::clone(class),
+                    open,
+                });
             } else {
                 has_unbound = true;
             }
@@ -93,7 +97,9 @@ fn usable<'a>(
 ) -> Result<&'a Arc<PersistentVolumeClaim>, Rejection> {
     let Some(claim) = volumes.claim(pod.namespace(), name) else {
         let text = if volume.ephemeral.is_some() {
-            format!("waiting for ephemeral volume controller to create the persistentvolumeclaim {name:?}")
+            format!(
+                "waiting for ephemeral volume controller to create the persistentvolumeclaim {name:?}"
+            )
         } else {
             format!("persistentvolumeclaim {name:?} not found")
         };
@@ -101,11 +107,15 @@ fn usable<'a>(
     };
     if claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Lost") {
         let volume = volume_name(claim);
-        let text = format!("persistentvolumeclaim {name:?} bound to non-existent persistentvolume {volume:?}");
+        let text = format!(
+            "persistentvolumeclaim {name:?} bound to non-existent persistentvolume {volume:?}"
+        );
         return Err(Rejection::unresolvable(text));
     }
     if claim.metadata.is_terminating() {
-        return Err(Rejection::unresolvable(format!("persistentvolumeclaim {name:?} is being deleted")));
+        return Err(Rejection::unresolvable(format!(
+            "persistentvolumeclaim {name:?} is being deleted"
+        )));
     }
     Ok(claim)
 }
@@ -115,10 +125,13 @@ fn delaying_class<'a>(
     claim: &PersistentVolumeClaim,
     volumes: &'a Volumes,
 ) -> Result<Option<&'a Arc<StorageClass>>, Rejection> {
-    let name = claim.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
+    let name =
+        claim.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
     let Some(class) = volumes.class(name) else { return Ok(None) };
     match class.volume_binding_mode.as_deref() {
-        None => Err(Rejection::unresolvable(format!("VolumeBindingMode not set for StorageClass {name:?}"))),
+        None => Err(Rejection::unresolvable(format!(
+            "VolumeBindingMode not set for StorageClass {name:?}"
+        ))),
         Some("WaitForFirstConsumer") if volume_name(claim).is_empty() => Ok(Some(class)),
         Some(_) => Ok(None),
     }

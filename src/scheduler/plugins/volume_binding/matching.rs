@@ -1,11 +1,15 @@
-//! Finds the volume for an unbound claim on a node: the smallest one that is large enough, or a new one.
+//! Finds the volume for an unbound claim on a node: the smallest one that is large enough, or a new
+//! one.
 //!
-//! Models `staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`.
+//! Models
+//! `staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`.
 
 use std::sync::Arc;
 
 use crate::node_info::NodeInfo;
-use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, TopologySelectorTerm};
+use podlab_model::core::{
+    PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, TopologySelectorTerm,
+};
 use podlab_model::storage::StorageClass;
 use podlab_model::{Meta, Quantity, Selector};
 
@@ -44,7 +48,8 @@ pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
             continue;
         }
         let candidates = one.open.iter().filter(|volume| !taken.contains(&volume.metadata.name()));
-        let fitting = candidates.filter(|volume| suits(volume, &one.claim) && reaches(volume, node));
+        let fitting =
+            candidates.filter(|volume| suits(volume, &one.claim) && reaches(volume, node));
         if let Some(volume) = fitting.min_by_key(|volume| capacity(volume)) {
             taken.push(volume.metadata.name());
             found.push((Arc::clone(&one.claim), Found::Volume(Arc::clone(volume))));
@@ -85,7 +90,8 @@ fn suits(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
 
 fn is_selected(volume: &PersistentVolume, wants: &PersistentVolumeClaimSpec) -> bool {
     let Some(selector) = &wants.selector else { return true };
-    Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(volume.metadata.label_map()))
+    Selector::from_typed(Some(selector))
+        .is_ok_and(|selector| selector.matches(volume.metadata.label_map()))
 }
 
 fn can_provision(class: &StorageClass, node: &NodeInfo) -> bool {
@@ -97,6 +103,7 @@ fn can_provision(class: &StorageClass, node: &NodeInfo) -> bool {
 
 fn is_within(term: &TopologySelectorTerm, node: &NodeInfo) -> bool {
     let labels = node.labels();
-    let holds = |key: &str, values: &[String]| labels.get(key).is_some_and(|value| values.contains(value));
+    let holds =
+        |key: &str, values: &[String]| labels.get(key).is_some_and(|value| values.contains(value));
     term.match_label_expressions.iter().flatten().all(|one| holds(&one.key, &one.values))
 }

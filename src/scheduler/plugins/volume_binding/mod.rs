@@ -1,6 +1,6 @@
 //! # VolumeBinding
-//! A Pod can run only where its volumes are available: bound volumes must be accessible from the node, and claims
-//! that wait for their first consumer need a volume there, or a provisioner.
+//! A Pod can run only where its volumes are available: bound volumes must be accessible from the
+//! node, and claims that wait for their first consumer need a volume there, or a provisioner.
 //!
 //! Models `pkg/scheduler/framework/plugins/volumebinding`.
 //!
@@ -10,8 +10,8 @@ mod claims;
 mod matching;
 
 use crate::framework::{
-    ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreBind, PreFilter, PreFilterOutcome, Rejection, Reserve,
-    VolumeReservation,
+    ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, PreBind, PreFilter, PreFilterOutcome,
+    Rejection, Reserve, VolumeReservation,
 };
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
@@ -29,7 +29,8 @@ pub const REASON_NO_VOLUME: &str = "node(s) didn't find available persistent vol
 /// A bound volume is not accessible from the node.
 pub const REASON_NODE_CONFLICT: &str = "node(s) didn't match PersistentVolume's node affinity";
 /// A claim is bound to a volume that does not exist.
-pub const REASON_NO_SUCH_VOLUME: &str = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
+pub const REASON_NO_SUCH_VOLUME: &str =
+    "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
 /// A claim is not bound yet and does not wait for its first consumer.
 pub const REASON_UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 
@@ -63,7 +64,12 @@ impl Plugin for VolumeBinding {
 }
 
 impl PreFilter for VolumeBinding {
-    fn pre_filter(&self, state: &mut CycleState, pod: &PodInfo, snapshot: &Snapshot) -> PreFilterOutcome {
+    fn pre_filter(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        snapshot: &Snapshot,
+    ) -> PreFilterOutcome {
         match ClaimSet::of(pod, &snapshot.volumes) {
             Ok(claims) if claims.is_empty() => PreFilterOutcome::Skip,
             Ok(claims) => {
@@ -80,7 +86,11 @@ impl Filter for VolumeBinding {
     fn filter(&self, state: &CycleState, _: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
         let Some(claims) = state.read::<ClaimSet>() else { return Ok(()) };
         let mut reasons = Vec::new();
-        if claims.bound.iter().any(|bound| bound.volume.as_ref().is_some_and(|volume| !reaches(volume, node))) {
+        if claims
+            .bound
+            .iter()
+            .any(|bound| bound.volume.as_ref().is_some_and(|volume| !reaches(volume, node)))
+        {
             reasons.push(REASON_NODE_CONFLICT.into());
         }
         if find(&claims.delayed, node).is_none() {
@@ -108,7 +118,9 @@ impl Reserve for VolumeBinding {
                     reservation.assumed.push(volume.metadata.name().into());
                     reservation.updates.push(bound_to(&volume, &claim).into());
                 }
-                Found::Provisioner => reservation.updates.push(provisioned_on(&claim, &node.name).into()),
+                Found::Provisioner => {
+                    reservation.updates.push(provisioned_on(&claim, &node.name).into())
+                }
             }
         }
         reservation
@@ -149,7 +161,9 @@ impl Enqueue for VolumeBinding {
 fn reaches(volume: &PersistentVolume, node: &NodeInfo) -> bool {
     let affinity = volume.spec.as_ref().and_then(|spec| spec.node_affinity.as_ref());
     let required = affinity.and_then(|affinity| affinity.required.as_ref());
-    required.is_none_or(|terms| NodeTerms::new(&terms.node_selector_terms).matches(&node.name, node.labels()))
+    required.is_none_or(|terms| {
+        NodeTerms::new(&terms.node_selector_terms).matches(&node.name, node.labels())
+    })
 }
 
 fn bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> PersistentVolume {
@@ -164,7 +178,11 @@ fn bound_to(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Persist
         field_path: None,
     };
     volume.spec.get_or_insert_default().claim_ref = Some(reference);
-    volume.metadata.annotations.get_or_insert_default().insert(BOUND_BY_CONTROLLER.into(), "yes".into());
+    volume
+        .metadata
+        .annotations
+        .get_or_insert_default()
+        .insert(BOUND_BY_CONTROLLER.into(), "yes".into());
     volume
 }
 

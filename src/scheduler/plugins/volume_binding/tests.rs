@@ -10,7 +10,13 @@ use podlab_model::Kind;
 use super::*;
 
 fn two_nodes() -> Snapshot {
-    snapshot(&[node("node-1", "2", "4Gi").label("zone", "a"), node("node-2", "2", "4Gi").label("zone", "b")], &[])
+    snapshot(
+        &[
+            node("node-1", "2", "4Gi").label("zone", "a"),
+            node("node-2", "2", "4Gi").label("zone", "b"),
+        ],
+        &[],
+    )
 }
 
 fn claim(class: &str, spec: Value) -> Object {
@@ -24,7 +30,8 @@ fn claim(class: &str, spec: Value) -> Object {
 }
 
 fn volume(name: &str, size: &str, zone: &str) -> Object {
-    let terms = json!([{"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}]);
+    let terms =
+        json!([{"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]}]);
     object(
         Kind::PersistentVolume,
         json!({"metadata": {"name": name}, "spec": {"capacity": {"storage": size}, "accessModes": ["ReadWriteOnce"],

@@ -10,9 +10,11 @@ const LOSS_PERCENT: u32 = 50;
 /// The faults of all equipment, and of the servers among `named`.
 pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
     for unit in hall.units() {
-        let mut push = |fault, mends| options.push(FaultOption { fault, target: unit.to_string(), mends });
+        let mut push =
+            |fault, mends| options.push(FaultOption { fault, target: unit.to_string(), mends });
         let has_failed = hall.failed.contains(&unit);
-        let is_lossy = matches!(unit, Unit::Switch(rack) if hall.rack(rack).is_some_and(|rack| rack.loss > 0));
+        let is_lossy =
+            matches!(unit, Unit::Switch(rack) if hall.rack(rack).is_some_and(|rack| rack.loss > 0));
         if !has_failed {
             push(Fault::EquipmentDown { unit: unit.to_string() }, false);
         }
@@ -22,7 +24,8 @@ pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
             push(Fault::LossySwitch { rack, percent: LOSS_PERCENT }, false);
         }
     }
-    let servers = named.iter().filter_map(|name| hall.find_server(name)).map(|index| &hall.servers[index]);
+    let servers =
+        named.iter().filter_map(|name| hall.find_server(name)).map(|index| &hall.servers[index]);
     for server in servers.filter(|server| server.state != ServerState::Broken) {
         for part in [Part::Board, Part::Disk] {
             let fault = Fault::BreakServer { node: server.name.to_string(), part };

@@ -1,4 +1,5 @@
-//! The racks in their rows. With enough space a cell also shows the rack's number, and with more, each of its servers.
+//! The racks in their rows. With enough space a cell also shows the rack's number, and with more,
+//! each of its servers.
 
 use std::ops::Range;
 
@@ -52,13 +53,20 @@ impl<'h> Floor<'h> {
         let Self { area, width, height, .. } = *self;
         (0..).zip(self.rows.clone()).flat_map(move |(y, row)| {
             (0..).zip(self.columns.clone()).map(move |(x, column)| {
-                let cell = Rect { x: area.x + MARGIN + x * width, y: area.y + y * height, width, height };
+                let cell =
+                    Rect { x: area.x + MARGIN + x * width, y: area.y + y * height, width, height };
                 (row * self.hall.spec.racks_per_row as usize + column, cell)
             })
         })
     }
 
-    pub(super) fn draw(&self, context: &ScreenContext<'_>, readings: &Readings<'_>, layer: Layer, buffer: &mut Buffer) {
+    pub(super) fn draw(
+        &self,
+        context: &ScreenContext<'_>,
+        readings: &Readings<'_>,
+        layer: Layer,
+        buffer: &mut Buffer,
+    ) {
         let has_numbers = self.height > 1 && self.width >= NUMBER_WIDTH;
         let muted = context.style(Meaning::Muted);
         for (position, cell) in self.cells() {
@@ -66,15 +74,23 @@ impl<'h> Floor<'h> {
             if has_numbers {
                 text::put_at(buffer, cell, (1, 0), &format!("r{}", rack.number), muted);
             } else if cell.x == self.area.x + MARGIN {
-                text::put_at(buffer, self.area, (0, cell.y - self.area.y), &format!("{:>4}", rack.number), muted);
+                text::put_at(
+                    buffer,
+                    self.area,
+                    (0, cell.y - self.area.y),
+                    &format!("{:>4}", rack.number),
+                    muted,
+                );
             }
             let is_selected = position == self.cursor;
             let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
             let pieces = [(pointer.to_owned(), Meaning::Accent)].into_iter();
-            let pieces = pieces.chain(self.content(context, readings, layer, rack)).map(|(piece, meaning)| {
-                let style = context.style(meaning);
-                (piece, if is_selected { context.theme.on_selected(style) } else { style })
-            });
+            let pieces = pieces.chain(self.content(context, readings, layer, rack)).map(
+                |(piece, meaning)| {
+                    let style = context.style(meaning);
+                    (piece, if is_selected { context.theme.on_selected(style) } else { style })
+                },
+            );
             text::put(buffer, cell, has_numbers.into(), &text::spans(pieces.collect()));
         }
     }

@@ -82,7 +82,10 @@ impl<'a> Readings<'a> {
     }
 
     pub(super) fn health(&self, server: usize) -> Meaning {
-        match (state_meaning(self.hall.servers[server].state), self.nodes[server].filter(|node| is_ready(node))) {
+        match (
+            state_meaning(self.hall.servers[server].state),
+            self.nodes[server].filter(|node| is_ready(node)),
+        ) {
             (Meaning::Good, None) => Meaning::Warning,
             (Meaning::Good, Some(node)) if node.is_unschedulable() => Meaning::Busy,
             (meaning, _) => meaning,
@@ -93,10 +96,14 @@ impl<'a> Readings<'a> {
     pub(super) fn of_rack(&self, layer: Layer, rack: &Rack) -> (Option<String>, Meaning) {
         match layer {
             Layer::Health => self.rack_health(rack),
-            Layer::Load => (Some(rack.load.min(FIGURE_MAX).to_string()), gauge::meaning(rack.load.into(), 100)),
+            Layer::Load => {
+                (Some(rack.load.min(FIGURE_MAX).to_string()), gauge::meaning(rack.load.into(), 100))
+            }
             Layer::Heat => {
                 let meaning = match rack.thermal {
-                    Thermal::Normal if self.hall.works(Unit::Cooling(rack.cooling_zone)) => Meaning::Good,
+                    Thermal::Normal if self.hall.works(Unit::Cooling(rack.cooling_zone)) => {
+                        Meaning::Good
+                    }
                     Thermal::Normal => Meaning::Busy,
                     Thermal::Throttled => Meaning::Warning,
                     Thermal::ShutDown => Meaning::Bad,
@@ -104,8 +111,11 @@ impl<'a> Readings<'a> {
                 (Some(rack.celsius().to_string()), meaning)
             }
             Layer::Versions => {
-                let used: BTreeSet<&str> = self.hall.servers_in(rack).iter().map(|server| &*server.kernel).collect();
-                let letters = ('A'..='Z').zip(self.kernels.keys()).filter(|(_, kernel)| used.contains(*kernel));
+                let used: BTreeSet<&str> =
+                    self.hall.servers_in(rack).iter().map(|server| &*server.kernel).collect();
+                let letters = ('A'..='Z')
+                    .zip(self.kernels.keys())
+                    .filter(|(_, kernel)| used.contains(*kernel));
                 let letters: String = letters.map(|(letter, _)| letter).collect();
                 let meaning = if letters == "A" { Meaning::Text } else { Meaning::Accent };
                 (Some(letters), meaning)
@@ -114,8 +124,11 @@ impl<'a> Readings<'a> {
     }
 
     fn rack_health(&self, rack: &Rack) -> (Option<String>, Meaning) {
-        let healths: Vec<Meaning> = rack.servers.clone().map(|server| self.health(server)).collect();
-        let worst = [Meaning::Bad, Meaning::Warning, Meaning::Busy].into_iter().find(|it| healths.contains(it));
+        let healths: Vec<Meaning> =
+            rack.servers.clone().map(|server| self.health(server)).collect();
+        let worst = [Meaning::Bad, Meaning::Warning, Meaning::Busy]
+            .into_iter()
+            .find(|it| healths.contains(it));
         let worst = worst.unwrap_or(Meaning::Good);
         let count = healths.iter().filter(|health| **health == worst).count();
         ((count < healths.len()).then(|| count.to_string()), worst)
@@ -124,15 +137,21 @@ impl<'a> Readings<'a> {
     pub(super) fn legend(&self, context: &ScreenContext<'_>, layer: Layer) -> String {
         match layer {
             Layer::Health => {
-                let symbols = [("down", Meaning::Bad), ("unwell", Meaning::Warning), ("cordoned", Meaning::Busy)];
-                let symbols = symbols.map(|(name, meaning)| (name, context.theme.symbol(meaning).into()));
+                let symbols = [
+                    ("down", Meaning::Bad),
+                    ("unwell", Meaning::Warning),
+                    ("cordoned", Meaning::Busy),
+                ];
+                let symbols =
+                    symbols.map(|(name, meaning)| (name, context.theme.symbol(meaning).into()));
                 context.locale.with("hall-legend-health", &symbols)
             }
             Layer::Load => context.text("hall-legend-load"),
             Layer::Heat => context.text("hall-legend-heat"),
             Layer::Versions => {
                 let kernels = ('A'..='Z').zip(&self.kernels);
-                let kernels = kernels.map(|(letter, (kernel, count))| format!("{letter} {kernel} ({count})"));
+                let kernels =
+                    kernels.map(|(letter, (kernel, count))| format!("{letter} {kernel} ({count})"));
                 kernels.collect::<Vec<_>>().join("  ")
             }
         }

@@ -1,4 +1,5 @@
-//! The hall, which takes the place of the topology in a cluster that has one: racks, then a rack's servers, then a server's Pods.
+//! The hall, which takes the place of the topology in a cluster that has one: racks, then a rack's
+//! servers, then a server's Pods.
 //!
 //! A frame reads each server once, and only the Pods of the one server that is open.
 
@@ -45,7 +46,13 @@ fn floor_area(inside: Rect) -> Rect {
 }
 
 impl HallScreen {
-    pub fn draw_in(&self, context: &ScreenContext<'_>, area: Rect, focus: pane::Focus, buffer: &mut Buffer) {
+    pub fn draw_in(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        focus: pane::Focus,
+        buffer: &mut Buffer,
+    ) {
         let Some(hall) = context.hall() else { return };
         let inside = pane::frame(buffer, area, context.theme, &context.text("view-hall"), focus);
         let (readings, middle) = (Readings::new(context, hall), floor_area(inside));
@@ -59,16 +66,28 @@ impl HallScreen {
         }
         text::put_lines(buffer, inside, &header);
         let footer = [
-            text::line(format!(" {}", readings.legend(context, self.layer)), context.style(Meaning::Muted)),
+            text::line(
+                format!(" {}", readings.legend(context, self.layer)),
+                context.style(Meaning::Muted),
+            ),
             summary::rack(context, hall, &hall.racks[self.cursor]),
             summary::equipment(context, hall),
             summary::repairs(context, hall),
         ];
-        text::put_lines(buffer, Rect { y: middle.bottom(), height: FOOTER_ROWS, ..inside }, &footer);
+        text::put_lines(
+            buffer,
+            Rect { y: middle.bottom(), height: FOOTER_ROWS, ..inside },
+            &footer,
+        );
     }
 
     /// Handles an action, with the hall drawn at `area`.
-    pub fn handle(&mut self, action: &Action, context: &ScreenContext<'_>, area: Rect) -> Vec<UiCommand> {
+    pub fn handle(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        area: Rect,
+    ) -> Vec<UiCommand> {
         let Some(hall) = context.hall() else { return Vec::new() };
         match action {
             Action::Enter => return vec![UiCommand::Open(Box::new(RackScreen::new(self.cursor)))],

@@ -43,7 +43,10 @@ pub(super) fn server_line(context: &ScreenContext<'_>, server: &Server) -> Line<
     let (status, meaning) = status.unwrap_or_else(|| ("<none>".to_owned(), Meaning::Gone));
     text::spans(vec![
         (format!(" {:<9}", server.name), context.style(Meaning::Text)),
-        (text::fit(&summary::state_text(context, server.state), 12, ""), context.style(state_meaning(server.state))),
+        (
+            text::fit(&summary::state_text(context, server.state), 12, ""),
+            context.style(state_meaning(server.state)),
+        ),
         (format!("CPU {:>3}%  {:<17}", server.load, server.kernel), context.style(Meaning::Muted)),
         (status, context.style(meaning)),
     ])
@@ -57,13 +60,23 @@ pub(super) fn draw_list(
     inside: Rect,
     buffer: &mut Buffer,
 ) {
-    let list = Rect { y: inside.y + HEADER_ROWS, height: inside.height.saturating_sub(HEADER_ROWS), ..inside };
+    let list = Rect {
+        y: inside.y + HEADER_ROWS,
+        height: inside.height.saturating_sub(HEADER_ROWS),
+        ..inside
+    };
     let count = lines.len();
     let first = scroll::first(cursor, count, list.height.into());
-    for (row, (index, mut line)) in (0..list.height).zip(lines.into_iter().enumerate().skip(first)) {
-        line.spans.insert(0, if index == cursor { context.theme.symbol(Meaning::Selected) } else { " " }.into());
+    for (row, (index, mut line)) in (0..list.height).zip(lines.into_iter().enumerate().skip(first))
+    {
+        line.spans.insert(
+            0,
+            if index == cursor { context.theme.symbol(Meaning::Selected) } else { " " }.into(),
+        );
         if index == cursor {
-            line.spans.iter_mut().for_each(|span| span.style = context.theme.on_selected(span.style));
+            line.spans
+                .iter_mut()
+                .for_each(|span| span.style = context.theme.on_selected(span.style));
         }
         text::put(buffer, list, row, &line);
     }
@@ -76,13 +89,18 @@ impl Screen for RackScreen {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.hall().map(|hall| Unit::Rack(hall.racks[self.rack].number).to_string()).unwrap_or_default()
+        context
+            .hall()
+            .map(|hall| Unit::Rack(hall.racks[self.rack].number).to_string())
+            .unwrap_or_default()
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(hall) = context.hall() else { return Vec::new() };
         let servers = &hall.racks[self.rack].servers;
-        if let Some(cursor) = scroll::moved(self.cursor, action, servers.len(), context.body.height.into()) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, servers.len(), context.body.height.into())
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
@@ -91,17 +109,21 @@ impl Screen for RackScreen {
         match action {
             Action::Back => vec![UiCommand::Close],
             Action::Enter => vec![UiCommand::Open(Box::new(ServerScreen::new(index)))],
-            Action::Fault => vec![UiCommand::Open(Box::new(FaultPalette::new(Some(server.name.to_string()))))],
+            Action::Fault => {
+                vec![UiCommand::Open(Box::new(FaultPalette::new(Some(server.name.to_string()))))]
+            }
             _ => object_actions::commands(action, &node_key(server), context),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(hall) = context.hall() else { return };
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let rack = &hall.racks[self.rack];
         text::put(buffer, inside, 0, &summary::rack(context, hall, rack));
-        let lines = hall.servers_in(rack).iter().map(|server| server_line(context, server)).collect();
+        let lines =
+            hall.servers_in(rack).iter().map(|server| server_line(context, server)).collect();
         draw_list(context, lines, self.cursor, inside, buffer);
     }
 }

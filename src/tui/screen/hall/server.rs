@@ -31,7 +31,10 @@ impl ServerScreen {
 
     /// The Pods, and the position of the selected one.
     fn pods(&self, context: &ScreenContext<'_>) -> (Vec<Arc<Pod>>, usize) {
-        let pods = context.cluster().map(|cluster| cluster.pods_on(&self.title(context))).unwrap_or_default();
+        let pods = context
+            .cluster()
+            .map(|cluster| cluster.pods_on(&self.title(context)))
+            .unwrap_or_default();
         let cursor = self.cursor.min(pods.len().saturating_sub(1));
         (pods, cursor)
     }
@@ -59,28 +62,42 @@ impl Screen for ServerScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(hall) = context.hall() else { return Vec::new() };
         let (pods, cursor) = self.pods(context);
-        if let Some(cursor) = scroll::moved(cursor, action, pods.len(), context.body.height.into()) {
+        if let Some(cursor) = scroll::moved(cursor, action, pods.len(), context.body.height.into())
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
-        let pod = pods.get(cursor).map(|pod| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()));
+        let pod = pods
+            .get(cursor)
+            .map(|pod| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()));
         match action {
             Action::Back => vec![UiCommand::Close],
-            Action::Fault => vec![UiCommand::Open(Box::new(FaultPalette::new(Some(self.title(context)))))],
-            _ => {
-                object_actions::commands(action, &pod.unwrap_or_else(|| node_key(&hall.servers[self.server])), context)
+            Action::Fault => {
+                vec![UiCommand::Open(Box::new(FaultPalette::new(Some(self.title(context)))))]
             }
+            _ => object_actions::commands(
+                action,
+                &pod.unwrap_or_else(|| node_key(&hall.servers[self.server])),
+                context,
+            ),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(hall) = context.hall() else { return };
-        let inside = pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+        let inside =
+            pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let (pods, cursor) = self.pods(context);
         if pods.is_empty() {
             pane::placeholder(buffer, inside, context.theme, &context.text("hall-no-pods"));
         }
         text::put(buffer, inside, 0, &server_line(context, &hall.servers[self.server]));
-        draw_list(context, pods.iter().map(|pod| pod_line(context, pod)).collect(), cursor, inside, buffer);
+        draw_list(
+            context,
+            pods.iter().map(|pod| pod_line(context, pod)).collect(),
+            cursor,
+            inside,
+            buffer,
+        );
     }
 }

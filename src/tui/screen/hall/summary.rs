@@ -11,8 +11,16 @@ use crate::widget::text;
 use podlab_model::core::Node;
 use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
 
-fn line(context: &ScreenContext<'_>, pieces: impl IntoIterator<Item = (String, Meaning)>) -> Line<'static> {
-    text::spans(pieces.into_iter().map(|(piece, meaning)| (format!(" {piece} "), context.style(meaning))).collect())
+fn line(
+    context: &ScreenContext<'_>,
+    pieces: impl IntoIterator<Item = (String, Meaning)>,
+) -> Line<'static> {
+    text::spans(
+        pieces
+            .into_iter()
+            .map(|(piece, meaning)| (format!(" {piece} "), context.style(meaning)))
+            .collect(),
+    )
 }
 
 pub(super) fn state_text(context: &ScreenContext<'_>, state: ServerState) -> String {
@@ -21,16 +29,22 @@ pub(super) fn state_text(context: &ScreenContext<'_>, state: ServerState) -> Str
 
 pub(super) fn servers(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static> {
     let counts = hall.state_counts().into_iter();
-    let counts = counts.map(|(state, count)| (format!("{count} {}", state_text(context, state)), state_meaning(state)));
+    let counts = counts.map(|(state, count)| {
+        (format!("{count} {}", state_text(context, state)), state_meaning(state))
+    });
     line(context, [(context.text("hall-servers"), Meaning::Muted)].into_iter().chain(counts))
 }
 
 fn evicts(node: &Node) -> bool {
-    node.spec.iter().flat_map(|spec| spec.taints.iter().flatten()).any(|taint| taint.effect == "NoExecute")
+    node.spec
+        .iter()
+        .flat_map(|spec| spec.taints.iter().flatten())
+        .any(|taint| taint.effect == "NoExecute")
 }
 
 pub(super) fn nodes(context: &ScreenContext<'_>, readings: &Readings<'_>) -> Line<'static> {
-    let count = |test: fn(&Node) -> bool| readings.nodes.iter().flatten().filter(|node| test(node)).count();
+    let count =
+        |test: fn(&Node) -> bool| readings.nodes.iter().flatten().filter(|node| test(node)).count();
     let counts = [
         (count(is_ready), "Ready", Meaning::Good),
         (count(|node| !is_ready(node)), "NotReady", Meaning::Bad),
@@ -43,20 +57,26 @@ pub(super) fn nodes(context: &ScreenContext<'_>, readings: &Readings<'_>) -> Lin
 
 pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Line<'static> {
     let units = [Unit::Rack(rack.number), Unit::Pdu(rack.pdu), Unit::Cooling(rack.cooling_zone)];
-    let units = units.map(|unit| (unit.to_string(), if hall.works(unit) { Meaning::Accent } else { Meaning::Bad }));
+    let units = units.map(|unit| {
+        (unit.to_string(), if hall.works(unit) { Meaning::Accent } else { Meaning::Bad })
+    });
     let mut pieces = Vec::from(units);
     let (degree, load) = (context.theme.pick("°", ""), context.text("hall-load"));
     pieces.push((format!("{}{degree}C  {load} {}%", rack.celsius(), rack.load), Meaning::Text));
     if rack.loss > 0 {
         pieces.push((format!("{} {}%", context.text("hall-loss"), rack.loss), Meaning::Warning));
     }
-    let masters = (1..).zip(&hall.spec.control_plane_racks).filter(|(_, number)| **number == rack.number);
+    let masters =
+        (1..).zip(&hall.spec.control_plane_racks).filter(|(_, number)| **number == rack.number);
     pieces.extend(masters.map(|(number, _)| (format!("master-{number}"), Meaning::Key)));
     line(context, pieces)
 }
 
 pub(super) fn equipment(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static> {
-    let groups = [("hall-failed", &hall.failed, Meaning::Bad), ("hall-off", &hall.switched_off, Meaning::Warning)];
+    let groups = [
+        ("hall-failed", &hall.failed, Meaning::Bad),
+        ("hall-off", &hall.switched_off, Meaning::Warning),
+    ];
     let groups = groups.into_iter().filter(|(_, units, _)| !units.is_empty());
     let pieces = groups.map(|(id, units, meaning)| {
         (units.iter().fold(context.text(id), |list, unit| format!("{list} {unit}")), meaning)
@@ -75,8 +95,14 @@ pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static>
     line(context, [(context.locale.with("hall-repairs", &values), Meaning::Muted)])
 }
 
-/// Draws the counts into the lower edge of the frame at `area`, for screens without space for the racks.
-pub(crate) fn draw_strip(context: &ScreenContext<'_>, hall: &Hall, area: Rect, buffer: &mut Buffer) {
+/// Draws the counts into the lower edge of the frame at `area`, for screens without space for the
+/// racks.
+pub(crate) fn draw_strip(
+    context: &ScreenContext<'_>,
+    hall: &Hall,
+    area: Rect,
+    buffer: &mut Buffer,
+) {
     let mut strip = servers(context, hall);
     let nodes = nodes(context, &Readings::new(context, hall));
     let edge = Rect { x: area.x + 2, width: area.width.saturating_sub(4), ..area };

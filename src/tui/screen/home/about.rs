@@ -15,7 +15,10 @@ type Paragraph = (String, Meaning);
 pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffer: &mut Buffer) {
     let name = super::scenario_name(context.lesson_list, row);
     let kept = context.lesson_list.unfinished(&name).map(|summary| {
-        (context.locale.with("home-kept", &[("time", minutes_and_seconds(summary.at).into())]), Meaning::Busy)
+        (
+            context.locale.with("home-kept", &[("time", minutes_and_seconds(summary.at).into())]),
+            Meaning::Busy,
+        )
     });
     let mut paragraphs: Vec<Paragraph> = kept.into_iter().collect();
     match row {
@@ -26,11 +29,21 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
         }
         _ => {}
     }
-    paragraphs.extend(context.lesson_list.get(&name).into_iter().flat_map(|lesson| about_lesson(context, lesson)));
-    let inside = pane::frame(buffer, area, context.theme, &super::row_title(context, row), pane::Focus::Elsewhere);
+    paragraphs.extend(
+        context.lesson_list.get(&name).into_iter().flat_map(|lesson| about_lesson(context, lesson)),
+    );
+    let inside = pane::frame(
+        buffer,
+        area,
+        context.theme,
+        &super::row_title(context, row),
+        pane::Focus::Elsewhere,
+    );
     let inside = inside.inner(Margin::new(1, 0));
     let lines = paragraphs.iter().flat_map(|(paragraph, meaning)| {
-        text::wrap(paragraph, inside.width.into()).into_iter().map(|line| text::line(line, context.style(*meaning)))
+        text::wrap(paragraph, inside.width.into())
+            .into_iter()
+            .map(|line| text::line(line, context.style(*meaning)))
     });
     text::put_lines(buffer, inside, &lines.collect::<Vec<_>>());
 }
@@ -38,7 +51,12 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
 fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragraph> {
     let (spec, locale) = (scenario.spec(), context.locale);
     let mut paragraphs = vec![(spec.summary.get(context.language()).to_owned(), Meaning::Text)];
-    if let Some(record) = context.lesson_list.progress.scenarios.get(scenario.name()).filter(|record| record.is_solved)
+    if let Some(record) = context
+        .lesson_list
+        .progress
+        .scenarios
+        .get(scenario.name())
+        .filter(|record| record.is_solved)
     {
         let time = minutes_and_seconds(SimDuration::from_secs(record.best_seconds.unwrap_or(0)));
         paragraphs.push((
@@ -49,7 +67,10 @@ fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragra
     let nodes = spec.cluster.worker_count();
     let facts = [
         String::new(),
-        locale.with("home-cluster", &[("masters", spec.cluster.control_planes.into()), ("nodes", nodes.into())]),
+        locale.with(
+            "home-cluster",
+            &[("masters", spec.cluster.control_planes.into()), ("nodes", nodes.into())],
+        ),
         locale.with("home-steps", &[("steps", spec.steps.len().into())]),
         spec.maps.join(", "),
     ];

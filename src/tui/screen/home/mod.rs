@@ -24,7 +24,8 @@ const BANNER_ROWS_MIN: u16 = 26;
 /// The number of stars of the highest level.
 const LEVEL_MAX: usize = 5;
 
-const BANNER: [&str; 3] = ["█▀█ █▀█ █▀▄ █   █▀█ █▀▄", "█▀▀ █ █ █ █ █   █▀█ █▀▄", "▀   ▀▀▀ ▀▀  ▀▀▀ ▀ ▀ ▀▀ "];
+const BANNER: [&str; 3] =
+    ["█▀█ █▀█ █▀▄ █   █▀█ █▀▄", "█▀▀ █ █ █ █ █   █▀█ █▀▄", "▀   ▀▀▀ ▀▀  ▀▀▀ ▀ ▀ ▀▀ "];
 
 pub struct Home {
     /// Counts the rows that can be selected.
@@ -32,15 +33,21 @@ pub struct Home {
 }
 
 impl Home {
-    /// Selects the attempt to go on with, or the scenario that was played last or, if that is solved, the next unsolved one.
+    /// Selects the attempt to go on with, or the scenario that was played last or, if that is
+    /// solved, the next unsolved one.
     #[must_use]
     pub fn new(list: &LessonList) -> Self {
         let rows = rows(list, list.path);
-        let names: Vec<String> =
-            rows.iter().filter(|row| row.is_selectable()).map(|row| scenario_name(list, row)).collect();
+        let names: Vec<String> = rows
+            .iter()
+            .filter(|row| row.is_selectable())
+            .map(|row| scenario_name(list, row))
+            .collect();
         let last = list.last_unfinished().or(list.progress.last.as_deref());
         let last = names.iter().position(|name| Some(name.as_str()) == last).unwrap_or(0);
-        let is_open = |place: &usize| !list.is_solved(&names[*place]) || list.last_unfinished() == Some(&names[*place]);
+        let is_open = |place: &usize| {
+            !list.is_solved(&names[*place]) || list.last_unfinished() == Some(&names[*place])
+        };
         Self { cursor: (last..names.len()).chain(0..last).find(is_open).unwrap_or(last) }
     }
 
@@ -65,13 +72,31 @@ impl Home {
             text::put_at(buffer, area, (2, row), line, context.style(Meaning::Accent));
         }
         text::put_at(buffer, area, (28, 1), &tagline, context.style(Meaning::Text));
-        text::put_at(buffer, area, (28, 2), &context.text("home-promise"), context.style(Meaning::Muted));
+        text::put_at(
+            buffer,
+            area,
+            (28, 2),
+            &context.text("home-promise"),
+            context.style(Meaning::Muted),
+        );
         text::put_at(buffer, area, (28, 3), &version, context.style(Meaning::Muted));
         5
     }
 
-    fn draw_list(&self, context: &ScreenContext<'_>, rows: &[Row<'_>], area: Rect, buffer: &mut Buffer) {
-        let inside = pane::framed(buffer, area, context.theme, &path_tabs(context), context.style(Meaning::Accent));
+    fn draw_list(
+        &self,
+        context: &ScreenContext<'_>,
+        rows: &[Row<'_>],
+        area: Rect,
+        buffer: &mut Buffer,
+    ) {
+        let inside = pane::framed(
+            buffer,
+            area,
+            context.theme,
+            &path_tabs(context),
+            context.style(Meaning::Accent),
+        );
         let selected = self.selected(rows);
         let first = scroll::first(selected, rows.len(), usize::from(inside.height));
         for (row, (index, entry)) in (0..inside.height).zip(rows.iter().enumerate().skip(first)) {
@@ -100,11 +125,17 @@ fn is_shown(list: &LessonList, path: Option<&LearningPath>) -> bool {
 
 fn path_tabs(context: &ScreenContext<'_>) -> Line<'static> {
     let tab = |path: Option<&LearningPath>| {
-        let title =
-            path.map_or_else(|| context.text("home-scenarios"), |path| path.title.get(context.language()).to_owned());
+        let title = path.map_or_else(
+            || context.text("home-scenarios"),
+            |path| path.title.get(context.language()).to_owned(),
+        );
         (
             format!(" {title} "),
-            context.style(if is_shown(context.lesson_list, path) { Meaning::Selected } else { Meaning::Muted }),
+            context.style(if is_shown(context.lesson_list, path) {
+                Meaning::Selected
+            } else {
+                Meaning::Muted
+            }),
         )
     };
     text::spans(paths().map(tab).collect())
@@ -130,19 +161,25 @@ fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
                 + &section.weight.map(|weight| format!(" ({weight} %)")).unwrap_or_default()
         }
         Row::Continue(name) => {
-            let title = context.lesson_list.get(name).map_or(*name, |lesson| lesson.spec().title.get(language));
+            let title = context
+                .lesson_list
+                .get(name)
+                .map_or(*name, |lesson| lesson.spec().title.get(language));
             context.locale.with("home-continue", &[("title", title.into())])
         }
         Row::Lesson(scenario, _) => scenario.spec().title.get(language).to_owned(),
-        Row::Exam(path) => context.locale.with("home-exam", &[("name", path.title.get(language).into())]),
+        Row::Exam(path) => {
+            context.locale.with("home-exam", &[("name", path.title.get(language).into())])
+        }
         Row::Night => context.text("home-night"),
     }
 }
 
 /// For the plain mode: the name and the title of each row that is no lesson.
 pub(crate) fn other_entries(context: &ScreenContext<'_>) -> Vec<(String, String)> {
-    let rows =
-        rows(context.lesson_list, None).into_iter().filter(|row| !matches!(row, Row::Heading(..) | Row::Lesson(..)));
+    let rows = rows(context.lesson_list, None)
+        .into_iter()
+        .filter(|row| !matches!(row, Row::Heading(..) | Row::Lesson(..)));
     rows.map(|row| (scenario_name(context.lesson_list, &row), row_title(context, &row))).collect()
 }
 
@@ -163,14 +200,19 @@ fn draw_entry(
     let (list, name) = (context.lesson_list, scenario_name(context.lesson_list, entry));
     let (stars, minutes) = match entry {
         Row::Lesson(scenario, _) => {
-            let level = scenario.label("level").and_then(|level| level.parse().ok()).unwrap_or(1).min(LEVEL_MAX);
-            let stars =
-                context.theme.pick("★", "*").repeat(level) + &context.theme.pick("☆", ".").repeat(LEVEL_MAX - level);
+            let level = scenario
+                .label("level")
+                .and_then(|level| level.parse().ok())
+                .unwrap_or(1)
+                .min(LEVEL_MAX);
+            let stars = context.theme.pick("★", "*").repeat(level)
+                + &context.theme.pick("☆", ".").repeat(LEVEL_MAX - level);
             (stars, format!("{:>3} min", scenario.spec().minutes))
         }
         _ => Default::default(),
     };
-    let available = usize::from(area.width).saturating_sub(text::width(&stars) + text::width(&minutes) + 9);
+    let available =
+        usize::from(area.width).saturating_sub(text::width(&stars) + text::width(&minutes) + 9);
     let title = text::fit(&row_title(context, entry), available, context.theme.pick("…", "~"));
     let is_solved = list.is_solved(&name) && !matches!(entry, Row::Continue(_));
     let is_begun = list.unfinished(&name).is_some()
@@ -180,7 +222,8 @@ fn draw_entry(
         (false, true) => (context.theme.symbol(Meaning::Busy), Meaning::Busy),
         (false, false) => (context.theme.pick("○", "-"), Meaning::Muted),
     };
-    let base = if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
+    let base =
+        if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     if is_selected {
         let line = Rect { y: area.y + row, height: 1, ..area };
         buffer.set_style(line, context.style(Meaning::Selected));
@@ -190,8 +233,14 @@ fn draw_entry(
         Span::styled(format!(" {pointer} "), base),
         Span::styled(format!("{symbol} "), if is_selected { base } else { context.style(meaning) }),
         Span::styled(title, base),
-        Span::styled(format!(" {stars}"), if is_selected { base } else { context.style(Meaning::Busy) }),
-        Span::styled(format!(" {minutes}"), if is_selected { base } else { context.style(Meaning::Muted) }),
+        Span::styled(
+            format!(" {stars}"),
+            if is_selected { base } else { context.style(Meaning::Busy) },
+        ),
+        Span::styled(
+            format!(" {minutes}"),
+            if is_selected { base } else { context.style(Meaning::Muted) },
+        ),
     ]);
     text::put(buffer, area, row, &line);
 }
@@ -206,23 +255,30 @@ impl Screen for Home {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let (list, rows) = (context.lesson_list, rows(context.lesson_list, context.lesson_list.path));
+        let (list, rows) =
+            (context.lesson_list, rows(context.lesson_list, context.lesson_list.path));
         let count = rows.iter().filter(|row| row.is_selectable()).count();
-        if let Some(cursor) = scroll::moved(self.cursor, action, count, usize::from(context.body.height) / 2) {
+        if let Some(cursor) =
+            scroll::moved(self.cursor, action, count, usize::from(context.body.height) / 2)
+        {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
         let row = &rows[self.selected(&rows)];
         let name = scenario_name(list, row);
         let command = match action {
-            Action::Enter | Action::Right if matches!(row, Row::Continue(_)) => Ok(UiCommand::Resume(name)),
+            Action::Enter | Action::Right if matches!(row, Row::Continue(_)) => {
+                Ok(UiCommand::Resume(name))
+            }
             Action::Enter | Action::Right => list.find(&name).map(UiCommand::Play),
             Action::StartOver => list.find(&name).map(UiCommand::Begin),
             Action::Sandbox => list.find("sandbox").map(UiCommand::Play),
             Action::NewSandbox => list.find("sandbox").map(UiCommand::Begin),
             Action::NextPane => {
                 self.cursor = 0;
-                Ok(UiCommand::SelectPath(paths().skip_while(|path| !is_shown(list, *path)).nth(1).flatten()))
+                Ok(UiCommand::SelectPath(
+                    paths().skip_while(|path| !is_shown(list, *path)).nth(1).flatten(),
+                ))
             }
             _ => return Vec::new(),
         };
@@ -248,7 +304,12 @@ impl Screen for Home {
             let about = 6.min(rest.height / 3);
             let list = Rect { height: rest.height - about, ..rest };
             self.draw_list(context, &rows, list, buffer);
-            about::draw(context, &rows[self.selected(&rows)], Rect { y: list.bottom(), height: about, ..rest }, buffer);
+            about::draw(
+                context,
+                &rows[self.selected(&rows)],
+                Rect { y: list.bottom(), height: about, ..rest },
+                buffer,
+            );
         }
         let is_new = context.lesson_list.progress.scenarios.is_empty();
         let text = context.text(if is_new { "home-first" } else { "home-welcome" });

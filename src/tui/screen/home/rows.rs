@@ -1,4 +1,5 @@
-//! The rows of home: the lessons by track or along a path, with the exams and the attempt to go on with.
+//! The rows of home: the lessons by track or along a path, with the exams and the attempt to go on
+//! with.
 
 use std::sync::Arc;
 
@@ -32,10 +33,13 @@ pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>
     let group = |heading, lessons: Vec<&'l Arc<Scenario>>, section| {
         let solved = lessons.iter().filter(|lesson| list.is_solved(lesson.name())).count();
         let heading = Row::Heading(heading, solved, lessons.len());
-        [heading].into_iter().chain(lessons.into_iter().map(move |lesson| Row::Lesson(lesson, section)))
+        [heading]
+            .into_iter()
+            .chain(lessons.into_iter().map(move |lesson| Row::Lesson(lesson, section)))
     };
     let Some(path) = path else {
-        let mut rows: Vec<Row<'l>> = list.last_unfinished().map(Row::Continue).into_iter().collect();
+        let mut rows: Vec<Row<'l>> =
+            list.last_unfinished().map(Row::Continue).into_iter().collect();
         for track in list.tracks() {
             rows.extend(group(
                 Heading::Track(track.name),
@@ -44,7 +48,8 @@ pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>
             ));
         }
         rows.push(Row::Heading(Heading::Track("practice"), 0, 0));
-        let certificates = podlab_scenario::learning_path::all().iter().filter(|path| path.pass_mark.is_some());
+        let certificates =
+            podlab_scenario::learning_path::all().iter().filter(|path| path.pass_mark.is_some());
         rows.extend(certificates.map(Row::Exam).chain([Row::Night]));
         return rows;
     };

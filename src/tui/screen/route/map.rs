@@ -21,7 +21,12 @@ struct Machine<'t> {
 }
 
 /// Draws the map at the top of an area; returns its height.
-pub(super) fn draw(context: &ScreenContext<'_>, trace: &RequestTrace, area: Rect, buffer: &mut Buffer) -> u16 {
+pub(super) fn draw(
+    context: &ScreenContext<'_>,
+    trace: &RequestTrace,
+    area: Rect,
+    buffer: &mut Buffer,
+) -> u16 {
     let machines = machines(trace);
     let tallest = machines.iter().map(|machine| machine.landmarks.len()).max().unwrap_or(0) as u16;
     let wires = wires(trace, &machines);
@@ -35,17 +40,34 @@ pub(super) fn draw(context: &ScreenContext<'_>, trace: &RequestTrace, area: Rect
     let left = |index: usize| area.x + index as u16 * (area.width / count);
     for (index, machine) in machines.iter().enumerate() {
         let frame = Rect { x: left(index), y: area.y, width, height: tallest + 2 };
-        let name = if machine.name.is_empty() { context.text("route-outside") } else { machine.name.to_string() };
+        let name = if machine.name.is_empty() {
+            context.text("route-outside")
+        } else {
+            machine.name.to_string()
+        };
         let inside = pane::frame(buffer, frame, context.theme, &name, pane::Focus::Elsewhere);
         for (row, (number, landmark)) in (0..).zip(&machine.landmarks) {
-            draw_landmark(context, trace, *number, landmark, Rect { y: inside.y + row, height: 1, ..inside }, buffer);
+            draw_landmark(
+                context,
+                trace,
+                *number,
+                landmark,
+                Rect { y: inside.y + row, height: 1, ..inside },
+                buffer,
+            );
         }
     }
     let bottom = area.y + tallest + 2;
     for (row, wire) in (0..).zip(&wires) {
         // Each connection has its own column, so that they do not overlap.
         let column = |machine: usize| left(machine) + width / 2 + row * 3;
-        draw_wire(context, (column(wire.from), column(wire.to)), (bottom, bottom + row), wire, buffer);
+        draw_wire(
+            context,
+            (column(wire.from), column(wire.to)),
+            (bottom, bottom + row),
+            wire,
+            buffer,
+        );
     }
     height
 }
@@ -55,7 +77,8 @@ fn machines(trace: &RequestTrace) -> Vec<Machine<'_>> {
     for (number, landmark) in trace.waypoints.iter().enumerate() {
         match machines.iter_mut().find(|machine| *machine.name == landmark.machine) {
             Some(machine) => machine.landmarks.push((number, landmark)),
-            None => machines.push(Machine { name: &landmark.machine, landmarks: vec![(number, landmark)] }),
+            None => machines
+                .push(Machine { name: &landmark.machine, landmarks: vec![(number, landmark)] }),
         }
     }
     machines
@@ -78,7 +101,11 @@ fn draw_landmark(
     };
     text::put_at(buffer, row, (0, 0), symbol, context.style(meaning));
     let available = usize::from(row.width).saturating_sub(2);
-    let name = text::pod_name(landmark.name.trim_start_matches("pod/"), available, context.theme.pick("…", "~"));
+    let name = text::pod_name(
+        landmark.name.trim_start_matches("pod/"),
+        available,
+        context.theme.pick("…", "~"),
+    );
     text::put_at(buffer, row, (2, 0), &name, context.style(Meaning::Text));
 }
 
@@ -92,7 +119,8 @@ struct Wire {
 
 /// The connections from the sender to the DNS server and to the end of the path.
 fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
-    let place = |landmark: &Waypoint| machines.iter().position(|machine| *machine.name == landmark.machine);
+    let place =
+        |landmark: &Waypoint| machines.iter().position(|machine| *machine.name == landmark.machine);
     let Some(from) = trace.waypoints.first().and_then(place) else { return Vec::new() };
     let last = trace.waypoints.iter().rfind(|landmark| !landmark.is_name_server);
     let server = trace.waypoints.iter().find(|landmark| landmark.is_name_server);
@@ -100,7 +128,10 @@ fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
         let to = to.filter(|to| *to != from)?;
         Some(Wire { from, to, is_question, arrives: is_question || trace.arrives })
     };
-    [wire(server.and_then(place), true), wire(last.and_then(place), false)].into_iter().flatten().collect()
+    [wire(server.and_then(place), true), wire(last.and_then(place), false)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Draws a line from the lower edge of one box to that of another.

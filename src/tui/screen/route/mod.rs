@@ -41,9 +41,9 @@ impl RouteScreen {
     pub fn to_service(context: &ScreenContext<'_>, key: &ObjectKey) -> Self {
         let from = Self::default().sender(context);
         let services = context.objects(Kind::Service).iter().filter_map(Service::of);
-        let found = services
-            .into_iter()
-            .find(|one| one.metadata.name() == &*key.name && one.metadata.namespace() == &*key.namespace);
+        let found = services.into_iter().find(|one| {
+            one.metadata.name() == &*key.name && one.metadata.namespace() == &*key.namespace
+        });
         Self { to: found.map(|service| target(service, &from)), ..Self::default() }
     }
 
@@ -52,19 +52,26 @@ impl RouteScreen {
         let pods = context.objects(Kind::Pod).iter().filter_map(Pod::of);
         let running = pods.filter(|pod| pod.status.phase.as_deref() == Some("Running"));
         let of_learner = running.filter(|pod| pod.metadata.namespace() != "kube-system");
-        let pods = of_learner.map(|pod| TraceSource::Pod(pod.metadata.namespace().into(), pod.metadata.name().into()));
-        let nodes = context.objects(Kind::Node).iter().map(|node| TraceSource::Node(node.name().into()));
+        let pods = of_learner.map(|pod| {
+            TraceSource::Pod(pod.metadata.namespace().into(), pod.metadata.name().into())
+        });
+        let nodes =
+            context.objects(Kind::Node).iter().map(|node| TraceSource::Node(node.name().into()));
         pods.chain(nodes).chain([TraceSource::Outside]).collect()
     }
 
     fn sender(&self, context: &ScreenContext<'_>) -> TraceSource {
-        self.from.clone().or_else(|| Self::senders(context).into_iter().next()).unwrap_or(TraceSource::Outside)
+        self.from
+            .clone()
+            .or_else(|| Self::senders(context).into_iter().next())
+            .unwrap_or(TraceSource::Outside)
     }
 
     fn target(&self, context: &ScreenContext<'_>) -> String {
         let services = context.objects(Kind::Service).iter().filter_map(Service::of);
-        let mut own =
-            services.filter(|one| one.metadata.name() != "kubernetes" && one.metadata.namespace() != "kube-system");
+        let mut own = services.filter(|one| {
+            one.metadata.name() != "kubernetes" && one.metadata.namespace() != "kube-system"
+        });
         self.to
             .clone()
             .or_else(|| own.next().map(|service| target(service, &self.sender(context))))
@@ -81,7 +88,11 @@ impl RouteScreen {
 
 /// `web:80` for a sender in the same namespace, `web.shop:80` for others.
 fn target(service: &Service, from: &TraceSource) -> String {
-    let port = service.spec.as_ref().and_then(|spec| spec.ports.as_ref()?.first().map(|port| port.port)).unwrap_or(80);
+    let port = service
+        .spec
+        .as_ref()
+        .and_then(|spec| spec.ports.as_ref()?.first().map(|port| port.port))
+        .unwrap_or(80);
     let (namespace, name) = (service.metadata.namespace(), service.metadata.name());
     match from {
         TraceSource::Pod(own, _) if **own == *namespace => format!("{name}:{port}"),
@@ -107,8 +118,11 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
         let style = context.style(if is_end { Meaning::Bad } else { Meaning::Text });
         let rows = text::wrap(&hop.what, columns.saturating_sub(HOP + PLACE + 2).max(20));
         for (number, row) in rows.into_iter().enumerate() {
-            let (first, place) =
-                if number == 0 { (hop.hop, text::squeeze(&hop.place, PLACE, ellipsis)) } else { ("", String::new()) };
+            let (first, place) = if number == 0 {
+                (hop.hop, text::squeeze(&hop.place, PLACE, ellipsis))
+            } else {
+                ("", String::new())
+            };
             lines.push(text::spans(vec![
                 (text::fit(first, HOP, ""), context.style(Meaning::Accent)),
                 (text::fit(&place, PLACE + 1, ""), context.style(Meaning::Muted)),
@@ -116,10 +130,15 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
             ]));
         }
     }
-    let (symbol, meaning) = if trace.arrives { (Meaning::Good, Meaning::Good) } else { (Meaning::Bad, Meaning::Bad) };
+    let (symbol, meaning) =
+        if trace.arrives { (Meaning::Good, Meaning::Good) } else { (Meaning::Bad, Meaning::Bad) };
     lines.push(Line::default());
     let end = format!("{} {}", context.theme.symbol(symbol), trace.end);
-    lines.extend(text::wrap(&end, columns.max(20)).into_iter().map(|row| text::line(row, context.style(meaning))));
+    lines.extend(
+        text::wrap(&end, columns.max(20))
+            .into_iter()
+            .map(|row| text::line(row, context.style(meaning))),
+    );
     lines
 }
 
@@ -146,7 +165,9 @@ impl Screen for RouteScreen {
             Action::Route => return vec![UiCommand::View(View::Services)],
             _ => {}
         }
-        let count = self.trace(context).map_or(1, |trace| hops(context, &trace, usize::from(context.body.width)).len());
+        let count = self
+            .trace(context)
+            .map_or(1, |trace| hops(context, &trace, usize::from(context.body.width)).len());
         match scroll::scrolled(self.top, action, count, usize::from(context.body.height) / 2) {
             Some(top) => {
                 self.top = top;
@@ -170,10 +191,13 @@ impl Screen for RouteScreen {
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
         let trace = match self.trace(context) {
             Ok(trace) => trace,
-            Err(why) => return text::put_at(buffer, inside, (0, 1), &why, context.style(Meaning::Bad)),
+            Err(why) => {
+                return text::put_at(buffer, inside, (0, 1), &why, context.style(Meaning::Bad));
+            }
         };
         let height = map::draw(context, &trace, inside, buffer);
-        let below = Rect { y: inside.y + height, height: inside.height.saturating_sub(height), ..inside };
+        let below =
+            Rect { y: inside.y + height, height: inside.height.saturating_sub(height), ..inside };
         let lines = hops(context, &trace, usize::from(below.width));
         let top = self.top.min(lines.len().saturating_sub(usize::from(below.height)));
         text::put_lines(buffer, below, &lines[top..]);

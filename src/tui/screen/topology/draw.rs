@@ -7,7 +7,9 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
-use super::layout::{COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell};
+use super::layout::{
+    COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
+};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{gauge, pane, scroll, text};
@@ -67,7 +69,9 @@ fn draw_control_plane_node(
     text::put_at(buffer, row, (0, 0), &format!("{symbol} {name}"), context.style(meaning));
     for (index, component) in COMPONENTS.into_iter().enumerate() {
         let cell = component_cell(row, index);
-        let Some(state) = states.iter().find(|state| state.component == component && state.node == *name) else {
+        let Some(state) =
+            states.iter().find(|state| state.component == component && state.node == *name)
+        else {
             continue;
         };
         let meaning = match waits::lease(context, states) {
@@ -76,9 +80,14 @@ fn draw_control_plane_node(
             _ => Meaning::Good,
         };
         let leads = if state.is_leader { context.theme.pick(" ★", " L") } else { "" };
-        let shown = format!("{} {}{leads}", context.theme.symbol(meaning), short(component, row.width));
+        let shown =
+            format!("{} {}{leads}", context.theme.symbol(meaning), short(component, row.width));
         let here = TopologyItem::Component { node: Arc::clone(name), component };
-        let style = if selected == Some(&here) { context.style(Meaning::Selected) } else { context.style(meaning) };
+        let style = if selected == Some(&here) {
+            context.style(Meaning::Selected)
+        } else {
+            context.style(meaning)
+        };
         text::put_at(buffer, cell, (0, 0), &text::cut(&shown, usize::from(cell.width), ""), style);
     }
 }
@@ -109,7 +118,8 @@ fn draw_box(
     let (caption, border) = caption(context, cluster, node_box, selected == Some(&here));
     // A box that begins above the visible part has no frame, but its lines are drawn.
     if let Some(frame) = shift(node_box.area, top, area).filter(|frame| frame.height >= 2) {
-        let framed = if frame.height < node_box.area.height { pane::open_below } else { pane::framed };
+        let framed =
+            if frame.height < node_box.area.height { pane::open_below } else { pane::framed };
         framed(buffer, frame, context.theme, &caption, border);
     }
     if !node_box.name.is_empty() {
@@ -124,9 +134,18 @@ fn draw_box(
         }
     }
     for (index, pod) in node_box.pods.iter().enumerate() {
-        let Some(cell) = node_box.cell(index).and_then(|cell| shift(cell, top, area)) else { continue };
+        let Some(cell) = node_box.cell(index).and_then(|cell| shift(cell, top, area)) else {
+            continue;
+        };
         let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-        draw_pod(context, pod, node_box.pod_display, selected == Some(&TopologyItem::Pod(key)), cell, buffer);
+        draw_pod(
+            context,
+            pod,
+            node_box.pod_display,
+            selected == Some(&TopologyItem::Pod(key)),
+            cell,
+            buffer,
+        );
     }
 }
 
@@ -142,7 +161,8 @@ fn caption<'l>(
         let (state, meaning) = node_state(context, cluster, &node_box.name);
         (node_box.name.to_string(), state, meaning)
     };
-    let name_style = if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
+    let name_style =
+        if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     let line = Line::from(vec![
         Span::styled(name, name_style),
         Span::styled(format!(" {} {state}", context.theme.symbol(meaning)), context.style(meaning)),
@@ -164,7 +184,9 @@ fn node_state(context: &ScreenContext<'_>, cluster: &Cluster, name: &str) -> (St
     }
     let node = find_node(context, name);
     match node.map(|node| status::node_status(node)) {
-        Some((status, meaning)) => (status.replace(",SchedulingDisabled", context.theme.pick(" ⊘", " x")), meaning),
+        Some((status, meaning)) => {
+            (status.replace(",SchedulingDisabled", context.theme.pick(" ⊘", " x")), meaning)
+        }
         None if crate::screen::users::list_error(cluster, Kind::Node, "").is_some() => {
             (context.text("users-forbidden"), Meaning::Muted)
         }
@@ -212,7 +234,11 @@ fn resources(context: &ScreenContext<'_>, node_box: &NodeBox<'_>, line: Rect, bu
 fn cores(milli: i64) -> String {
     let fraction = format!("{:03}", milli % 1_000);
     let fraction = fraction.trim_end_matches('0');
-    if fraction.is_empty() { (milli / 1_000).to_string() } else { format!("{}.{fraction}", milli / 1_000) }
+    if fraction.is_empty() {
+        (milli / 1_000).to_string()
+    } else {
+        format!("{}.{fraction}", milli / 1_000)
+    }
 }
 
 fn draw_pod(
@@ -224,9 +250,16 @@ fn draw_pod(
     buffer: &mut Buffer,
 ) {
     let (status, meaning) = status::pod_status(pod);
-    let style = if is_selected { context.theme.on_selected(context.style(meaning)) } else { context.style(meaning) };
-    let symbol =
-        if status::is_terminating(pod) { context.theme.pick("▽", "v") } else { context.theme.symbol(meaning) };
+    let style = if is_selected {
+        context.theme.on_selected(context.style(meaning))
+    } else {
+        context.style(meaning)
+    };
+    let symbol = if status::is_terminating(pod) {
+        context.theme.pick("▽", "v")
+    } else {
+        context.theme.symbol(meaning)
+    };
     text::put_at(buffer, cell, (0, 0), symbol, style);
     if pod_display == PodDisplay::Symbols {
         return;
@@ -236,12 +269,17 @@ fn draw_pod(
     // Healthy Pods are shown without their status, so that there is more space for the name.
     let word = if meaning == Meaning::Good { String::new() } else { status };
     // Only the hash in the name gives way to the status.
-    let hash = pod.metadata.label("pod-template-hash").map_or(0, |hash| hash.len().saturating_sub(1));
+    let hash =
+        pod.metadata.label("pod-template-hash").map_or(0, |hash| hash.len().saturating_sub(1));
     let least = pod.metadata.name().len().saturating_sub(hash).min(available);
-    let name_room =
-        if word.is_empty() { available } else { available.saturating_sub(text::width(&word) + 1).max(least) };
+    let name_room = if word.is_empty() {
+        available
+    } else {
+        available.saturating_sub(text::width(&word) + 1).max(least)
+    };
     let name = text::pod_name(pod.metadata.name(), name_room, ellipsis);
-    let name_style = if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
+    let name_style =
+        if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     text::put_at(buffer, cell, (2, 0), &name, name_style);
     let column = 3 + text::width(&name);
     let word = text::cut(&word, usize::from(cell.width).saturating_sub(column), ellipsis);

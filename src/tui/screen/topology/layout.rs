@@ -13,11 +13,13 @@ use podlab_session::{Cluster, ComponentName, Session};
 
 /// The smallest width of a node's box.
 const BOX_WIDTH_MIN: u16 = 25;
-/// What a box needs beside the name of a Pod: its frame, the symbol, and a status as long as `CrashLoopBackOff`.
+/// What a box needs beside the name of a Pod: its frame, the symbol, and a status as long as
+/// `CrashLoopBackOff`.
 const BESIDE_NAME: usize = 21;
 /// From this width on, the components of the control plane have their full names.
 pub const WIDE_ROW: u16 = 62;
-/// Up to this many Pods of a node always have a line each. More of them are shown as symbols, unless there is space for lines.
+/// Up to this many Pods of a node always have a line each. More of them are shown as symbols,
+/// unless there is space for lines.
 const LINES_MAX: usize = 8;
 /// With more nodes than this every Pod is a symbol.
 const NODES_WITH_LINES_MAX: usize = 60;
@@ -32,7 +34,8 @@ pub enum TopologyItem {
     Pod(ObjectKey),
 }
 
-/// The order of the initial selection: unhealthy Pods first, then those that the goal of the lesson names.
+/// The order of the initial selection: unhealthy Pods first, then those that the goal of the lesson
+/// names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Priority {
     is_unhealthy: bool,
@@ -84,8 +87,13 @@ impl<'a> Layout<'a> {
     #[must_use]
     pub fn new(context: &ScreenContext<'a>, area: Rect) -> Self {
         let width = area.width;
-        let mut layout =
-            Self { control_plane: Vec::new(), boxes: Vec::new(), items: Vec::new(), first: None, height: 0 };
+        let mut layout = Self {
+            control_plane: Vec::new(),
+            boxes: Vec::new(),
+            items: Vec::new(),
+            first: None,
+            height: 0,
+        };
         let Some(active) = context.active else { return layout };
         let cluster = active.session.cluster();
         layout.add_control_plane(cluster, width);
@@ -94,7 +102,8 @@ impl<'a> Layout<'a> {
         if !pending.is_empty() {
             let lines = pending.len().min(LINES_MAX) as u16;
             let area = Rect::new(0, layout.height, width, lines + 2);
-            let pod_display = if pending.len() > LINES_MAX { PodDisplay::Symbols } else { PodDisplay::Lines };
+            let pod_display =
+                if pending.len() > LINES_MAX { PodDisplay::Symbols } else { PodDisplay::Lines };
             layout.boxes.push(NodeBox { name: "".into(), pods: pending, area, pod_display });
             layout.height += lines + 2;
         }
@@ -108,7 +117,10 @@ impl<'a> Layout<'a> {
             let area = Rect::new(0, self.height, width, 1);
             for (index, component) in COMPONENTS.into_iter().enumerate() {
                 let cell = component_cell(area, index);
-                self.items.push((TopologyItem::Component { node: Arc::clone(&node.name), component }, cell));
+                self.items.push((
+                    TopologyItem::Component { node: Arc::clone(&node.name), component },
+                    cell,
+                ));
             }
             self.control_plane.push((Arc::clone(&node.name), area));
             self.height += 1;
@@ -119,12 +131,15 @@ impl<'a> Layout<'a> {
     fn add_nodes(&mut self, context: &ScreenContext<'a>, cluster: &'a Cluster, area: Rect) {
         let width = area.width;
         let Some(active) = context.active else { return };
-        let is_control_plane = |name: &str| cluster.control_plane_nodes().iter().any(|node| &*node.name == name);
+        let is_control_plane =
+            |name: &str| cluster.control_plane_nodes().iter().any(|node| &*node.name == name);
         let (shown, pods_by_node): (Vec<&Arc<str>>, Vec<&[Arc<Pod>]>) = cluster
             .nodes()
             .iter()
             .map(|node| (&node.name, active.object_cache.pods_on(&node.name, cluster)))
-            .filter(|(name, pods)| !is_control_plane(name) || pods.iter().any(|pod| !status::is_static_pod(pod)))
+            .filter(|(name, pods)| {
+                !is_control_plane(name) || pods.iter().any(|pod| !status::is_static_pod(pod))
+            })
             .unzip();
         let columns = column_count(&pods_by_node, width, area.height.saturating_sub(self.height));
         let edge = |column: u16| (u32::from(column) * u32::from(width) / u32::from(columns)) as u16;
@@ -133,16 +148,25 @@ impl<'a> Layout<'a> {
         let rows = shown.len().div_ceil(usize::from(columns)).max(1);
         let available = usize::from(area.height.saturating_sub(self.height)) / rows;
         let lines_max = available.saturating_sub(3).max(LINES_MAX);
-        for (names, row) in shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns))) {
+        for (names, row) in
+            shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns)))
+        {
             let has_lines = all_lines && row.iter().all(|pods| pods.len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };
             let size = |pods: &&[Arc<Pod>]| match pod_display {
                 PodDisplay::Lines => pods.len() as u16,
-                PodDisplay::Symbols => (pods.len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2)),
+                PodDisplay::Symbols => {
+                    (pods.len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2))
+                }
             };
             let inner = 1 + row.iter().map(size).max().unwrap_or(0).max(1);
             for (column, (name, pods)) in (0..).zip(names.iter().zip(row)) {
-                let area = Rect::new(edge(column), self.height, edge(column + 1) - edge(column), inner + 2);
+                let area = Rect::new(
+                    edge(column),
+                    self.height,
+                    edge(column + 1) - edge(column),
+                    inner + 2,
+                );
                 self.boxes.push(NodeBox { name: Arc::clone(name), pods, area, pod_display });
             }
             self.height = self.height.saturating_add(inner + 2);
@@ -154,7 +178,10 @@ impl<'a> Layout<'a> {
         let lesson = context.session().map(Session::lesson);
         for node_box in &self.boxes {
             if !node_box.name.is_empty() {
-                self.items.push((TopologyItem::Node(Arc::clone(&node_box.name)), Rect { height: 1, ..node_box.area }));
+                self.items.push((
+                    TopologyItem::Node(Arc::clone(&node_box.name)),
+                    Rect { height: 1, ..node_box.area },
+                ));
             }
             let pods = node_box.pods.iter().enumerate().filter(|_| with_pods);
             for (index, pod) in pods {
@@ -244,7 +271,9 @@ impl<'a> Layout<'a> {
 
     /// The nearest item in a direction; a sideways offset counts more than the distance ahead.
     fn nearest(&self, here: Rect, action: &Action) -> Option<TopologyItem> {
-        let gap = |a: (u16, u16), b: (u16, u16)| u32::from(b.0.saturating_sub(a.1).max(a.0.saturating_sub(b.1)));
+        let gap = |a: (u16, u16), b: (u16, u16)| {
+            u32::from(b.0.saturating_sub(a.1).max(a.0.saturating_sub(b.1)))
+        };
         let columns = |area: &Rect| (area.x, area.right());
         let cost = |area: &Rect| {
             let (up, left) = (area.y < here.y, area.x < here.x);
@@ -259,21 +288,27 @@ impl<'a> Layout<'a> {
                 _ => None,
             }
         };
-        let costs = self.items.iter().filter_map(|(item, area)| cost(area).map(|cost| (cost, item)));
+        let costs =
+            self.items.iter().filter_map(|(item, area)| cost(area).map(|cost| (cost, item)));
         costs.min_by_key(|(cost, _)| *cost).map(|(_, item)| item.clone())
     }
 }
 
-/// How many boxes stand side by side: so few that names stay whole, unless more are needed to show all nodes at once.
+/// How many boxes stand side by side: so few that names stay whole, unless more are needed to show
+/// all nodes at once.
 fn column_count(nodes: &[&[Arc<Pod>]], width: u16, height: u16) -> u16 {
     let most = usize::from(width / BOX_WIDTH_MIN).clamp(1, nodes.len().clamp(1, 6));
     if nodes.len() > most * usize::from(height) {
         return most as u16;
     }
-    let longest = nodes.iter().copied().flatten().map(|pod| pod.metadata.name().len()).max().unwrap_or(0);
+    let longest =
+        nodes.iter().copied().flatten().map(|pod| pod.metadata.name().len()).max().unwrap_or(0);
     let wanted = (usize::from(width) / (longest + BESIDE_NAME)).max(1);
-    let row_height = |row: &[&[Arc<Pod>]]| 3 + row.iter().map(|pods| pods.len()).fold(1, usize::max);
-    let fits = |columns: &usize| nodes.chunks(*columns).map(row_height).sum::<usize>() <= usize::from(height);
+    let row_height =
+        |row: &[&[Arc<Pod>]]| 3 + row.iter().map(|pods| pods.len()).fold(1, usize::max);
+    let fits = |columns: &usize| {
+        nodes.chunks(*columns).map(row_height).sum::<usize>() <= usize::from(height)
+    };
     (wanted..most).find(fits).unwrap_or(most) as u16
 }
 
@@ -298,7 +333,8 @@ impl NodeBox<'_> {
 /// The position of the component with this index in the row of its control-plane node.
 #[must_use]
 pub fn component_cell(row: Rect, index: usize) -> Rect {
-    let starts = if row.width >= WIDE_ROW { [11, 20, 33, 47, WIDE_ROW] } else { [11, 20, 26, 40, 50] };
+    let starts =
+        if row.width >= WIDE_ROW { [11, 20, 33, 47, WIDE_ROW] } else { [11, 20, 26, 40, 50] };
     let (start, end) = (starts[index].min(row.width), starts[index + 1].min(row.width));
     Rect::new(row.x + start, row.y, end - start, 1)
 }

@@ -1,4 +1,5 @@
-//! The topology: control-plane nodes with their components, nodes with their Pods, and pending Pods.
+//! The topology: control-plane nodes with their components, nodes with their Pods, and pending
+//! Pods.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -28,8 +29,15 @@ pub struct Topology {
 
 impl Topology {
     /// Draws the topology with a frame.
-    pub fn draw_in(&self, context: &ScreenContext<'_>, area: Rect, focus: pane::Focus, buffer: &mut Buffer) {
-        let inside = pane::frame(buffer, area, context.theme, &context.text("view-topology"), focus);
+    pub fn draw_in(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        focus: pane::Focus,
+        buffer: &mut Buffer,
+    ) {
+        let inside =
+            pane::frame(buffer, area, context.theme, &context.text("view-topology"), focus);
         let layout = Layout::new(context, inside);
         let selected = layout.selected(self.selected.as_ref());
         selection::draw(context, selected, area, buffer);
@@ -39,13 +47,19 @@ impl Topology {
     }
 
     /// Handles an action, with the topology drawn at `area`.
-    pub fn handle(&mut self, action: &Action, context: &ScreenContext<'_>, area: Rect) -> Vec<UiCommand> {
+    pub fn handle(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+        area: Rect,
+    ) -> Vec<UiCommand> {
         let inside = pane::inside(area);
         let layout = Layout::new(context, inside);
         if let Action::Click { column, row } = action {
             let top = layout.top(self.selected.as_ref(), inside.height);
             let is_inside = inside.contains((*column, *row).into());
-            let here = is_inside.then(|| layout.at(column - inside.x, row - inside.y + top)).flatten();
+            let here =
+                is_inside.then(|| layout.at(column - inside.x, row - inside.y + top)).flatten();
             if let Some(item) = here {
                 self.selected = Some(item.clone());
                 return vec![UiCommand::Handled];
@@ -115,7 +129,8 @@ impl Screen for Topology {
     }
 }
 
-/// A workload whose Pods are refused by the API server. None of them are shown here, so the key for `why` selects it.
+/// A workload whose Pods are refused by the API server. None of them are shown here, so the key for
+/// `why` selects it.
 fn workload_without_pods(context: &ScreenContext<'_>) -> Option<ObjectKey> {
     let cluster = context.cluster()?;
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];

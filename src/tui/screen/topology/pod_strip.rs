@@ -60,7 +60,11 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         pieces.push((format!(" +{rest} "), context.style(Meaning::Muted)));
     }
     let line: Line<'static> = text::spans(pieces);
-    let edge =
-        Rect { x: area.x + 2, y: area.bottom().saturating_sub(1), width: area.width.saturating_sub(4), height: 1 };
+    let edge = Rect {
+        x: area.x + 2,
+        y: area.bottom().saturating_sub(1),
+        width: area.width.saturating_sub(4),
+        height: 1,
+    };
     text::put(buffer, edge, 0, &line);
 }

@@ -19,7 +19,8 @@ const ROWS_MIN: u16 = 3;
 /// The caption, and the empty row above it.
 const ABOVE: u16 = 2;
 
-/// Draws the latest events at the foot of `area`, of which the topology takes the first `taken` rows.
+/// Draws the latest events at the foot of `area`, of which the topology takes the first `taken`
+/// rows.
 pub fn draw(context: &ScreenContext<'_>, taken: u16, area: Rect, buffer: &mut Buffer) {
     let rows = area.height.saturating_sub(taken.saturating_add(ABOVE)).min(ROWS_MAX);
     if rows < ROWS_MIN {
@@ -48,7 +49,10 @@ pub fn draw(context: &ScreenContext<'_>, taken: u16, area: Rect, buffer: &mut Bu
 /// The last events since the learner arrived, without `kube-system`, the newest at the end.
 fn recent_events(context: &ScreenContext<'_>, count: usize) -> Vec<Arc<Event>> {
     let Some(session) = context.session() else { return Vec::new() };
-    let events = session.cluster().latest_events().filter(|event| event.metadata.namespace() != "kube-system");
+    let events = session
+        .cluster()
+        .latest_events()
+        .filter(|event| event.metadata.namespace() != "kube-system");
     let mut events: Vec<_> = events.take(count).collect();
     events.retain(|event| seen_at(context, event) >= session.arrived_at());
     events.reverse();
@@ -64,7 +68,10 @@ fn draw_event(context: &ScreenContext<'_>, event: &Event, row: Rect, buffer: &mu
         (context.clock(seen_at(context, event)), Meaning::Muted),
         (format!(" {} {reason}", context.theme.symbol(meaning)), meaning),
         (format!(" {name}"), Meaning::Text),
-        (format!("  {}", event.message.as_deref().unwrap_or_default().replace('\n', " ")), Meaning::Muted),
+        (
+            format!("  {}", event.message.as_deref().unwrap_or_default().replace('\n', " ")),
+            Meaning::Muted,
+        ),
     ];
     let ellipsis = context.theme.pick("…", "~");
     let mut column = 0;

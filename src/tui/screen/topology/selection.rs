@@ -1,4 +1,5 @@
-//! A summary of the selected item on the lower edge of the frame. The keys for objects apply to this item.
+//! A summary of the selected item on the lower edge of the frame. The keys for objects apply to
+//! this item.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -15,13 +16,22 @@ use podlab_printers::PodSummary;
 /// `web-1  2/2 Running  10.244.1.3`, with the number of restarts if there were any.
 fn pod(context: &ScreenContext<'_>, pod: &Pod) -> (String, Meaning) {
     let summary = PodSummary::of(pod);
-    let mut label = format!("{}  {}/{} {}", pod.metadata.name(), summary.ready, summary.containers, summary.status);
+    let mut label = format!(
+        "{}  {}/{} {}",
+        pod.metadata.name(),
+        summary.ready,
+        summary.containers,
+        summary.status
+    );
     if !pod.ip().is_empty() {
         label.push_str(&format!("  {}", pod.ip()));
     }
     if summary.restarts > 0 {
         let count = i64::from(summary.restarts);
-        label.push_str(&format!("  {}", context.locale.with("inside-restarts", &[("count", count.into())])));
+        label.push_str(&format!(
+            "  {}",
+            context.locale.with("inside-restarts", &[("count", count.into())])
+        ));
     }
     (label, status::pod_status(pod).1)
 }
@@ -36,7 +46,12 @@ fn node(node: &Node) -> (String, Meaning) {
 }
 
 /// Draws the summary of the selected item into the lower edge of the frame at `area`.
-pub fn draw(context: &ScreenContext<'_>, selected: Option<&TopologyItem>, area: Rect, buffer: &mut Buffer) {
+pub fn draw(
+    context: &ScreenContext<'_>,
+    selected: Option<&TopologyItem>,
+    area: Rect,
+    buffer: &mut Buffer,
+) {
     let label = match selected {
         Some(TopologyItem::Pod(key)) => {
             let mut pods = context.objects(Kind::Pod).iter().filter(|object| object.key() == *key);
@@ -49,8 +64,13 @@ pub fn draw(context: &ScreenContext<'_>, selected: Option<&TopologyItem>, area: 
         Some(TopologyItem::Component { .. }) | None => None,
     };
     let Some((label, meaning)) = label else { return };
-    let edge =
-        Rect { x: area.x + 2, y: area.bottom().saturating_sub(1), width: area.width.saturating_sub(4), height: 1 };
-    let label = text::cut(&label, usize::from(edge.width).saturating_sub(2), context.theme.pick("…", "~"));
+    let edge = Rect {
+        x: area.x + 2,
+        y: area.bottom().saturating_sub(1),
+        width: area.width.saturating_sub(4),
+        height: 1,
+    };
+    let label =
+        text::cut(&label, usize::from(edge.width).saturating_sub(2), context.theme.pick("…", "~"));
     text::put_at(buffer, edge, (0, 0), &format!(" {label} "), context.style(meaning));
 }

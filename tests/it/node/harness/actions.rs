@@ -24,7 +24,8 @@ impl World {
     pub(in crate::node) fn apply(&mut self, kind: Kind, mut value: Value) {
         if kind == Kind::Pod {
             value["spec"]["nodeName"] = "node-1".into();
-            value["metadata"]["uid"] = format!("uid-{}", value["metadata"]["name"].as_str().unwrap()).into();
+            value["metadata"]["uid"] =
+                format!("uid-{}", value["metadata"]["name"].as_str().unwrap()).into();
         }
         if kind.is_namespaced() && value["metadata"].get("namespace").is_none() {
             value["metadata"]["namespace"] = "default".into();
@@ -74,7 +75,9 @@ impl World {
             Arc::clone(object.get::<Pod>().unwrap())
         };
         let manifests: Vec<Arc<Pod>> = manifests.iter().map(read).collect();
-        self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.set_static_pods(&manifests, host, ctx));
+        self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| {
+            kubelet.set_static_pods(&manifests, host, ctx)
+        });
     }
 
     /// Removes the mirror of a static Pod from the API.
@@ -98,7 +101,11 @@ impl World {
     }
 
     /// Runs a command in a container of `default` and returns what it printed and its exit code.
-    pub(in crate::node) fn exec(&mut self, pod: &str, command: &[&str]) -> Result<(String, i32), String> {
+    pub(in crate::node) fn exec(
+        &mut self,
+        pod: &str,
+        command: &[&str],
+    ) -> Result<(String, i32), String> {
         self.exec_in(pod, "", command)
     }
 
@@ -121,14 +128,20 @@ impl World {
         started?;
         self.run_for(1);
         let mut output = self.kubelet.take_streams();
-        let chunk = output.pop().map_or_else(|| Err("nothing came".to_owned()), |(_, chunk)| chunk)?;
-        Ok((format!("{}{}", chunk.stdout_text(), chunk.stderr_text()), chunk.exit_code.unwrap_or(-1)))
+        let chunk =
+            output.pop().map_or_else(|| Err("nothing came".to_owned()), |(_, chunk)| chunk)?;
+        Ok((
+            format!("{}{}", chunk.stdout_text(), chunk.stderr_text()),
+            chunk.exit_code.unwrap_or(-1),
+        ))
     }
 
     /// The log of the named container, or the error message.
     pub(in crate::node) fn logs_of(&self, name: &str, container: &str) -> String {
         let options = LogOptions { container: Some(container.into()), ..LogOptions::default() };
-        self.kubelet.logs("default", name, &options, &self.machine, self.now).unwrap_or_else(|error| error)
+        self.kubelet
+            .logs("default", name, &options, &self.machine, self.now)
+            .unwrap_or_else(|error| error)
     }
 
     /// Runs shell commands in a Pod and returns each with its output.
@@ -137,11 +150,17 @@ impl World {
     }
 
     /// Like `transcript`, in the named container.
-    pub(in crate::node) fn transcript_in(&mut self, pod: &str, container: &str, commands: &[&str]) -> String {
+    pub(in crate::node) fn transcript_in(
+        &mut self,
+        pod: &str,
+        container: &str,
+        commands: &[&str],
+    ) -> String {
         let mut text = String::new();
         for command in commands {
-            let (output, code) =
-                self.exec_in(pod, container, &["sh", "-c", command]).unwrap_or_else(|error| (error, -1));
+            let (output, code) = self
+                .exec_in(pod, container, &["sh", "-c", command])
+                .unwrap_or_else(|error| (error, -1));
             let code = if code == 0 { String::new() } else { format!("[exit {code}]\n") };
             text += &format!("$ {command}\n{output}{code}");
         }
@@ -158,7 +177,9 @@ impl World {
 
     /// Sets the state of the CNI plugin.
     pub(in crate::node) fn set_network(&mut self, network: NodeNetwork) {
-        self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.set_network(network, host, ctx));
+        self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| {
+            kubelet.set_network(network, host, ctx)
+        });
     }
 
     /// The timeline since the last call.

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use podlab::client::{
-    Body, CallId, Incoming, List, Outcome, Payload, Reason, Request, Response, Status, Subresource, Verb,
-    WatchEventKind,
+    Body, CallId, Incoming, List, Outcome, Payload, Reason, Request, Response, Status, Subresource,
+    Verb, WatchEventKind,
 };
 use podlab::engine::CauseId;
 use podlab::model::core::{ContainerStatus, Event, NodeSpec};
@@ -19,24 +19,37 @@ impl World {
         } else {
             Err(Box::new(Status::no_connection("connection refused")))
         };
-        self.schedule(self.now + ROUND_TRIP, cause, Incoming::Response { ticket: call_id, outcome });
+        self.schedule(
+            self.now + ROUND_TRIP,
+            cause,
+            Incoming::Response { ticket: call_id, outcome },
+        );
     }
 
     fn serve(&mut self, call_id: CallId, request: &Request) -> Outcome {
         let key = request.key();
         let matches = |object: &Object| {
-            let name = request.options.field_selector.as_deref().and_then(|it| it.strip_prefix("metadata.name="));
+            let name = request
+                .options
+                .field_selector
+                .as_deref()
+                .and_then(|it| it.strip_prefix("metadata.name="));
             object.kind() == request.kind
                 && (request.namespace.is_empty() || object.namespace() == &*request.namespace)
                 && name.is_none_or(|name| object.name() == name)
         };
         match (request.verb, &request.body) {
             (Verb::List, _) => {
-                let items = self.objects.values().filter(|object| matches(object)).cloned().collect();
+                let items =
+                    self.objects.values().filter(|object| matches(object)).cloned().collect();
                 Ok(Payload::List(List { items, revision: self.revision, ..List::default() }).into())
             }
             (Verb::Watch, _) => {
-                let watch = (request.kind, Arc::clone(&request.namespace), request.options.field_selector.clone());
+                let watch = (
+                    request.kind,
+                    Arc::clone(&request.namespace),
+                    request.options.field_selector.clone(),
+                );
                 self.watches.insert(call_id, watch);
                 Ok(Payload::Watching.into())
             }
@@ -71,12 +84,14 @@ impl World {
         if let Some(event) = object.get::<Event>() {
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
             let at = self.now.as_micros() / 1000;
-            let line = format!("{} {} {}", text(&event.type_), text(&event.reason), text(&event.message));
+            let line =
+                format!("{} {} {}", text(&event.type_), text(&event.reason), text(&event.message));
             self.timeline.push(format!("{}.{:03} {line}", at / 1000, at % 1000));
             return Payload::Object(object).into();
         }
         if let Object::Node(node) = &mut object {
-            Arc::make_mut(node).spec = Some(NodeSpec { pod_cidr: Some("10.244.1.0/24".into()), ..NodeSpec::default() });
+            Arc::make_mut(node).spec =
+                Some(NodeSpec { pod_cidr: Some("10.244.1.0/24".into()), ..NodeSpec::default() });
         }
         if object.meta().uid.is_none() {
             object.meta_mut().uid = Some(format!("uid-of-{}", object.name()));
@@ -91,31 +106,43 @@ impl World {
             Some(_) => WatchEventKind::Modified,
             None => WatchEventKind::Added,
         };
-        self.agenda.push(self.now + ROUND_TRIP, Scheduled::ObjectChanged(Some(object.clone()), kind));
+        self.agenda
+            .push(self.now + ROUND_TRIP, Scheduled::ObjectChanged(Some(object.clone()), kind));
         Payload::Object(object).into()
     }
 
     pub(super) fn remove(&mut self, key: &ObjectKey) {
         if let Some(object) = self.objects.remove(key) {
             self.log_line(&format!("removed {}", key.path()));
-            self.agenda.push(self.now + ROUND_TRIP, Scheduled::ObjectChanged(Some(object), WatchEventKind::Deleted));
+            self.agenda.push(
+                self.now + ROUND_TRIP,
+                Scheduled::ObjectChanged(Some(object), WatchEventKind::Deleted),
+            );
         }
     }
 
-    /// Logs a line such as `status Running app+Running#0`: `+` or `-` is readiness, `#` the restart count.
+    /// Logs a line such as `status Running app+Running#0`: `+` or `-` is readiness, `#` the restart
+    /// count.
     fn log_status(&mut self, pod: &Pod) {
         let state = |status: &ContainerStatus| {
             let state = status.state.clone().unwrap_or_default();
             let word = match (state.waiting, state.running, state.terminated) {
                 (Some(waiting), ..) => waiting.reason.unwrap_or_default(),
                 (_, Some(_), _) => "Running".to_owned(),
-                (.., Some(ended)) => format!("{}({})", ended.reason.unwrap_or_default(), ended.exit_code),
+                (.., Some(ended)) => {
+                    format!("{}({})", ended.reason.unwrap_or_default(), ended.exit_code)
+                }
                 _ => String::new(),
             };
             let ready = if status.ready { "+" } else { "-" };
             format!("{}{ready}{word}#{}", status.name, status.restart_count)
         };
-        let all = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses).flatten();
+        let all = pod
+            .status
+            .init_container_statuses
+            .iter()
+            .chain(&pod.status.container_statuses)
+            .flatten();
         let states: Vec<_> = all.map(state).collect();
         self.log_line(&format!("status {} {}", pod.phase(), states.join(" ")));
     }

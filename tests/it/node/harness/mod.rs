@@ -6,7 +6,9 @@ mod api;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::client::{CallId, Ctx, Effect, EffectBuffer, Identity, Incoming, User, WatchEvent, WatchEventKind};
+use podlab::client::{
+    CallId, Ctx, Effect, EffectBuffer, Identity, Incoming, User, WatchEvent, WatchEventKind,
+};
 use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
 use podlab::kubelet::{Host, Kubelet, KubeletConfig, KubeletConfiguration};
 use podlab::machine::{Catalogue, Machine, MachineConfig};
@@ -53,10 +55,12 @@ impl World {
     pub(super) fn with_config(configuration: &str) -> Self {
         let mut config = KubeletConfig::new("node-1", [192, 168, 56, 11].into());
         if let Some(document) = yaml::read("config.yaml", configuration).unwrap().pop() {
-            let configuration: KubeletConfiguration = podlab::model::from_value(document.value).unwrap();
+            let configuration: KubeletConfiguration =
+                podlab::model::from_value(document.value).unwrap();
             config.settings = Arc::new(configuration.settings().unwrap());
         }
-        let mut machine = Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
+        let mut machine =
+            Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
         machine.preload_image("busybox:1.36").unwrap();
         let user = User::new("system:node:node-1", &["system:nodes"]);
         let identity = Identity {
@@ -87,7 +91,11 @@ impl World {
         world
     }
 
-    fn with_kubelet(&mut self, cause: CauseId, act: impl FnOnce(&mut Kubelet, &mut Host<'_>, &mut Ctx<'_>)) {
+    fn with_kubelet(
+        &mut self,
+        cause: CauseId,
+        act: impl FnOnce(&mut Kubelet, &mut Host<'_>, &mut Ctx<'_>),
+    ) {
         let mut ctx = Ctx {
             now: self.now,
             cause,
@@ -102,7 +110,9 @@ impl World {
             match effect {
                 Effect::Request(call_id, request) => self.respond(cause, call_id, &request),
                 Effect::Tell(request) => self.respond(cause, CallId(0), &request),
-                Effect::Timer(duration, timer) => self.schedule(self.now + duration, cause, Incoming::Timer(timer)),
+                Effect::Timer(duration, timer) => {
+                    self.schedule(self.now + duration, cause, Incoming::Timer(timer))
+                }
                 Effect::Cancel(call_id) => {
                     self.watches.remove(&call_id);
                 }
@@ -135,7 +145,9 @@ impl World {
             if machine <= agenda {
                 self.now = machine.max(self.now);
                 let events = self.machine.advance(self.now);
-                self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.on_machine(events, host, ctx));
+                self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| {
+                    kubelet.on_machine(events, host, ctx)
+                });
             } else if let Some((at, scheduled)) = self.agenda.pop() {
                 self.now = at;
                 self.deliver(scheduled);
@@ -157,13 +169,20 @@ impl World {
                         && (watch.1.is_empty() || *watch.1 == *object.namespace())
                         && name.is_none_or(|name| name == object.name())
                 };
-                let call_ids: Vec<CallId> =
-                    self.watches.iter().filter(|(_, watch)| fits(watch)).map(|(call_id, _)| *call_id).collect();
+                let call_ids: Vec<CallId> = self
+                    .watches
+                    .iter()
+                    .filter(|(_, watch)| fits(watch))
+                    .map(|(call_id, _)| *call_id)
+                    .collect();
                 for call_id in call_ids {
                     let revision = object.meta().revision();
-                    let event = WatchEvent { kind, object: object.clone(), revision, cause: CauseId::NONE };
+                    let event =
+                        WatchEvent { kind, object: object.clone(), revision, cause: CauseId::NONE };
                     let incoming = Incoming::Watch { ticket: call_id, events: vec![event] };
-                    self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.handle(incoming, host, ctx));
+                    self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| {
+                        kubelet.handle(incoming, host, ctx)
+                    });
                 }
             }
         }

@@ -85,7 +85,8 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
     }
 }
 
-/// Replaces match number `occurrence` and, if `is_global`, all later ones. `None` if nothing was replaced.
+/// Replaces match number `occurrence` and, if `is_global`, all later ones. `None` if nothing was
+/// replaced.
 ///
 /// It gives up once the result is longer than [`SPACE_MAX`], with which sed is out of memory.
 pub(super) fn substitute(

@@ -23,7 +23,9 @@ enum RangeState {
 /// GNU's `0,/…/` starts out active, so that the first line can end it.
 fn initial_range_state(command: &Command, flavour: Flavour) -> RangeState {
     match (&command.first, &command.until) {
-        (Some(Address::Line(0)), Some(RangeEnd::Address(Address::Match(_)))) if flavour == Flavour::Gnu => {
+        (Some(Address::Line(0)), Some(RangeEnd::Address(Address::Match(_))))
+            if flavour == Flavour::Gnu =>
+        {
             RangeState::Inside
         }
         _ => RangeState::Outside,
@@ -53,7 +55,12 @@ pub struct Sed {
 }
 
 impl Sed {
-    pub fn new(script: &str, is_extended: bool, is_quiet: bool, flavour: Flavour) -> Result<Self, String> {
+    pub fn new(
+        script: &str,
+        is_extended: bool,
+        is_quiet: bool,
+        flavour: Flavour,
+    ) -> Result<Self, String> {
         let script = parse_script(script, is_extended, flavour)?;
         let is_last = |address: &Address| matches!(address, Address::Last);
         let looks_ahead = script.iter().any(|command| {
@@ -109,7 +116,8 @@ impl Sed {
                 self.process_line(line, out);
             }
             // `N` without a next line prints the pattern space and stops.
-            if !self.is_busy() && self.wants_line.take().is_some_and(|(_, is_appended)| is_appended) {
+            if !self.is_busy() && self.wants_line.take().is_some_and(|(_, is_appended)| is_appended)
+            {
                 self.end_cycle(out);
             }
         }
@@ -187,9 +195,13 @@ impl Sed {
                     return false;
                 }
                 self.ranges[at] = match until {
-                    RangeEnd::Count(count) => RangeState::To(self.line_number.saturating_add(*count)),
+                    RangeEnd::Count(count) => {
+                        RangeState::To(self.line_number.saturating_add(*count))
+                    }
                     // An end line that has already passed makes a one-line range.
-                    RangeEnd::Address(Address::Line(line)) => RangeState::To((*line).max(self.line_number)),
+                    RangeEnd::Address(Address::Line(line)) => {
+                        RangeState::To((*line).max(self.line_number))
+                    }
                     RangeEnd::Address(_) => RangeState::Inside,
                 };
             }
@@ -229,7 +241,9 @@ impl Sed {
         match action {
             Action::Group(_) | Action::EndGroup | Action::Label => {}
             Action::Substitute { regex, replacement, occurrence: number, is_global, prints } => {
-                if let Some(text) = substitute(&self.pattern_space, regex, replacement, *number, *is_global) {
+                if let Some(text) =
+                    substitute(&self.pattern_space, regex, replacement, *number, *is_global)
+                {
                     self.pattern_space = text;
                     self.has_replaced = true;
                     if *prints {
@@ -252,7 +266,9 @@ impl Sed {
                 return Some(0);
             }
             Action::Print => self.print_line(&self.pattern_space, out),
-            Action::PrintFirst => self.print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out),
+            Action::PrintFirst => {
+                self.print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out)
+            }
             Action::Quit { code, prints } => {
                 if *prints {
                     self.end_cycle(out);
@@ -280,9 +296,13 @@ impl Sed {
                 return None;
             }
             Action::Hold => self.hold_space.clone_from(&self.pattern_space),
-            Action::HoldAppend => self.hold_space = format!("{}\n{}", self.hold_space, self.pattern_space),
+            Action::HoldAppend => {
+                self.hold_space = format!("{}\n{}", self.hold_space, self.pattern_space)
+            }
             Action::Get => self.pattern_space.clone_from(&self.hold_space),
-            Action::GetAppend => self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space),
+            Action::GetAppend => {
+                self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space)
+            }
             Action::Exchange => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
             Action::Branch(to) => return Some(to.unwrap_or(self.script.len())),
             Action::BranchIfSubstituted(to) => {

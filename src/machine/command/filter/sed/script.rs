@@ -22,7 +22,11 @@ struct Parser<'t> {
 
 type ParseResult<T> = Result<T, String>;
 
-pub(super) fn parse_script(text: &str, is_extended: bool, flavour: Flavour) -> ParseResult<Vec<Command>> {
+pub(super) fn parse_script(
+    text: &str,
+    is_extended: bool,
+    flavour: Flavour,
+) -> ParseResult<Vec<Command>> {
     let syntax = if is_extended { Syntax::Extended } else { Syntax::Basic };
     let mut parser = Parser {
         rest: text,
@@ -61,7 +65,9 @@ impl<'t> Parser<'t> {
     /// An error located `bytes` after the current position.
     fn error_at_offset<T>(&self, bytes: usize, gnu: &str, busybox: &str) -> ParseResult<T> {
         Err(match self.flavour {
-            Flavour::Gnu => format!("-e expression #1, char {}: {gnu}", self.length - self.rest.len() + bytes),
+            Flavour::Gnu => {
+                format!("-e expression #1, char {}: {gnu}", self.length - self.rest.len() + bytes)
+            }
             Flavour::Busybox => busybox.to_owned(),
         })
     }
@@ -137,7 +143,8 @@ impl<'t> Parser<'t> {
             };
         }
         let case = if ignores_case { "(?i)" } else { "" };
-        let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax))) else {
+        let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax)))
+        else {
             return self.error("Invalid regular expression", &format!("bad regex '{pattern}'"));
         };
         self.last_regex = Some(regex.clone());
@@ -162,7 +169,9 @@ impl<'t> Parser<'t> {
         self.skip(|c| c == ' ');
         let is_negated = self.eat('!');
         self.skip(|c| c == ' ' || c == '!');
-        let Some(letter) = self.rest.chars().next() else { return self.error("missing command", "missing command") };
+        let Some(letter) = self.rest.chars().next() else {
+            return self.error("missing command", "missing command");
+        };
         self.rest = &self.rest[letter.len_utf8()..];
         let action = self.action(letter)?;
         self.commands.push(Command { first, until, is_negated, action });
@@ -176,7 +185,9 @@ impl<'t> Parser<'t> {
                 Action::Group(0)
             }
             '}' => {
-                let Some(start) = self.open_groups.pop() else { return self.error("unexpected `}'", "unexpected '}'") };
+                let Some(start) = self.open_groups.pop() else {
+                    return self.error("unexpected `}'", "unexpected '}'");
+                };
                 self.commands[start].action = Action::Group(self.commands.len());
                 Action::EndGroup
             }
@@ -219,7 +230,10 @@ impl<'t> Parser<'t> {
                 Action::Label
             }
             other => {
-                return self.error(&format!("unknown command: `{other}'"), &format!("unsupported command {other}"));
+                return self.error(
+                    &format!("unknown command: `{other}'"),
+                    &format!("unsupported command {other}"),
+                );
             }
         })
     }
@@ -260,13 +274,18 @@ impl<'t> Parser<'t> {
                 self.rest = &self.rest[delimiter.len_utf8()..];
                 Ok(delimiter)
             }
-            _ => self.error(&format!("unterminated `{command}' command"), &format!("bad format in {command} command")),
+            _ => self.error(
+                &format!("unterminated `{command}' command"),
+                &format!("bad format in {command} command"),
+            ),
         }
     }
 
     fn substitute(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('s')?;
-        let unterminated = |this: &Self| this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"));
+        let unterminated = |this: &Self| {
+            this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"))
+        };
         let Ok(pattern) = self.read_delimited(delimiter) else { return unterminated(self) };
         let Some(end) = super::replace::find_end(self.rest, delimiter) else {
             self.rest = "";
@@ -289,7 +308,11 @@ impl<'t> Parser<'t> {
             }
         }
         if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
-            return self.error_at_offset(1, "unknown option to `s'", "bad option in substitution expression");
+            return self.error_at_offset(
+                1,
+                "unknown option to `s'",
+                "bad option in substitution expression",
+            );
         }
         let regex = self.regex(&pattern, ignores_case)?;
         Ok(Action::Substitute { regex, replacement, occurrence: number, is_global, prints })
@@ -298,11 +321,14 @@ impl<'t> Parser<'t> {
     fn translate(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('y')?;
         let (from, to) = (self.read_delimited(delimiter)?, self.read_delimited(delimiter)?);
-        let characters = |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
+        let characters =
+            |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
         let (from, to) = (characters(&from), characters(&to));
         if from.len() != to.len() {
-            return self
-                .error("strings for `y' command are different lengths", "y command strings have different lengths");
+            return self.error(
+                "strings for `y' command are different lengths",
+                "y command strings have different lengths",
+            );
         }
         Ok(Action::Translate(from.into_iter().zip(to).collect()))
     }
@@ -315,12 +341,17 @@ impl<'t> Parser<'t> {
             let Some(to) = self.labels.get(&label).copied() else {
                 return Err(match self.flavour {
                     Flavour::Gnu => {
-                        format!("-e expression #1, char {}: can't find label for jump to `{label}'", self.length)
+                        format!(
+                            "-e expression #1, char {}: can't find label for jump to `{label}'",
+                            self.length
+                        )
                     }
                     Flavour::Busybox => format!("can't find label for jump to '{label}'"),
                 });
             };
-            if let Action::Branch(target) | Action::BranchIfSubstituted(target) = &mut self.commands[at].action {
+            if let Action::Branch(target) | Action::BranchIfSubstituted(target) =
+                &mut self.commands[at].action
+            {
                 *target = Some(to);
             }
         }

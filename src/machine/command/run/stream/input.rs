@@ -21,7 +21,9 @@ impl ToolProcess {
             // The last line may lack a newline.
             let line = std::mem::take(&mut stream.line_buffer);
             stream.searched = 0;
-            if !stream.filter.feed_line(&line, &mut self.unwritten[0]) && stream.initial_filter.is_none() {
+            if !stream.filter.feed_line(&line, &mut self.unwritten[0])
+                && stream.initial_filter.is_none()
+            {
                 return self.stop_reading(host, kernel);
             }
             if stream.filter.is_busy() {
@@ -43,7 +45,12 @@ impl ToolProcess {
             stream.filter = *initial;
         }
         if std::mem::take(&mut stream.is_recursive) {
-            stream.files = expand_directories(std::mem::take(&mut stream.files), &stream.selection, host, kernel);
+            stream.files = expand_directories(
+                std::mem::take(&mut stream.files),
+                &stream.selection,
+                host,
+                kernel,
+            );
             if stream.files.is_empty() {
                 return self.finish(1, "");
             }
@@ -101,11 +108,15 @@ impl ToolProcess {
 fn cannot_read(tool: &Tool, file: &str, error: Errno) -> String {
     match (tool.flavour, error, &*tool.name) {
         (Flavour::Busybox, Errno::IsDirectory, _) => "read error: Is a directory".to_owned(),
-        (Flavour::Busybox, error, "grep" | "fold" | "nl" | "rev" | "tac") => format!("{file}: {error}"),
+        (Flavour::Busybox, error, "grep" | "fold" | "nl" | "rev" | "tac") => {
+            format!("{file}: {error}")
+        }
         (Flavour::Busybox, error, _) => format!("can't open '{file}': {error}"),
         (Flavour::Gnu, error, "rev") => format!("cannot open {file}: {error}"),
         (Flavour::Gnu, error, "tac") => format!("failed to open '{file}' for reading: {error}"),
-        (Flavour::Gnu, error, "head" | "tail") => format!("cannot open '{file}' for reading: {error}"),
+        (Flavour::Gnu, error, "head" | "tail") => {
+            format!("cannot open '{file}' for reading: {error}")
+        }
         (Flavour::Gnu, error, _) => format!("{file}: {error}"),
     }
 }
@@ -118,7 +129,8 @@ fn expand_directories(
     kernel: &mut Kernel<'_>,
 ) -> Vec<String> {
     let Some(process) = kernel.sandbox.processes.get(&host) else { return roots };
-    let (Some(container), user, cwd) = (process.container, process.user, Arc::clone(&process.cwd)) else {
+    let (Some(container), user, cwd) = (process.container, process.user, Arc::clone(&process.cwd))
+    else {
         return roots;
     };
     let Some(view) = kernel.view(container, user) else { return roots };

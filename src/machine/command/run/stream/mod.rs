@@ -97,8 +97,12 @@ impl Stream {
 
     /// Whether nothing that it does with endless input can ever be seen.
     fn has_no_effect(&self, host: HostPid, kernel: &Kernel<'_>) -> bool {
-        let passes_on = matches!(self.filter, Filter::Cat | Filter::Tr { .. } | Filter::Base64(_) | Filter::Od(_));
-        self.tee.is_empty() && (self.filter.only_sums_up() || passes_on && endless::is_output_lost(host, kernel))
+        let passes_on = matches!(
+            self.filter,
+            Filter::Cat | Filter::Tr { .. } | Filter::Base64(_) | Filter::Od(_)
+        );
+        self.tee.is_empty()
+            && (self.filter.only_sums_up() || passes_on && endless::is_output_lost(host, kernel))
     }
 
     /// Feeds complete lines until the filter is busy. Returns `false` if it needs no more.
@@ -106,7 +110,8 @@ impl Stream {
         let (mut from, mut wants_more) = (0, true);
         while wants_more && !self.filter.is_busy() {
             let start = from.max(self.searched);
-            let Some(length) = self.line_buffer[start..].iter().position(|byte| *byte == b'\n') else {
+            let Some(length) = self.line_buffer[start..].iter().position(|byte| *byte == b'\n')
+            else {
                 self.searched = self.line_buffer.len();
                 break;
             };
@@ -121,8 +126,14 @@ impl Stream {
 
 impl ToolProcess {
     /// `tee [-a] [file…]`
-    pub(super) fn tee(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let mode = if args.iter().any(|arg| arg == "-a") { OpenMode::Append } else { OpenMode::Write };
+    pub(super) fn tee(
+        &mut self,
+        args: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Step> {
+        let mode =
+            if args.iter().any(|arg| arg == "-a") { OpenMode::Append } else { OpenMode::Write };
         let mut tee = Vec::new();
         let cwd = Arc::clone(&kernel.sandbox.processes.get(&host)?.cwd);
         let mut error_code = 0;
@@ -131,7 +142,8 @@ impl ToolProcess {
                 Ok(open) => tee.push(open),
                 Err(error) => {
                     error_code = 1;
-                    self.unwritten[1].extend_from_slice(format!("tee: {file}: {error}\n").as_bytes());
+                    self.unwritten[1]
+                        .extend_from_slice(format!("tee: {file}: {error}\n").as_bytes());
                 }
             }
         }
@@ -176,7 +188,9 @@ impl ToolProcess {
             Ok(ReadOutcome::Eof) => self.next_input(host, kernel),
             Err(error) => {
                 stream.error_code = 1;
-                self.unwritten[1].extend_from_slice(format!("{}: read error: {error}\n", self.tool.name).as_bytes());
+                self.unwritten[1].extend_from_slice(
+                    format!("{}: read error: {error}\n", self.tool.name).as_bytes(),
+                );
                 self.next_input(host, kernel)
             }
         }
@@ -187,7 +201,11 @@ impl ToolProcess {
         let State::Filter(stream) = &mut self.state else { return None };
         self.uncharged_bytes += bytes.len() as u64;
         if stream.filter.buffers_all_input() {
-            let lines = if stream.is_bytewise { 0 } else { bytes.iter().filter(|byte| **byte == b'\n').count() };
+            let lines = if stream.is_bytewise {
+                0
+            } else {
+                bytes.iter().filter(|byte| **byte == b'\n').count()
+            };
             stream.buffered_bytes += (bytes.len() + lines * LINE_BYTES) as u64;
             if stream.buffered_bytes > TOOL_INPUT_BYTES {
                 return self.give_up_storing(HOG_START_BYTES, kernel);
@@ -202,7 +220,11 @@ impl ToolProcess {
         }
         self.uncharged_bytes += bytes.len() as u64 * (LINE_COST_FACTOR - 1);
         stream.line_buffer.extend_from_slice(bytes);
-        if stream.line_buffer.len() > LINE_MAX { self.give_up_storing(LINE_MAX as u64, kernel) } else { None }
+        if stream.line_buffer.len() > LINE_MAX {
+            self.give_up_storing(LINE_MAX as u64, kernel)
+        } else {
+            None
+        }
     }
 
     /// `/dev/zero`: an endless line.
@@ -238,7 +260,9 @@ impl ToolProcess {
 
     fn give_up_storing(&mut self, bytes: u64, kernel: &mut Kernel<'_>) -> Option<Step> {
         let name = &self.tool.name;
-        kernel.explain_limit(&format!("{name} holds more than podlab stores; from here on it only takes memory"));
+        kernel.explain_limit(&format!(
+            "{name} holds more than podlab stores; from here on it only takes memory"
+        ));
         self.become_memory_hog(bytes)
     }
 

@@ -19,7 +19,8 @@ pub(crate) struct Aggregate {
     pub(crate) is_distinct: bool,
 }
 
-const NAMES: [&str; 9] = ["count", "sum", "avg", "min", "max", "string_agg", "bool_and", "bool_or", "any_value"];
+const NAMES: [&str; 9] =
+    ["count", "sum", "avg", "min", "max", "string_agg", "bool_and", "bool_or", "any_value"];
 
 pub(crate) fn lookup(name: &str) -> Option<&'static str> {
     NAMES.into_iter().find(|known| *known == name)
@@ -90,13 +91,17 @@ impl Aggregate {
                 functions::join_texts(&texts, separator.text())?
             }
             _ if matches!(argument.kind, SqlType::Real | SqlType::Double) => {
-                let sum: f64 = values.iter().map(Value::to_float).fold(0.0, |sum, value| sum + value);
+                let sum: f64 =
+                    values.iter().map(Value::to_float).fold(0.0, |sum, value| sum + value);
                 Value::Float(if self.name == "avg" { sum / values.len() as f64 } else { sum })
             }
             name => {
-                let sum = values.iter().try_fold(Decimal::from_integer(0), |sum, value| sum.add(value.to_decimal()))?;
+                let sum = values
+                    .iter()
+                    .try_fold(Decimal::from_integer(0), |sum, value| sum.add(value.to_decimal()))?;
                 if name == "avg" {
-                    let count = Decimal::from_integer(i64::try_from(values.len()).unwrap_or(i64::MAX));
+                    let count =
+                        Decimal::from_integer(i64::try_from(values.len()).unwrap_or(i64::MAX));
                     return sum.divide(count).map(Value::Decimal);
                 }
                 match self.result_type() {

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use sqlparser::ast::{AlterColumnOperation, AlterTable, AlterTableOperation, ColumnDef, Ident, RenameTableNameKind};
+use sqlparser::ast::{
+    AlterColumnOperation, AlterTable, AlterTableOperation, ColumnDef, Ident, RenameTableNameKind,
+};
 use sqlparser::dialect::PostgreSqlDialect;
 use sqlparser::tokenizer::{Token, Tokenizer};
 
@@ -23,7 +25,10 @@ fn duplicate_column_message(column: &str, name: &str) -> String {
     format!("column \"{column}\" of relation \"{name}\" already exists")
 }
 
-pub(super) fn alter(statement: &AlterTable, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
+pub(super) fn alter(
+    statement: &AlterTable,
+    session: &mut Session<'_>,
+) -> Result<Outcome, SqlError> {
     let name = unqualified_name(&statement.name);
     let mut table = Table::clone(&*session.table(&name)?);
     session.spend_steps(table.rows.len())?;
@@ -37,9 +42,10 @@ pub(super) fn alter(statement: &AlterTable, session: &mut Session<'_>) -> Result
                     let column = fold_case(ident);
                     match table.column_index(&column) {
                         Some(at) => drop_column(&name, &mut table, at, session)?,
-                        None if *if_exists => {
-                            session.notice(format!("{}, skipping", missing_column_error(&column, &name).message))
-                        }
+                        None if *if_exists => session.notice(format!(
+                            "{}, skipping",
+                            missing_column_error(&column, &name).message
+                        )),
                         None => return Err(missing_column_error(&column, &name)),
                     }
                 }
@@ -57,7 +63,9 @@ pub(super) fn alter(statement: &AlterTable, session: &mut Session<'_>) -> Result
             }
             AlterTableOperation::AlterColumn { column_name, op } => {
                 let column = fold_case(column_name);
-                let at = table.column_index(&column).ok_or_else(|| missing_column_error(&column, &name))?;
+                let at = table
+                    .column_index(&column)
+                    .ok_or_else(|| missing_column_error(&column, &name))?;
                 alter_column(&name, &mut table, at, op, session)?;
             }
             AlterTableOperation::RenameTable { table_name } => {
@@ -94,7 +102,9 @@ fn add_and_fill_column(
     for row in &table.rows {
         let value = table.columns[at].kind.apply_modifier(default.eval(&[], session)?, false)?;
         if table.columns[at].is_required && value.is_null() {
-            return Err(SqlError::new(format!("column \"{column}\" of relation \"{name}\" contains null values")));
+            return Err(SqlError::new(format!(
+                "column \"{column}\" of relation \"{name}\" contains null values"
+            )));
         }
         rows.push(row.iter().cloned().chain([value]).collect::<Row>());
     }
@@ -102,37 +112,66 @@ fn add_and_fill_column(
     constraints::check_all(name, table, session)
 }
 
-/// Fails if another table's foreign key references the column. Shifts the indexes of later columns, also in referencing tables.
-fn drop_column(name: &str, table: &mut Table, at: usize, session: &mut Session<'_>) -> Result<(), SqlError> {
+/// Fails if another table's foreign key references the column. Shifts the indexes of later columns,
+/// also in referencing tables.
+fn drop_column(
+    name: &str,
+    table: &mut Table,
+    at: usize,
+    session: &mut Session<'_>,
+) -> Result<(), SqlError> {
     let column = table.columns[at].name.clone();
     let database = session.current_database();
     for (other, own) in database.tables.iter().filter(|(other, _)| *other != name) {
         for reference in own.references.iter().filter(|reference| reference.table == name) {
             if reference.others.contains(&at) {
-                let text = format!("cannot drop column {column} of table {name} because other objects depend on it");
+                let text = format!(
+                    "cannot drop column {column} of table {name} because other objects depend on it"
+                );
                 let constraint = &reference.name;
-                let detail =
-                    format!("constraint {constraint} on table {other} depends on column {column} of table {name}");
+                let detail = format!(
+                    "constraint {constraint} on table {other} depends on column {column} of table {name}"
+                );
                 let hint = "Use DROP ... CASCADE to drop the dependent objects too.";
                 return Err(SqlError::new(text).with_detail(detail).with_hint(hint));
             }
         }
     }
-    let without =
-        |row: &Row| row.iter().enumerate().filter(|(own, _)| *own != at).map(|(_, value)| value.clone()).collect();
+    let without = |row: &Row| {
+        row.iter()
+            .enumerate()
+            .filter(|(own, _)| *own != at)
+            .map(|(_, value)| value.clone())
+            .collect()
+    };
     table.rows = table.rows.iter().map(without).collect();
     table.columns.remove(at);
     table.keys.retain(|key| !key.columns.contains(&at));
-    table.checks.retain(|check| !tokenize(&check.condition).iter().any(|word| is_column(word, &column)));
-    table.references.retain(|own| !(own.columns.contains(&at) || own.table == name && own.others.contains(&at)));
+    table
+        .checks
+        .retain(|check| !tokenize(&check.condition).iter().any(|word| is_column(word, &column)));
+    table.references.retain(|own| {
+        !(own.columns.contains(&at) || own.table == name && own.others.contains(&at))
+    });
     let shift = |own: &mut usize| *own -= usize::from(*own > at);
     table.keys.iter_mut().flat_map(|key| &mut key.columns).for_each(shift);
     table.references.iter_mut().flat_map(|own| &mut own.columns).for_each(shift);
-    table.references.iter_mut().filter(|own| own.table == name).flat_map(|own| &mut own.others).for_each(shift);
-    for other in database.tables.iter().filter(|(other, _)| *other != name).map(|(other, _)| other) {
+    table
+        .references
+        .iter_mut()
+        .filter(|own| own.table == name)
+        .flat_map(|own| &mut own.others)
+        .for_each(shift);
+    for other in database.tables.iter().filter(|(other, _)| *other != name).map(|(other, _)| other)
+    {
         let pointing = |own: &Table| own.references.iter().any(|reference| reference.table == name);
-        if let Some(own) = session.current_database_mut().tables.get_mut(other).filter(|own| pointing(own)) {
-            let references = Arc::make_mut(own).references.iter_mut().filter(|reference| reference.table == name);
+        if let Some(own) =
+            session.current_database_mut().tables.get_mut(other).filter(|own| pointing(own))
+        {
+            let references = Arc::make_mut(own)
+                .references
+                .iter_mut()
+                .filter(|reference| reference.table == name);
             references.flat_map(|reference| &mut reference.others).for_each(shift);
         }
     }
@@ -151,13 +190,16 @@ fn is_column(token: &Token, column: &str) -> bool {
 }
 
 fn rename_column(name: &str, table: &mut Table, old: &str, new: &Ident) -> Result<(), SqlError> {
-    let at = table.column_index(old).ok_or_else(|| SqlError::new(format!("column \"{old}\" does not exist")))?;
+    let at = table
+        .column_index(old)
+        .ok_or_else(|| SqlError::new(format!("column \"{old}\" does not exist")))?;
     if table.column_index(&fold_case(new)).is_some() {
         return Err(SqlError::new(duplicate_column_message(&fold_case(new), name)));
     }
     table.columns[at].name = fold_case(new);
     for check in &mut table.checks {
-        let word = |token: &Token| if is_column(token, old) { new.to_string() } else { token.to_string() };
+        let word =
+            |token: &Token| if is_column(token, old) { new.to_string() } else { token.to_string() };
         check.condition = tokenize(&check.condition).iter().map(word).collect();
     }
     Ok(())
@@ -196,7 +238,9 @@ fn alter_column(
         AlterColumnOperation::SetNotNull => {
             if table.rows.iter().any(|row| row[at].is_null()) {
                 let column = &table.columns[at].name;
-                return Err(SqlError::new(format!("column \"{column}\" of relation \"{name}\" contains null values")));
+                return Err(SqlError::new(format!(
+                    "column \"{column}\" of relation \"{name}\" contains null values"
+                )));
             }
             table.columns[at].is_required = true;
         }
@@ -220,7 +264,11 @@ fn rename_table(name: &str, to: &str, session: &mut Session<'_>) -> Result<Outco
     if let Some(table) = database.tables.remove(name) {
         database.tables.insert(to.to_owned(), table);
     }
-    for table in database.tables.values_mut().filter(|table| table.references.iter().any(|own| own.table == name)) {
+    for table in database
+        .tables
+        .values_mut()
+        .filter(|table| table.references.iter().any(|own| own.table == name))
+    {
         let references = Arc::make_mut(table).references.iter_mut().filter(|own| own.table == name);
         references.for_each(|own| to.clone_into(&mut own.table));
     }

@@ -54,7 +54,8 @@ pub(crate) struct Column {
 }
 
 impl Column {
-    /// The sequence that was made for the column. It keeps its name when the column or the table is renamed.
+    /// The sequence that was made for the column. It keeps its name when the column or the table is
+    /// renamed.
     pub(crate) fn sequence(&self) -> Option<&str> {
         self.default.as_deref()?.strip_prefix("nextval('")?.strip_suffix("'::regclass)")
     }
@@ -107,7 +108,8 @@ impl Table {
 }
 
 impl Database {
-    /// Size of all rows in bytes. Source: the heap page layout: a 24-byte header and a 4-byte line pointer per row.
+    /// Size of all rows in bytes. Source: the heap page layout: a 24-byte header and a 4-byte line
+    /// pointer per row.
     pub(crate) fn size(&self) -> u64 {
         self.tables.values().map(|table| table.size()).sum()
     }
@@ -116,7 +118,8 @@ impl Database {
 impl Table {
     /// Size in bytes, rounded up to 8 KiB pages.
     pub(crate) fn size(&self) -> u64 {
-        let value = |value: &Value| if let Value::Text(text) = value { text.len() as u64 + 1 } else { 8 };
+        let value =
+            |value: &Value| if let Value::Text(text) = value { text.len() as u64 + 1 } else { 8 };
         let bytes: u64 = self.rows.iter().map(|row| 28 + row.iter().map(value).sum::<u64>()).sum();
         bytes.div_ceil(8_192) * 8_192
     }
@@ -163,7 +166,10 @@ struct SavedTable {
 impl SavedCluster {
     pub(crate) fn from_cluster(cluster: &Cluster) -> Self {
         let row = |table: &Table, row: &Row| {
-            row.iter().zip(&table.columns).map(|(value, column)| value.format(column.kind)).collect()
+            row.iter()
+                .zip(&table.columns)
+                .map(|(value, column)| value.format(column.kind))
+                .collect()
         };
         let table = |table: &Arc<Table>| SavedTable {
             owner: table.owner.clone(),
@@ -178,7 +184,8 @@ impl SavedCluster {
             sequences: database.sequences.clone(),
             tables: database.tables.iter().map(|(name, own)| (name.clone(), table(own))).collect(),
         };
-        let databases = cluster.databases.iter().map(|(name, own)| (name.clone(), database(own))).collect();
+        let databases =
+            cluster.databases.iter().map(|(name, own)| (name.clone(), database(own))).collect();
         Self { roles: cluster.roles.clone(), databases }
     }
 
@@ -189,7 +196,8 @@ impl SavedCluster {
             let value = |(text, kind): (Option<String>, &SqlType)| {
                 text.map_or(Value::Null, |text| kind.parse_value(&text).unwrap_or(Value::Null))
             };
-            let rows = saved.rows.into_iter().map(|row| row.into_iter().zip(&kinds).map(value).collect());
+            let rows =
+                saved.rows.into_iter().map(|row| row.into_iter().zip(&kinds).map(value).collect());
             Arc::new(Table {
                 owner: saved.owner,
                 keys: saved.keys,
@@ -203,7 +211,8 @@ impl SavedCluster {
             let tables = saved.tables.into_iter().map(|(name, own)| (name, table(own))).collect();
             Arc::new(Database { owner: saved.owner, sequences: saved.sequences, tables })
         };
-        let databases = self.databases.into_iter().map(|(name, own)| (name, database(own))).collect();
+        let databases =
+            self.databases.into_iter().map(|(name, own)| (name, database(own))).collect();
         Cluster { roles: self.roles, databases, change_count: 0 }
     }
 }

@@ -15,7 +15,8 @@ use super::value::Value;
 
 fn format_columns(table: &Table, row: &Row, columns: &[usize]) -> (String, String) {
     let names: Vec<&str> = columns.iter().map(|at| table.columns[*at].name.as_str()).collect();
-    let text = |at: &usize| row[*at].format(table.columns[*at].kind).unwrap_or_else(|| "null".into());
+    let text =
+        |at: &usize| row[*at].format(table.columns[*at].kind).unwrap_or_else(|| "null".into());
     (names.join(", "), columns.iter().map(text).collect::<Vec<_>>().join(", "))
 }
 
@@ -36,19 +37,31 @@ pub(super) struct ConstraintChecker {
 
 impl ConstraintChecker {
     /// `rows` is the number of rows that will be checked.
-    pub(super) fn new(name: &str, table: &Table, rows: usize, session: &mut Session<'_>) -> Result<Self, SqlError> {
+    pub(super) fn new(
+        name: &str,
+        table: &Table,
+        rows: usize,
+        session: &mut Session<'_>,
+    ) -> Result<Self, SqlError> {
         session.spend_steps(table.rows.len() / 8)?;
         let (fields, ctes, mut conditions) = (table_fields(table, name), Ctes::new(), Vec::new());
         for constraint in &table.checks {
             let condition = parse::expression(&constraint.condition)?;
-            let condition = Planner::new(session, &fields, &ctes).plan_condition("CHECK", &condition);
-            conditions.push((constraint.name.clone(), condition.map_err(SqlError::without_location)?));
+            let condition =
+                Planner::new(session, &fields, &ctes).plan_condition("CHECK", &condition);
+            conditions
+                .push((constraint.name.clone(), condition.map_err(SqlError::without_location)?));
         }
         let keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
-        let keys = keys.map(|key| (key.clone(), Index::new(&table.rows, &key.columns, rows))).collect();
+        let keys =
+            keys.map(|key| (key.clone(), Index::new(&table.rows, &key.columns, rows))).collect();
         let mut references = Vec::new();
         for foreign_key in &table.references {
-            let other = if foreign_key.table == name { None } else { Some(session.table(&foreign_key.table)?) };
+            let other = if foreign_key.table == name {
+                None
+            } else {
+                Some(session.table(&foreign_key.table)?)
+            };
             let referenced_rows = other.as_ref().map_or(&table.rows, |other| &other.rows);
             session.spend_steps(referenced_rows.len() / 8)?;
             let index = Index::new(referenced_rows, &foreign_key.others, rows);
@@ -58,14 +71,21 @@ impl ConstraintChecker {
     }
 
     /// Checks all constraints except uniqueness.
-    pub(super) fn check(&self, table: &Table, row: &Row, session: &mut Session<'_>) -> Result<(), SqlError> {
+    pub(super) fn check(
+        &self,
+        table: &Table,
+        row: &Row,
+        session: &mut Session<'_>,
+    ) -> Result<(), SqlError> {
         let name = &self.name;
         let failing = |text: String| {
             let all = format_columns(table, row, &(0..row.len()).collect::<Vec<_>>()).1;
             Err(SqlError::new(text).with_detail(format!("Failing row contains ({all}).")))
         };
         let mut columns = table.columns.iter().zip(row.iter());
-        if let Some((column, _)) = columns.find(|(column, value)| column.is_required && value.is_null()) {
+        if let Some((column, _)) =
+            columns.find(|(column, value)| column.is_required && value.is_null())
+        {
             let column = &column.name;
             return failing(format!(
                 "null value in column \"{column}\" of relation \"{name}\" violates not-null constraint"
@@ -73,7 +93,9 @@ impl ConstraintChecker {
         }
         for (constraint, condition) in &self.conditions {
             if condition.eval(row, session)? == Value::Boolean(false) {
-                return failing(format!("new row for relation \"{name}\" violates check constraint \"{constraint}\""));
+                return failing(format!(
+                    "new row for relation \"{name}\" violates check constraint \"{constraint}\""
+                ));
             }
         }
         for (foreign_key, other, index) in &self.references {
@@ -89,7 +111,10 @@ impl ConstraintChecker {
                     "insert or update on table \"{name}\" violates foreign key constraint \"{}\"",
                     foreign_key.name
                 );
-                let detail = format!("Key ({names})=({values}) is not present in table \"{}\".", foreign_key.table);
+                let detail = format!(
+                    "Key ({names})=({values}) is not present in table \"{}\".",
+                    foreign_key.table
+                );
                 return Err(SqlError::new(text).with_detail(detail));
             }
         }
@@ -97,19 +122,29 @@ impl ConstraintChecker {
     }
 
     /// The unique keys that `row` violates, each with the position of the conflicting row.
-    pub(super) fn find_conflicts(&self, table: &Table, row: &Row, own_position: Option<usize>) -> Vec<(&Key, usize)> {
+    pub(super) fn find_conflicts(
+        &self,
+        table: &Table,
+        row: &Row,
+        own_position: Option<usize>,
+    ) -> Vec<(&Key, usize)> {
         let mut found = Vec::new();
         for (key, index) in &self.keys {
             let others = index.find(&table.rows, row, &key.columns);
-            found.extend(others.into_iter().find(|at| Some(*at) != own_position).map(|at| (key, at)));
+            found.extend(
+                others.into_iter().find(|at| Some(*at) != own_position).map(|at| (key, at)),
+            );
         }
         found
     }
 
     /// Updates the indexes after `new` was written at position `at`.
     pub(super) fn record_write(&mut self, old: Option<&Row>, new: &Row, at: usize) {
-        let self_references =
-            self.references.iter_mut().filter(|(_, other, _)| other.is_none()).map(|(.., index)| index);
+        let self_references = self
+            .references
+            .iter_mut()
+            .filter(|(_, other, _)| other.is_none())
+            .map(|(.., index)| index);
         for index in self.keys.iter_mut().map(|(_, index)| index).chain(self_references) {
             if let Some(old) = old {
                 index.remove(old, at);
@@ -120,20 +155,31 @@ impl ConstraintChecker {
 }
 
 /// Validates the existing rows after a constraint was added.
-pub(super) fn check_all(name: &str, table: &Table, session: &mut Session<'_>) -> Result<(), SqlError> {
+pub(super) fn check_all(
+    name: &str,
+    table: &Table,
+    session: &mut Session<'_>,
+) -> Result<(), SqlError> {
     let checker = ConstraintChecker::new(name, table, table.rows.len(), session)?;
     for (at, row) in table.rows.iter().enumerate() {
         checker.check(table, row, session)?;
         if let Some((key, _)) = checker.find_conflicts(table, row, Some(at)).first() {
-            let detail = duplicate_key_error(table, key, row).detail.replace("already exists", "is duplicated");
-            return Err(SqlError::new(format!("could not create unique index \"{}\"", key.name)).with_detail(detail));
+            let detail = duplicate_key_error(table, key, row)
+                .detail
+                .replace("already exists", "is duplicated");
+            return Err(SqlError::new(format!("could not create unique index \"{}\"", key.name))
+                .with_detail(detail));
         }
     }
     Ok(())
 }
 
 /// Checks that no foreign key still references deleted or updated rows.
-pub(super) fn check_not_referenced(name: &str, old_rows: &[Row], session: &mut Session<'_>) -> Result<(), SqlError> {
+pub(super) fn check_not_referenced(
+    name: &str,
+    old_rows: &[Row],
+    session: &mut Session<'_>,
+) -> Result<(), SqlError> {
     let database = session.current_database();
     let Some(table) = database.tables.get(name) else { return Ok(()) };
     for (other_name, other) in &database.tables {
@@ -151,7 +197,9 @@ pub(super) fn check_not_referenced(name: &str, old_rows: &[Row], session: &mut S
                     "update or delete on table \"{name}\" violates foreign key constraint \"{}\" on table \"{other_name}\"",
                     foreign_key.name
                 );
-                let detail = format!("Key ({names})=({values}) is still referenced from table \"{other_name}\".");
+                let detail = format!(
+                    "Key ({names})=({values}) is still referenced from table \"{other_name}\"."
+                );
                 return Err(SqlError::new(text).with_detail(detail));
             }
         }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use sqlparser::ast::{
-    ColumnDef, ColumnOption, CreateIndex, CreateRole, CreateTable, DataType, Expr, Ident, IndexColumn, ObjectName,
-    Password, Spanned, TableConstraint, Value as Literal,
+    ColumnDef, ColumnOption, CreateIndex, CreateRole, CreateTable, DataType, Expr, Ident,
+    IndexColumn, ObjectName, Password, Spanned, TableConstraint, Value as Literal,
 };
 
 use super::catalog::{CheckConstraint, Column, Database, ForeignKey, Key, KeyKind, Role, Table};
@@ -32,7 +32,10 @@ fn serial_type(data_type: &DataType) -> Option<SqlType> {
     }
 }
 
-pub(super) fn table(statement: &CreateTable, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
+pub(super) fn table(
+    statement: &CreateTable,
+    session: &mut Session<'_>,
+) -> Result<Outcome, SqlError> {
     let name = unqualified_name(&statement.name);
     if session.current_database().tables.contains_key(&name) {
         if statement.if_not_exists {
@@ -51,7 +54,11 @@ pub(super) fn table(statement: &CreateTable, session: &mut Session<'_>) -> Resul
             default: None,
         };
         table.columns = found.fields.iter().map(column).collect();
-        let duplicate = table.columns.iter().enumerate().find(|(at, own)| table.column_index(&own.name) != Some(*at));
+        let duplicate = table
+            .columns
+            .iter()
+            .enumerate()
+            .find(|(at, own)| table.column_index(&own.name) != Some(*at));
         if let Some((_, own)) = duplicate {
             return Err(SqlError::new(format!("column \"{}\" specified more than once", own.name)));
         }
@@ -80,8 +87,10 @@ fn check_expressions(
     session: &mut Session<'_>,
 ) -> Result<(), SqlError> {
     let (fields, ctes) = (table_fields(table, name), select::Ctes::new());
-    let options =
-        statement.columns.iter().flat_map(|column| column.options.iter().map(move |own| (column, &own.option)));
+    let options = statement
+        .columns
+        .iter()
+        .flat_map(|column| column.options.iter().map(move |own| (column, &own.option)));
     for (column, option) in options {
         match option {
             ColumnOption::Check(check) => {
@@ -108,7 +117,9 @@ fn check_expressions(
 pub(super) fn check_keys(name: &str, table: &mut Table) -> Result<(), SqlError> {
     table.keys.sort_by_key(|key| key.sort);
     match table.keys.get(1).is_some_and(|key| key.sort == KeyKind::Primary) {
-        true => Err(SqlError::new(format!("multiple primary keys for table \"{name}\" are not allowed"))),
+        true => Err(SqlError::new(format!(
+            "multiple primary keys for table \"{name}\" are not allowed"
+        ))),
         false => Ok(()),
     }
 }
@@ -125,10 +136,12 @@ pub(super) fn add_column(
     }
     let kind = match serial_type(&definition.data_type) {
         Some(kind) => kind,
-        None => SqlType::from_ast(&definition.data_type).map_err(|error| error.at(definition.data_type_location()))?,
+        None => SqlType::from_ast(&definition.data_type)
+            .map_err(|error| error.at(definition.data_type_location()))?,
     };
     let is_serial = serial_type(&definition.data_type).is_some();
-    let mut new_column = Column { name: column.clone(), kind, is_required: is_serial, default: None };
+    let mut new_column =
+        Column { name: column.clone(), kind, is_required: is_serial, default: None };
     let mut needs_sequence = is_serial;
     let at = table.columns.len();
     let (mut constraints, mut foreign_keys) = (Vec::new(), Vec::new());
@@ -141,7 +154,9 @@ pub(super) fn add_column(
                 new_column.is_required = true;
                 constraints.push((KeyKind::Primary, format!("{name}_pkey")));
             }
-            ColumnOption::Unique(_) => constraints.push((KeyKind::Unique, format!("{name}_{column}_key"))),
+            ColumnOption::Unique(_) => {
+                constraints.push((KeyKind::Unique, format!("{name}_{column}_key")))
+            }
             ColumnOption::Generated { generation_expr: None, .. } => {
                 (new_column.is_required, needs_sequence) = (true, true)
             }
@@ -159,23 +174,39 @@ pub(super) fn add_column(
     }
     if needs_sequence {
         let database = session.current_database();
-        let suffixes = std::iter::once(String::new()).chain((1u32..).map(|number| number.to_string()));
+        let suffixes =
+            std::iter::once(String::new()).chain((1u32..).map(|number| number.to_string()));
         let mut names = suffixes.map(|suffix| format!("{name}_{column}_seq{suffix}"));
-        let sequence = names.find(|name| !database.sequences.contains_key(name)).expect("some suffix is free");
+        let sequence =
+            names.find(|name| !database.sequences.contains_key(name)).expect("some suffix is free");
         new_column.default = Some(format!("nextval('{sequence}'::regclass)"));
         session.current_database_mut().sequences.insert(sequence, 0);
     }
     table.columns.push(new_column);
-    table.keys.extend(constraints.into_iter().map(|(sort, name)| Key { name, columns: vec![at], sort }));
+    table.keys.extend(constraints.into_iter().map(|(sort, name)| Key {
+        name,
+        columns: vec![at],
+        sort,
+    }));
     for (constraint_name, own) in foreign_keys {
         let referenced = (&own.foreign_table, own.referred_columns.as_slice());
-        table.references.push(resolve_foreign_key(constraint_name, vec![at], referenced, (name, table), session)?);
+        table.references.push(resolve_foreign_key(
+            constraint_name,
+            vec![at],
+            referenced,
+            (name, table),
+            session,
+        )?);
     }
     Ok(())
 }
 
 fn reject_referential_actions(has_actions: bool) -> Result<(), SqlError> {
-    if has_actions { Err(SqlError::not_modelled("ON DELETE and ON UPDATE of foreign keys")) } else { Ok(()) }
+    if has_actions {
+        Err(SqlError::not_modelled("ON DELETE and ON UPDATE of foreign keys"))
+    } else {
+        Ok(())
+    }
 }
 
 /// The referenced table may be the one being created, which is not in the catalog yet.
@@ -201,20 +232,28 @@ fn resolve_foreign_key(
         primary.ok_or_else(|| SqlError::new(text()))?.columns.clone()
     } else {
         let others = resolve_columns(table, named.iter().map(fold_case))?;
-        if !keys.any(|key| key.columns.len() == others.len() && key.columns.iter().all(|at| others.contains(at))) {
-            let text =
-                format!("there is no unique constraint matching given keys for referenced table \"{other_name}\"");
+        if !keys.any(|key| {
+            key.columns.len() == others.len() && key.columns.iter().all(|at| others.contains(at))
+        }) {
+            let text = format!(
+                "there is no unique constraint matching given keys for referenced table \"{other_name}\""
+            );
             return Err(SqlError::new(text));
         }
         others
     };
     if others.len() != columns.len() {
-        return Err(SqlError::new("number of referencing and referenced columns for foreign key disagree"));
+        return Err(SqlError::new(
+            "number of referencing and referenced columns for foreign key disagree",
+        ));
     }
     Ok(ForeignKey { name, columns, table: other_name, others })
 }
 
-fn resolve_columns(table: &Table, names: impl Iterator<Item = String>) -> Result<Vec<usize>, SqlError> {
+fn resolve_columns(
+    table: &Table,
+    names: impl Iterator<Item = String>,
+) -> Result<Vec<usize>, SqlError> {
     let missing = |name: &str| SqlError::new(format!("column \"{name}\" does not exist"));
     names.map(|name| table.column_index(&name).ok_or_else(|| missing(&name))).collect()
 }
@@ -233,7 +272,9 @@ pub(super) fn add_constraint(
     constraint: &TableConstraint,
     session: &Session<'_>,
 ) -> Result<(), SqlError> {
-    let name_or = |given: &Option<Ident>, default_name: String| given.as_ref().map_or(default_name, fold_case);
+    let name_or = |given: &Option<Ident>, default_name: String| {
+        given.as_ref().map_or(default_name, fold_case)
+    };
     match constraint {
         TableConstraint::PrimaryKey(key) => {
             let columns = resolve_columns(table, index_column_names(&key.columns)?.into_iter())?;
@@ -244,7 +285,11 @@ pub(super) fn add_constraint(
         TableConstraint::Unique(key) => {
             let names = index_column_names(&key.columns)?;
             let name = name_or(&key.name, format!("{name}_{}_key", names.join("_")));
-            table.keys.push(Key { name, columns: resolve_columns(table, names.into_iter())?, sort: KeyKind::Unique });
+            table.keys.push(Key {
+                name,
+                columns: resolve_columns(table, names.into_iter())?,
+                sort: KeyKind::Unique,
+            });
         }
         TableConstraint::Check(check) => {
             let name = name_or(&check.name, format!("{name}_check"));
@@ -256,23 +301,37 @@ pub(super) fn add_constraint(
             let constraint_name = name_or(&key.name, format!("{name}_{}_fkey", names.join("_")));
             let columns = resolve_columns(table, names.into_iter())?;
             let referenced = (&key.foreign_table, key.referred_columns.as_slice());
-            table.references.push(resolve_foreign_key(constraint_name, columns, referenced, (name, table), session)?);
+            table.references.push(resolve_foreign_key(
+                constraint_name,
+                columns,
+                referenced,
+                (name, table),
+                session,
+            )?);
         }
         other => return Err(SqlError::not_modelled(&format!("the constraint {other}"))),
     }
     Ok(())
 }
 
-pub(super) fn index(statement: &CreateIndex, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
+pub(super) fn index(
+    statement: &CreateIndex,
+    session: &mut Session<'_>,
+) -> Result<Outcome, SqlError> {
     let name = unqualified_name(&statement.table_name);
     let mut table = Table::clone(&*session.table(&name)?);
     let names = index_column_names(&statement.columns)?;
     let current = session.current_database();
-    let is_taken =
-        |candidate: &str| current.tables.values().any(|table| table.keys.iter().any(|key| key.name == candidate));
+    let is_taken = |candidate: &str| {
+        current.tables.values().any(|table| table.keys.iter().any(|key| key.name == candidate))
+    };
     // A generated name gets a numeric suffix if it is taken.
     let default_name = |number: usize| {
-        format!("{name}_{}_idx{}", names.join("_"), if number > 0 { number.to_string() } else { String::new() })
+        format!(
+            "{name}_{}_idx{}",
+            names.join("_"),
+            if number > 0 { number.to_string() } else { String::new() }
+        )
     };
     let free = || (0..).map(default_name).find(|name| !is_taken(name)).unwrap_or_default();
     let index_name = statement.name.as_ref().map_or_else(free, unqualified_name);
@@ -314,7 +373,8 @@ pub(super) fn role(statement: &CreateRole, session: &mut Session<'_>) -> Result<
         if session.cluster.roles.contains_key(&name) {
             return Err(SqlError::new(format!("role \"{name}\" already exists")));
         }
-        let role = Role { password: password.clone(), is_superuser: statement.superuser == Some(true) };
+        let role =
+            Role { password: password.clone(), is_superuser: statement.superuser == Some(true) };
         session.cluster.roles.insert(name, role);
         session.cluster.change_count += 1;
     }

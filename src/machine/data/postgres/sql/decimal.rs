@@ -1,6 +1,7 @@
 //! The `numeric` type: exact decimal numbers.
 //!
-//! Source of the scales: `select_div_scale` and its neighbours in `numeric.c`. **Not modelled.** More than 38 digits.
+//! Source of the scales: `select_div_scale` and its neighbours in `numeric.c`. **Not modelled.**
+//! More than 38 digits.
 
 use std::cmp::Ordering;
 
@@ -32,7 +33,8 @@ fn power_of_ten(exponent: u32) -> Result<i128, SqlError> {
 
 impl Decimal {
     fn new(digits: Option<i128>, scale: u32) -> Result<Self, SqlError> {
-        let digits = digits.filter(|digits| digits.unsigned_abs() < 10_u128.pow(DIGITS_MAX) && scale <= SCALE_MAX);
+        let digits = digits
+            .filter(|digits| digits.unsigned_abs() < 10_u128.pow(DIGITS_MAX) && scale <= SCALE_MAX);
         digits.map(|digits| Self { digits, scale }).ok_or_else(overflow)
     }
 
@@ -51,12 +53,17 @@ impl Decimal {
         let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         let exponent = exponent.strip_prefix('+').unwrap_or(exponent);
         let size = exponent.strip_prefix('-').unwrap_or(exponent);
-        if whole.len() + rest.len() == 0 || ![whole, rest, size].into_iter().all(is_digits) || size.is_empty() {
+        if whole.len() + rest.len() == 0
+            || ![whole, rest, size].into_iter().all(is_digits)
+            || size.is_empty()
+        {
             return None;
         }
         let digits = format!("{whole}{rest}").parse::<i128>().ok().map(|digits| sign * digits);
-        let scale =
-            exponent.parse::<i32>().ok().and_then(|exponent| i32::try_from(rest.len()).ok()?.checked_sub(exponent));
+        let scale = exponent
+            .parse::<i32>()
+            .ok()
+            .and_then(|exponent| i32::try_from(rest.len()).ok()?.checked_sub(exponent));
         Some(match (digits, scale.map(|scale| (scale, u32::try_from(scale)))) {
             (digits, Some((_, Ok(scale)))) => Self::new(digits, scale),
             (Some(0), Some(_)) => Ok(Self::from_integer(0)),
@@ -71,7 +78,8 @@ impl Decimal {
         let text = format!("{number:.14e}");
         let (digits, exponent) = text.split_once('e').unwrap_or((&text, "0"));
         let digits = digits.trim_end_matches('0').trim_end_matches('.');
-        Self::parse(&format!("{digits}e{exponent}")).unwrap_or_else(|| Err(SqlError::not_modelled("the numeric NaN")))
+        Self::parse(&format!("{digits}e{exponent}"))
+            .unwrap_or_else(|| Err(SqlError::not_modelled("the numeric NaN")))
     }
 
     pub(crate) fn to_float(self) -> f64 {
@@ -81,8 +89,11 @@ impl Decimal {
     /// Rounds to `scale` fractional digits, half away from zero.
     pub(crate) fn rounded(self, scale: u32) -> Result<Self, SqlError> {
         if scale >= self.scale {
-            let digits =
-                if self.digits == 0 { Some(0) } else { self.digits.checked_mul(power_of_ten(scale - self.scale)?) };
+            let digits = if self.digits == 0 {
+                Some(0)
+            } else {
+                self.digits.checked_mul(power_of_ten(scale - self.scale)?)
+            };
             return Self::new(digits, scale);
         }
         // Dropping more than `DIGITS_MAX` digits leaves zero.
@@ -116,13 +127,15 @@ impl Decimal {
             }));
         }
         let unit = power_of_ten(self.scale)?;
-        let digits = if is_up { -(-self.digits).div_euclid(unit) } else { self.digits.div_euclid(unit) };
+        let digits =
+            if is_up { -(-self.digits).div_euclid(unit) } else { self.digits.div_euclid(unit) };
         Self::new(Some(digits), 0)
     }
 
     /// Digits before the point, as `numeric(precision, scale)` counts them.
     pub(crate) fn integer_digits(self) -> i64 {
-        let digits = if self.digits == 0 { 0 } else { i64::from(self.digits.unsigned_abs().ilog10()) + 1 };
+        let digits =
+            if self.digits == 0 { 0 } else { i64::from(self.digits.unsigned_abs().ilog10()) + 1 };
         if self.digits == 0 { i64::MIN } else { digits - i64::from(self.scale) }
     }
 
@@ -153,7 +166,8 @@ impl Decimal {
         let text = format!("{:0>1$}", self.digits.unsigned_abs(), self.scale as usize + 1);
         let whole = text.len() - self.scale as usize;
         let padded = format!("{}{text}", "0".repeat((4 - whole % 4) % 4));
-        let (mut weight, mut rest) = (i32::try_from(whole.div_ceil(4)).unwrap_or(1) - 1, padded.as_str());
+        let (mut weight, mut rest) =
+            (i32::try_from(whole.div_ceil(4)).unwrap_or(1) - 1, padded.as_str());
         while !rest.is_empty() {
             let (group, after) = rest.split_at(rest.len().min(4));
             let value: u128 = format!("{group:0<4}").parse().unwrap_or(0);
@@ -169,9 +183,13 @@ impl Decimal {
         if other.digits == 0 {
             return Err(SqlError::new("division by zero"));
         }
-        let ((weight, first), (other_weight, other_first)) = (self.first_group(), other.first_group());
+        let ((weight, first), (other_weight, other_first)) =
+            (self.first_group(), other.first_group());
         let quotient = weight - other_weight - i32::from(first <= other_first);
-        let scale = u32::try_from(QUOTIENT_DIGITS_MIN - quotient * 4).unwrap_or(0).max(self.scale).max(other.scale);
+        let scale = u32::try_from(QUOTIENT_DIGITS_MIN - quotient * 4)
+            .unwrap_or(0)
+            .max(self.scale)
+            .max(other.scale);
         // digits / 10^s / (others / 10^t) = digits * 10^(scale + t - s) / others / 10^scale
         let digits = match (scale + other.scale).checked_sub(self.scale) {
             _ if self.digits == 0 => 0,
@@ -224,7 +242,8 @@ impl Ord for Decimal {
         if let Ok((one, two, _)) = self.aligned(*other) {
             return one.cmp(&two);
         }
-        // Aligning overflowed, so the number with the smaller scale has the larger magnitude and its sign decides.
+        // Aligning overflowed, so the number with the smaller scale has the larger magnitude and
+        // its sign decides.
         match self.scale < other.scale {
             true => self.digits.cmp(&0),
             false => 0.cmp(&other.digits),

@@ -18,7 +18,10 @@ pub(crate) struct Description {
 fn text_relation(names: &[&str], rows: Vec<Vec<String>>) -> Relation {
     let field = |name: &&str| Field::new("", name, SqlType::Text);
     let row = |row: Vec<String>| row.into_iter().map(|text| Value::Text(text.into())).collect();
-    Relation { fields: names.iter().map(field).collect(), rows: rows.into_iter().map(row).collect() }
+    Relation {
+        fields: names.iter().map(field).collect(),
+        rows: rows.into_iter().map(row).collect(),
+    }
 }
 
 fn not_found(text: impl Into<String>, is_error: bool) -> Description {
@@ -26,23 +29,38 @@ fn not_found(text: impl Into<String>, is_error: bool) -> Description {
 }
 
 /// `None` if the meta-command is not modelled.
-pub(crate) fn describe(command: &str, argument: &str, session: &Session<'_>) -> Option<Description> {
+pub(crate) fn describe(
+    command: &str,
+    argument: &str,
+    session: &Session<'_>,
+) -> Option<Description> {
     let database = session.current_database();
-    let listed = |title: &str, table: Relation| Description { title: title.into(), table, ..Description::default() };
+    let listed = |title: &str, table: Relation| Description {
+        title: title.into(),
+        table,
+        ..Description::default()
+    };
     Some(match command.trim_end_matches('+') {
         "l" | "list" => listed("List of databases", databases(session)),
         "dt" | "d" if argument.is_empty() => {
-            let row =
-                |name: &String, sort: &str, owner: &str| ["public", name, sort, owner].map(str::to_owned).to_vec();
-            let tables = database.tables.iter().map(|(name, table)| row(name, "table", &table.owner));
+            let row = |name: &String, sort: &str, owner: &str| {
+                ["public", name, sort, owner].map(str::to_owned).to_vec()
+            };
+            let tables =
+                database.tables.iter().map(|(name, table)| row(name, "table", &table.owner));
             let mut rows: Vec<Vec<String>> = tables.collect();
             if command.starts_with("dt") {
                 if rows.is_empty() {
                     return Some(not_found("Did not find any tables.", false));
                 }
-                return Some(listed("List of tables", text_relation(&["Schema", "Name", "Type", "Owner"], rows)));
+                return Some(listed(
+                    "List of tables",
+                    text_relation(&["Schema", "Name", "Type", "Owner"], rows),
+                ));
             }
-            rows.extend(database.sequences.keys().map(|name| row(name, "sequence", &database.owner)));
+            rows.extend(
+                database.sequences.keys().map(|name| row(name, "sequence", &database.owner)),
+            );
             rows.sort();
             if rows.is_empty() {
                 return Some(not_found("Did not find any relations.", false));
@@ -59,9 +77,13 @@ pub(crate) fn describe(command: &str, argument: &str, session: &Session<'_>) -> 
         "du" | "dg" => {
             let all = "Superuser, Create role, Create DB, Replication, Bypass RLS";
             let roles = session.cluster.roles.iter();
-            let rows = roles
-                .map(|(name, role)| vec![name.clone(), if role.is_superuser { all.into() } else { String::new() }]);
-            let mut description = listed("List of roles", text_relation(&["Role name", "Attributes"], rows.collect()));
+            let rows = roles.map(|(name, role)| {
+                vec![name.clone(), if role.is_superuser { all.into() } else { String::new() }]
+            });
+            let mut description = listed(
+                "List of roles",
+                text_relation(&["Role name", "Attributes"], rows.collect()),
+            );
             // An empty footer suppresses the row count.
             description.footer.push(String::new());
             description
@@ -88,8 +110,11 @@ fn databases(session: &Session<'_>) -> Relation {
     ];
     let row = |(name, database): (&String, &std::sync::Arc<super::catalog::Database>)| {
         let owner = &database.owner;
-        let privileges =
-            if name.starts_with("template") { format!("=c/{owner}\n{owner}=CTc/{owner}") } else { String::new() };
+        let privileges = if name.starts_with("template") {
+            format!("=c/{owner}\n{owner}=CTc/{owner}")
+        } else {
+            String::new()
+        };
         let fixed = ["UTF8", "libc", "en_US.utf8", "en_US.utf8", "", ""].map(str::to_owned);
         [name.clone(), owner.clone()].into_iter().chain(fixed).chain([privileges]).collect()
     };
@@ -99,7 +124,11 @@ fn databases(session: &Session<'_>) -> Relation {
 fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Description {
     let row = |column: &super::catalog::Column| {
         let required = if column.is_required { "not null" } else { "" };
-        let default = column.default.clone().map(|text| format_default(&text, column.kind)).unwrap_or_default();
+        let default = column
+            .default
+            .clone()
+            .map(|text| format_default(&text, column.kind))
+            .unwrap_or_default();
         vec![column.name.clone(), column.kind.name(), String::new(), required.to_owned(), default]
     };
     let rows = table.columns.iter().map(row).collect();
@@ -125,20 +154,36 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
         format!("\"{}\"{sort} btree ({})", key.name, column_names(&key.columns, table))
     };
     list("Indexes:", keys.iter().map(key).collect());
-    let check = |own: &super::catalog::CheckConstraint| format!("\"{}\" CHECK ({})", own.name, own.condition);
+    let check = |own: &super::catalog::CheckConstraint| {
+        format!("\"{}\" CHECK ({})", own.name, own.condition)
+    };
     list("Check constraints:", table.checks.iter().map(check).collect());
     let database = session.current_database();
     let format_foreign_key = |own: &super::catalog::ForeignKey, columns: &Table| {
-        let others = database.tables.get(&own.table).map(|other| column_names(&own.others, other)).unwrap_or_default();
-        format!("FOREIGN KEY ({}) REFERENCES {}({others})", column_names(&own.columns, columns), own.table)
+        let others = database
+            .tables
+            .get(&own.table)
+            .map(|other| column_names(&own.others, other))
+            .unwrap_or_default();
+        format!(
+            "FOREIGN KEY ({}) REFERENCES {}({others})",
+            column_names(&own.columns, columns),
+            own.table
+        )
     };
-    let reference = |own: &super::catalog::ForeignKey| format!("\"{}\" {}", own.name, format_foreign_key(own, table));
+    let reference = |own: &super::catalog::ForeignKey| {
+        format!("\"{}\" {}", own.name, format_foreign_key(own, table))
+    };
     list("Foreign-key constraints:", table.references.iter().map(reference).collect());
     let from_others = database.tables.iter().flat_map(|(other, own)| {
         let incoming = own.references.iter().filter(|reference| reference.table == name);
         incoming
             .map(|reference| {
-                format!("TABLE \"{other}\" CONSTRAINT \"{}\" {}", reference.name, format_foreign_key(reference, own))
+                format!(
+                    "TABLE \"{other}\" CONSTRAINT \"{}\" {}",
+                    reference.name,
+                    format_foreign_key(reference, own)
+                )
             })
             .collect::<Vec<_>>()
     });
@@ -157,7 +202,11 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
 fn format_default(text: &str, kind: SqlType) -> String {
     let is_text = text.starts_with('\'') && !text.contains("::");
     if is_text && kind.is_text() {
-        let name = if let SqlType::Varchar(_) = kind { "character varying".to_owned() } else { kind.name() };
+        let name = if let SqlType::Varchar(_) = kind {
+            "character varying".to_owned()
+        } else {
+            kind.name()
+        };
         return format!("{text}::{name}");
     }
     text.to_owned()

@@ -32,7 +32,9 @@ pub(super) fn drop(
             }
             ObjectType::Database => session.cluster.databases.remove(name).is_some(),
             ObjectType::Index => drop_index(name, session)?,
-            _ if *name == session.user => return Err(SqlError::new("current user cannot be dropped")),
+            _ if *name == session.user => {
+                return Err(SqlError::new("current user cannot be dropped"));
+            }
             _ => session.cluster.roles.remove(name).is_some(),
         };
         session.cluster.change_count += 1;
@@ -49,10 +51,13 @@ pub(super) fn drop(
 
 fn drop_index(name: &str, session: &mut Session<'_>) -> Result<bool, SqlError> {
     let database = session.current_database();
-    let found = database.tables.iter().find(|(_, table)| table.keys.iter().any(|key| key.name == name));
+    let found =
+        database.tables.iter().find(|(_, table)| table.keys.iter().any(|key| key.name == name));
     let Some((table_name, table)) = found else { return Ok(false) };
     if table.keys.iter().any(|key| key.name == name && key.sort.is_constraint()) {
-        let text = format!("cannot drop index {name} because constraint {name} on table {table_name} requires it");
+        let text = format!(
+            "cannot drop index {name} because constraint {name} on table {table_name} requires it"
+        );
         let hint = format!("You can drop constraint {name} on table {table_name} instead.");
         return Err(SqlError::new(text).with_hint(hint));
     }
@@ -90,7 +95,8 @@ fn drop_table(
             Arc::make_mut(own).references.retain(|reference| reference.table != name);
         }
     }
-    let sequences: Vec<&str> = table.columns.iter().filter_map(|column| column.sequence()).collect();
+    let sequences: Vec<&str> =
+        table.columns.iter().filter_map(|column| column.sequence()).collect();
     let database = session.current_database_mut();
     database.tables.remove(name);
     database.sequences.retain(|sequence, _| !sequences.contains(&sequence.as_str()));

@@ -70,7 +70,9 @@ impl SqlError {
     /// The 1-based character position, as the server log reports it.
     pub(crate) fn position(&self, sql: &str) -> Option<usize> {
         let (line, column) = self.location?;
-        Some(sql.lines().take(line - 1).map(|line| line.chars().count() + 1).sum::<usize>() + column)
+        Some(
+            sql.lines().take(line - 1).map(|line| line.chars().count() + 1).sum::<usize>() + column,
+        )
     }
 }
 
@@ -86,7 +88,8 @@ fn format_caret_line(line: &str, number: usize, column: usize) -> String {
             from = to.saturating_sub(LINE_MAX);
         }
     }
-    let (before, after) = (if from > 0 { "..." } else { "" }, if to < chars.len() { "..." } else { "" });
+    let (before, after) =
+        (if from > 0 { "..." } else { "" }, if to < chars.len() { "..." } else { "" });
     let head = format!("LINE {number}: {before}");
     let excerpt: String = chars[from..to].iter().collect();
     format!("\n{head}{excerpt}{after}\n{}^", " ".repeat(head.len() + offset - from))

@@ -112,7 +112,9 @@ impl ExprNode {
                 other => other,
             },
             Self::Negated(inner) => match eval(inner)? {
-                Value::Integer(number) => Value::Integer(number.checked_neg().ok_or_else(out_of_range)?),
+                Value::Integer(number) => {
+                    Value::Integer(number.checked_neg().ok_or_else(out_of_range)?)
+                }
                 Value::Float(number) => Value::Float(-number),
                 Value::Decimal(number) => Value::Decimal(number.negated()),
                 Value::Interval(interval) => Value::Interval(interval.negated()),
@@ -120,7 +122,9 @@ impl ExprNode {
             },
             Self::IsNull(inner) => Value::Boolean(eval(inner)?.is_null()),
             Self::Is(inner, wanted) => Value::Boolean(eval(inner)? == *wanted),
-            Self::IsDistinct(sides) => Value::Boolean(eval(&sides[0])?.sql_cmp(&eval(&sides[1])?) != Ordering::Equal),
+            Self::IsDistinct(sides) => {
+                Value::Boolean(eval(&sides[0])?.sql_cmp(&eval(&sides[1])?) != Ordering::Equal)
+            }
             Self::In(inner, list) => {
                 let own = eval(inner)?;
                 let values = list.iter().map(eval).collect::<Result<Vec<_>, _>>()?;
@@ -184,7 +188,12 @@ fn out_of_range() -> SqlError {
     SqlError::new("bigint out of range")
 }
 
-fn apply_operator(operator: Operator, kind: SqlType, left: &Value, right: &Value) -> Result<Value, SqlError> {
+fn apply_operator(
+    operator: Operator,
+    kind: SqlType,
+    left: &Value,
+    right: &Value,
+) -> Result<Value, SqlError> {
     let order = || left.sql_cmp(right);
     Ok(Value::Boolean(match operator {
         Operator::Equal => order() == Ordering::Equal,
@@ -198,32 +207,52 @@ fn apply_operator(operator: Operator, kind: SqlType, left: &Value, right: &Value
     }))
 }
 
-fn time_arithmetic(operator: Operator, left: &Value, right: &Value) -> Option<Result<Value, SqlError>> {
+fn time_arithmetic(
+    operator: Operator,
+    left: &Value,
+    right: &Value,
+) -> Option<Result<Value, SqlError>> {
     let interval = |interval: Option<Interval>| {
         interval.map(Value::Interval).ok_or_else(|| SqlError::new("interval out of range"))
     };
-    let factor = |value: &Value| matches!(value, Value::Integer(_) | Value::Decimal(_) | Value::Float(_));
+    let factor =
+        |value: &Value| matches!(value, Value::Integer(_) | Value::Decimal(_) | Value::Float(_));
     Some(match (operator, left, right) {
         (Operator::Add, Value::Timestamp(stamp), Value::Interval(interval))
-        | (Operator::Add, Value::Interval(interval), Value::Timestamp(stamp)) => time::add_interval(*stamp, *interval),
+        | (Operator::Add, Value::Interval(interval), Value::Timestamp(stamp)) => {
+            time::add_interval(*stamp, *interval)
+        }
         (Operator::Subtract, Value::Timestamp(stamp), Value::Interval(interval)) => {
             time::add_interval(*stamp, interval.negated())
         }
         (Operator::Subtract, Value::Timestamp(one), Value::Timestamp(two)) => {
             Ok(Value::Interval(Interval::between(*one, *two)))
         }
-        (Operator::Add, Value::Interval(one), Value::Interval(two)) => interval(one.checked_add(*two)),
-        (Operator::Subtract, Value::Interval(one), Value::Interval(two)) => interval(one.checked_add(two.negated())),
-        (Operator::Multiply, Value::Interval(own), by) | (Operator::Multiply, by, Value::Interval(own))
+        (Operator::Add, Value::Interval(one), Value::Interval(two)) => {
+            interval(one.checked_add(*two))
+        }
+        (Operator::Subtract, Value::Interval(one), Value::Interval(two)) => {
+            interval(one.checked_add(two.negated()))
+        }
+        (Operator::Multiply, Value::Interval(own), by)
+        | (Operator::Multiply, by, Value::Interval(own))
             if factor(by) =>
         {
             interval(own.checked_mul(by.to_float()))
         }
-        (Operator::Divide, Value::Interval(_), by) if factor(by) && by.to_float() == 0.0 => Err(division_by_zero()),
-        (Operator::Divide, Value::Interval(own), by) if factor(by) => interval(own.checked_mul(1.0 / by.to_float())),
+        (Operator::Divide, Value::Interval(_), by) if factor(by) && by.to_float() == 0.0 => {
+            Err(division_by_zero())
+        }
+        (Operator::Divide, Value::Interval(own), by) if factor(by) => {
+            interval(own.checked_mul(1.0 / by.to_float()))
+        }
         (Operator::Add, Value::Date(day), Value::Integer(days))
-        | (Operator::Add, Value::Integer(days), Value::Date(day)) => time::checked_date(day.checked_add(*days)),
-        (Operator::Subtract, Value::Date(day), Value::Integer(days)) => time::checked_date(day.checked_sub(*days)),
+        | (Operator::Add, Value::Integer(days), Value::Date(day)) => {
+            time::checked_date(day.checked_add(*days))
+        }
+        (Operator::Subtract, Value::Date(day), Value::Integer(days)) => {
+            time::checked_date(day.checked_sub(*days))
+        }
         (Operator::Subtract, Value::Date(one), Value::Date(two)) => Ok(Value::Integer(one - two)),
         _ => return None,
     })
@@ -233,7 +262,12 @@ fn division_by_zero() -> SqlError {
     SqlError::new("division by zero")
 }
 
-fn arithmetic(operator: Operator, kind: SqlType, left: &Value, right: &Value) -> Result<Value, SqlError> {
+fn arithmetic(
+    operator: Operator,
+    kind: SqlType,
+    left: &Value,
+    right: &Value,
+) -> Result<Value, SqlError> {
     if let Some(result) = time_arithmetic(operator, left, right) {
         return result;
     }
@@ -269,7 +303,9 @@ fn arithmetic(operator: Operator, kind: SqlType, left: &Value, right: &Value) ->
             return Err(SqlError::new("zero raised to a negative power is undefined"));
         }
         Operator::Power if one < 0.0 && libm::floor(two) != two => {
-            return Err(SqlError::new("a negative number raised to a non-integer power yields a complex result"));
+            return Err(SqlError::new(
+                "a negative number raised to a non-integer power yields a complex result",
+            ));
         }
         Operator::Power => libm::pow(one, two),
         _ => one % two,
@@ -295,16 +331,21 @@ pub(crate) fn cast(value: Value, from: SqlType, to: SqlType) -> Result<Value, Sq
         (Value::Integer(_) | Value::Decimal(_), SqlType::Numeric(_)) => {
             to.apply_modifier(Value::Decimal(value.to_decimal()), true)?
         }
-        (Value::Integer(_) | Value::Float(_) | Value::Decimal(_), SqlType::Real | SqlType::Double) => {
-            to.checked_float(value.to_float())?
+        (
+            Value::Integer(_) | Value::Float(_) | Value::Decimal(_),
+            SqlType::Real | SqlType::Double,
+        ) => to.checked_float(value.to_float())?,
+        (Value::Timestamp(micros), SqlType::Date) => {
+            time::checked_date(Some(time::timestamp_to_date(*micros)))?
         }
-        (Value::Timestamp(micros), SqlType::Date) => time::checked_date(Some(time::timestamp_to_date(*micros)))?,
         (Value::Date(days), SqlType::Timestamp | SqlType::Timestamptz) => {
             time::checked_timestamp(Some(time::date_to_timestamp(*days)))?
         }
         // The padding of a `char(n)` is not part of its value.
         (Value::Text(text), to)
-            if matches!(from, SqlType::Char(_)) && to.is_text() && !matches!(to, SqlType::Char(_)) =>
+            if matches!(from, SqlType::Char(_))
+                && to.is_text()
+                && !matches!(to, SqlType::Char(_)) =>
         {
             to.apply_modifier(Value::Text(text.trim_end_matches(' ').into()), true)?
         }

@@ -1,8 +1,8 @@
 //! The `FROM` clause: tables, joins, subqueries and system tables.
 
 use sqlparser::ast::{
-    Function, FunctionArg, FunctionArgExpr, FunctionArguments, Join, JoinConstraint, JoinOperator, ObjectName, Spanned,
-    TableAlias, TableFactor, TableWithJoins,
+    Function, FunctionArg, FunctionArgExpr, FunctionArguments, Join, JoinConstraint, JoinOperator,
+    ObjectName, Spanned, TableAlias, TableFactor, TableWithJoins,
 };
 
 use super::catalog::Row;
@@ -18,7 +18,11 @@ use super::types::SqlType;
 use super::value::Value;
 
 /// An empty `FROM` yields one row without columns.
-pub(crate) fn read(from: &[TableWithJoins], session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
+pub(crate) fn read(
+    from: &[TableWithJoins],
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     let mut all: Option<Relation> = None;
     for table in from {
         let mut own = read_factor(&table.relation, session, ctes)?;
@@ -37,27 +41,43 @@ fn concat_rows(one: &Row, other: &Row) -> Row {
     one.iter().chain(other.iter()).cloned().collect()
 }
 
-fn cross_product(one: &Relation, other: &Relation, session: &mut Session<'_>) -> Result<Relation, SqlError> {
+fn cross_product(
+    one: &Relation,
+    other: &Relation,
+    session: &mut Session<'_>,
+) -> Result<Relation, SqlError> {
     let fields: Vec<_> = one.fields.iter().chain(&other.fields).cloned().collect();
-    session.spend_steps(one.rows.len().saturating_mul(other.rows.len()).saturating_mul(fields.len()))?;
-    let rows = one.rows.iter().flat_map(|row| other.rows.iter().map(move |more| concat_rows(row, more))).collect();
+    session.spend_steps(
+        one.rows.len().saturating_mul(other.rows.len()).saturating_mul(fields.len()),
+    )?;
+    let rows = one
+        .rows
+        .iter()
+        .flat_map(|row| other.rows.iter().map(move |more| concat_rows(row, more)))
+        .collect();
     Ok(Relation { fields, rows })
 }
 
 fn apply_alias(found: Relation, alias: Option<&TableAlias>) -> Relation {
     match alias {
         Some(alias) => {
-            let columns: Vec<String> = alias.columns.iter().map(|column| fold_case(&column.name)).collect();
+            let columns: Vec<String> =
+                alias.columns.iter().map(|column| fold_case(&column.name)).collect();
             found.with_alias(&fold_case(&alias.name), &columns)
         }
         None => found,
     }
 }
 
-fn read_factor(table_factor: &TableFactor, session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
+fn read_factor(
+    table_factor: &TableFactor,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     match table_factor {
         TableFactor::Table { name, alias, args: None, .. } => {
-            let parts: Vec<String> = name.0.iter().filter_map(|part| part.as_ident()).map(fold_case).collect();
+            let parts: Vec<String> =
+                name.0.iter().filter_map(|part| part.as_ident()).map(fold_case).collect();
             let last = parts.last().cloned().unwrap_or_default();
             let schema = parts.len().checked_sub(2).map(|at| parts[at].as_str());
             let found = match (ctes.get(&last), schema) {
@@ -69,10 +89,14 @@ fn read_factor(table_factor: &TableFactor, session: &mut Session<'_>, ctes: &Cte
                     Some(found) => found,
                     None => {
                         let qualified = parts.join(".");
-                        let missing =
-                            || SqlError::new(format!("relation \"{qualified}\" does not exist")).at(name.span().start);
-                        let table =
-                            session.table(&last).ok().filter(|_| schema.is_none_or(|schema| schema == "public"));
+                        let missing = || {
+                            SqlError::new(format!("relation \"{qualified}\" does not exist"))
+                                .at(name.span().start)
+                        };
+                        let table = session
+                            .table(&last)
+                            .ok()
+                            .filter(|_| schema.is_none_or(|schema| schema == "public"));
                         Relation::from_table(&*table.ok_or_else(missing)?, &last)
                     }
                 },
@@ -82,12 +106,16 @@ fn read_factor(table_factor: &TableFactor, session: &mut Session<'_>, ctes: &Cte
         TableFactor::Table { name, alias, args: Some(arguments), .. } => {
             let is_series = name.to_string().eq_ignore_ascii_case("generate_series");
             if !is_series {
-                return Err(SqlError::not_modelled(&format!("{name}(…) as a table")).at(name.span().start));
+                return Err(
+                    SqlError::not_modelled(&format!("{name}(…) as a table")).at(name.span().start)
+                );
             }
             let numbers = eval_series(&arguments.args, session, ctes)?;
             Ok(series_table(numbers, alias.as_ref()))
         }
-        TableFactor::Function { name, args, alias, .. } if name.to_string().eq_ignore_ascii_case("generate_series") => {
+        TableFactor::Function { name, args, alias, .. }
+            if name.to_string().eq_ignore_ascii_case("generate_series") =>
+        {
             let numbers = eval_series(args, session, ctes)?;
             Ok(series_table(numbers, alias.as_ref()))
         }
@@ -105,21 +133,33 @@ fn read_factor(table_factor: &TableFactor, session: &mut Session<'_>, ctes: &Cte
 /// Without a column alias, the column takes the table alias.
 fn series_table(numbers: Vec<Value>, alias: Option<&TableAlias>) -> Relation {
     let name = alias.map_or_else(|| "generate_series".to_owned(), |alias| fold_case(&alias.name));
-    let column =
-        alias.and_then(|alias| alias.columns.first()).map_or_else(|| name.clone(), |column| fold_case(&column.name));
+    let column = alias
+        .and_then(|alias| alias.columns.first())
+        .map_or_else(|| name.clone(), |column| fold_case(&column.name));
     let field = Field::new(&name, &column, SqlType::Integer);
-    Relation { fields: vec![field], rows: numbers.into_iter().map(|number| [number].into()).collect() }
+    Relation {
+        fields: vec![field],
+        rows: numbers.into_iter().map(|number| [number].into()).collect(),
+    }
 }
 
 /// The numbers of `generate_series(from, to[, step])`.
-pub(crate) fn series(function: &Function, session: &mut Session<'_>, ctes: &Ctes) -> Result<Vec<Value>, SqlError> {
+pub(crate) fn series(
+    function: &Function,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Vec<Value>, SqlError> {
     match &function.args {
         FunctionArguments::List(list) => eval_series(&list.args, session, ctes),
         _ => Err(SqlError::new("function generate_series() does not exist")),
     }
 }
 
-fn eval_series(arguments: &[FunctionArg], session: &mut Session<'_>, ctes: &Ctes) -> Result<Vec<Value>, SqlError> {
+fn eval_series(
+    arguments: &[FunctionArg],
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Vec<Value>, SqlError> {
     let mut given = Vec::new();
     for argument in arguments {
         let FunctionArg::Unnamed(FunctionArgExpr::Expr(expression)) = argument else {
@@ -147,10 +187,13 @@ fn eval_series(arguments: &[FunctionArg], session: &mut Session<'_>, ctes: &Ctes
     Ok(all.take_while(is_in_range).map(Value::Integer).collect())
 }
 
-/// Finds an equality between a left and a right column and returns their indexes. `width` is the left side's column count.
+/// Finds an equality between a left and a right column and returns their indexes. `width` is the
+/// left side's column count.
 fn equi_join_columns(condition: &ExprNode, width: usize) -> Option<(usize, usize)> {
     match condition {
-        ExprNode::And(sides) => equi_join_columns(&sides[0], width).or_else(|| equi_join_columns(&sides[1], width)),
+        ExprNode::And(sides) => {
+            equi_join_columns(&sides[0], width).or_else(|| equi_join_columns(&sides[1], width))
+        }
         ExprNode::Binary(Operator::Equal, _, sides) => match (&sides[0], &sides[1]) {
             (ExprNode::Column(one), ExprNode::Column(other)) => {
                 let (one, other) = ((*one).min(*other), (*one).max(*other));
@@ -173,13 +216,18 @@ fn plan_using(
         let parts: Vec<_> = column.0.iter().filter_map(|part| part.as_ident().cloned()).collect();
         let name = parts.last().map(fold_case).unwrap_or_default();
         let missing = |side: &str| {
-            SqlError::new(format!("column \"{name}\" specified in USING clause does not exist in {side} table"))
+            SqlError::new(format!(
+                "column \"{name}\" specified in USING clause does not exist in {side} table"
+            ))
         };
         let left = find_column(&left_side.fields, &parts).map_err(|_| missing("left"))?;
         let right = find_column(&right_side.fields, &parts).map_err(|_| missing("right"))?;
         let right = left_side.fields.len() + right;
         let sides = Box::new([ExprNode::Column(left), ExprNode::Column(right)]);
-        all = ExprNode::And(Box::new([all, ExprNode::Binary(Operator::Equal, left_side.fields[left].kind, sides)]));
+        all = ExprNode::And(Box::new([
+            all,
+            ExprNode::Binary(Operator::Equal, left_side.fields[left].kind, sides),
+        ]));
         pairs.push((left, right));
     }
     Ok((all, pairs))
@@ -187,7 +235,8 @@ fn plan_using(
 
 /// Puts each `USING` column first, once. The originals are reachable only by qualified name.
 fn merge_using_columns(mut found: Relation, pairs: &[(usize, usize)]) -> Relation {
-    let mut fields: Vec<Field> = pairs.iter().map(|(left, _)| found.fields[*left].clone()).collect();
+    let mut fields: Vec<Field> =
+        pairs.iter().map(|(left, _)| found.fields[*left].clone()).collect();
     for field in &mut fields {
         (field.table, field.is_primary) = (String::new(), false);
     }
@@ -196,16 +245,25 @@ fn merge_using_columns(mut found: Relation, pairs: &[(usize, usize)]) -> Relatio
     }
     fields.extend(found.fields);
     let row = |row: &Row| {
-        let same = pairs.iter().map(|(left, right)| if row[*left].is_null() { &row[*right] } else { &row[*left] });
+        let same = pairs
+            .iter()
+            .map(|(left, right)| if row[*left].is_null() { &row[*right] } else { &row[*left] });
         same.chain(row.iter()).cloned().collect()
     };
     Relation { fields, rows: found.rows.iter().map(row).collect() }
 }
 
-fn run_join(left_side: Relation, join: &Join, session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
+fn run_join(
+    left_side: Relation,
+    join: &Join,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     let right_side = read_factor(&join.relation, session, ctes)?;
     let (constraint, keeps_left, keeps_right) = match &join.join_operator {
-        JoinOperator::Join(on) | JoinOperator::Inner(on) | JoinOperator::CrossJoin(on) => (on, false, false),
+        JoinOperator::Join(on) | JoinOperator::Inner(on) | JoinOperator::CrossJoin(on) => {
+            (on, false, false)
+        }
         JoinOperator::Left(on) | JoinOperator::LeftOuter(on) => (on, true, false),
         JoinOperator::Right(on) | JoinOperator::RightOuter(on) => (on, false, true),
         JoinOperator::FullOuter(on) => (on, true, true),
@@ -215,7 +273,9 @@ fn run_join(left_side: Relation, join: &Join, session: &mut Session<'_>, ctes: &
     let mut pairs = Vec::new();
     let condition = match constraint {
         JoinConstraint::None => ExprNode::Value(Value::Boolean(true)),
-        JoinConstraint::On(expression) => Planner::new(session, &fields, ctes).plan_condition("JOIN/ON", expression)?,
+        JoinConstraint::On(expression) => {
+            Planner::new(session, &fields, ctes).plan_condition("JOIN/ON", expression)?
+        }
         JoinConstraint::Using(columns) => {
             let (condition, same) = plan_using(columns, &left_side, &right_side)?;
             pairs = same;
@@ -246,8 +306,11 @@ fn run_join(left_side: Relation, join: &Join, session: &mut Session<'_>, ctes: &
             rows.push(concat_rows(row, &null_row(right_side.fields.len())));
         }
     }
-    let unmatched =
-        right_side.rows.iter().zip(right_matched).filter(|(_, right_matched)| keeps_right && !right_matched);
+    let unmatched = right_side
+        .rows
+        .iter()
+        .zip(right_matched)
+        .filter(|(_, right_matched)| keeps_right && !right_matched);
     rows.extend(unmatched.map(|(row, _)| concat_rows(&null_row(left_side.fields.len()), row)));
     let found = Relation { fields, rows };
     Ok(if pairs.is_empty() { found } else { merge_using_columns(found, &pairs) })

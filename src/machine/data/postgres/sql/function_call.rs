@@ -1,7 +1,8 @@
 //! Plans function calls: resolves the function and coerces its arguments.
 
 use sqlparser::ast::{
-    BinaryOperator, DuplicateTreatment, Expr, Function, FunctionArg, FunctionArgExpr, FunctionArguments, Ident, Spanned,
+    BinaryOperator, DuplicateTreatment, Expr, Function, FunctionArg, FunctionArgExpr,
+    FunctionArguments, Ident, Spanned,
 };
 use sqlparser::tokenizer::Location;
 
@@ -15,7 +16,8 @@ use super::types::SqlType;
 
 impl Planner<'_, '_> {
     pub(super) fn plan_call(&mut self, function: &Function) -> Result<TypedExpr, SqlError> {
-        let parts: Vec<&Ident> = function.name.0.iter().filter_map(|part| part.as_ident()).collect();
+        let parts: Vec<&Ident> =
+            function.name.0.iter().filter_map(|part| part.as_ident()).collect();
         let (Some(last), location) = (parts.last(), function.name.span().start) else {
             return Err(SqlError::new("a function without a name"));
         };
@@ -28,17 +30,26 @@ impl Planner<'_, '_> {
             is_distinct = list.duplicate_treatment == Some(DuplicateTreatment::Distinct);
             for argument in &list.args {
                 match argument {
-                    FunctionArg::Unnamed(FunctionArgExpr::Expr(expression)) => arguments.push(expression),
+                    FunctionArg::Unnamed(FunctionArgExpr::Expr(expression)) => {
+                        arguments.push(expression)
+                    }
                     FunctionArg::Unnamed(FunctionArgExpr::Wildcard) => is_star = true,
-                    other => return Err(SqlError::not_modelled(&format!("the argument {other}")).at(location)),
+                    other => {
+                        return Err(
+                            SqlError::not_modelled(&format!("the argument {other}")).at(location)
+                        );
+                    }
                 }
             }
         }
         if let Some(name) = aggregate::lookup(&name) {
             return self.plan_aggregate(name, &arguments, is_distinct, is_star, location);
         }
-        let planned = arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>()?;
-        if ["coalesce", "greatest", "least", "nullif"].contains(&name.as_str()) && !planned.is_empty() {
+        let planned =
+            arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>()?;
+        if ["coalesce", "greatest", "least", "nullif"].contains(&name.as_str())
+            && !planned.is_empty()
+        {
             return self.plan_conditional(&name, planned, &arguments);
         }
         let name = match name.as_str() {
@@ -78,7 +89,8 @@ impl Planner<'_, '_> {
         let Some(grouping) = self.grouping.take() else {
             return Err(SqlError::new("aggregate functions are not allowed here").at(location));
         };
-        let planned = arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>();
+        let planned =
+            arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>();
         self.grouping = Some(grouping);
         let planned = planned?;
         let kinds: Vec<SqlType> = planned.iter().map(|own| own.kind).collect();
@@ -121,7 +133,8 @@ impl Planner<'_, '_> {
             _ if planned.len() != 2 => return Err(SqlError::new("syntax error at or near \")\"")),
             _ => ConditionalFn::NullIf,
         };
-        let locations: Vec<Location> = arguments.iter().map(|argument| argument.span().start).collect();
+        let locations: Vec<Location> =
+            arguments.iter().map(|argument| argument.span().start).collect();
         let (nodes, kind) = self.unify_types(&name.to_uppercase(), planned, &locations)?;
         Ok(TypedExpr { node: ExprNode::Conditional(choice, nodes), kind })
     }
@@ -129,7 +142,9 @@ impl Planner<'_, '_> {
 
 fn unknown_function_error(name: &str, kinds: &[SqlType]) -> SqlError {
     let list: Vec<String> = kinds.iter().map(|kind| kind.name()).collect();
-    if NOT_MODELLED.split_whitespace().any(|known| known == name) || name.starts_with("pg_") || name.starts_with("json")
+    if NOT_MODELLED.split_whitespace().any(|known| known == name)
+        || name.starts_with("pg_")
+        || name.starts_with("json")
     {
         return SqlError::not_modelled(&format!("the function {name}"));
     }

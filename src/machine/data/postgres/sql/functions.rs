@@ -5,8 +5,8 @@ use super::session::Session;
 use super::types::SqlType;
 use super::value::Value;
 
-/// (name, argument types, minimum argument count, result type). `Unknown` accepts any type; a variadic function repeats its
-/// last type.
+/// (name, argument types, minimum argument count, result type). `Unknown` accepts any type; a
+/// variadic function repeats its last type.
 type Signature = (&'static str, &'static [SqlType], usize, SqlType);
 
 const NUMERIC: SqlType = SqlType::Numeric(None);
@@ -72,36 +72,55 @@ pub(crate) fn join_texts(texts: &[&str], separator: &str) -> Result<Value, SqlEr
 }
 
 pub(super) fn check_length(length: usize) -> Result<(), SqlError> {
-    if length > TEXT_LENGTH_MAX { Err(SqlError::not_modelled("texts of more than 4 MiB")) } else { Ok(()) }
+    if length > TEXT_LENGTH_MAX {
+        Err(SqlError::not_modelled("texts of more than 4 MiB"))
+    } else {
+        Ok(())
+    }
 }
 
 /// Returns the function's static name, its parameter types and its result type.
-pub(crate) fn lookup(name: &str, arg_types: &[SqlType]) -> Option<(&'static str, Vec<SqlType>, SqlType)> {
+pub(crate) fn lookup(
+    name: &str,
+    arg_types: &[SqlType],
+) -> Option<(&'static str, Vec<SqlType>, SqlType)> {
     let (own, kinds, min_args, result) = FUNCTIONS.iter().find(|(own, ..)| *own == name)?;
     let is_variadic = *own == "concat";
     if arg_types.len() < *min_args || arg_types.len() > kinds.len() && !is_variadic {
         return None;
     }
-    let wanted =
-        (0..arg_types.len()).map(|index| kinds.get(index).or(kinds.last()).copied().unwrap_or(SqlType::Unknown));
+    let wanted = (0..arg_types.len())
+        .map(|index| kinds.get(index).or(kinds.last()).copied().unwrap_or(SqlType::Unknown));
     // `abs` returns the type of its argument.
     let result = if *result == SqlType::Unknown { arg_types.first().copied()? } else { *result };
     Some((own, wanted.collect(), result))
 }
 
 pub(crate) fn needs_no_parentheses(name: &str) -> bool {
-    let bare = ["current_timestamp", "localtimestamp", "current_date", "current_user", "session_user", "user"];
+    let bare = [
+        "current_timestamp",
+        "localtimestamp",
+        "current_date",
+        "current_user",
+        "session_user",
+        "user",
+    ];
     bare.contains(&name) || ["current_catalog", "current_schema"].contains(&name)
 }
 
-pub(crate) fn eval(name: &str, arguments: &[Value], session: &mut Session<'_>) -> Result<Value, SqlError> {
+pub(crate) fn eval(
+    name: &str,
+    arguments: &[Value],
+    session: &mut Session<'_>,
+) -> Result<Value, SqlError> {
     if name == "concat" {
         return join_texts(&arguments.iter().map(Value::text).collect::<Vec<_>>(), "");
     }
     if arguments.iter().any(Value::is_null) {
         return Ok(Value::Null);
     }
-    if let Some(text) = arguments.first().filter(|first| matches!(first, Value::Text(_))).map(Value::text)
+    if let Some(text) =
+        arguments.first().filter(|first| matches!(first, Value::Text(_))).map(Value::text)
         && let Some(result) = eval_text_function(name, text, &arguments[1..])
     {
         return result;
@@ -116,14 +135,18 @@ pub(crate) fn eval(name: &str, arguments: &[Value], session: &mut Session<'_>) -
             other => other.clone(),
         },
         "round" => Value::Decimal(arguments[0].to_decimal().rounded_to(number(1))?),
-        "ceil" | "floor" => Value::Decimal(arguments[0].to_decimal().ceil_or_floor(name == "ceil")?),
+        "ceil" | "floor" => {
+            Value::Decimal(arguments[0].to_decimal().ceil_or_floor(name == "ceil")?)
+        }
         "sqrt" if arguments[0].to_float() < 0.0 => {
             return Err(SqlError::new("cannot take square root of a negative number"));
         }
         "sqrt" => Value::Float(libm::sqrt(arguments[0].to_float())),
         // 53 bits, the precision of an `f64`.
         "random" => Value::Float((session.random() >> 11) as f64 / (1_u64 << 53) as f64),
-        "now" | "current_timestamp" | "clock_timestamp" | "localtimestamp" => Value::Timestamp(session.now),
+        "now" | "current_timestamp" | "clock_timestamp" | "localtimestamp" => {
+            Value::Timestamp(session.now)
+        }
         "current_date" => Value::Date(super::time::timestamp_to_date(session.now)),
         "version" => text(&session.version),
         "current_user" | "session_user" | "user" => text(&session.user),
@@ -133,17 +156,21 @@ pub(crate) fn eval(name: &str, arguments: &[Value], session: &mut Session<'_>) -
             let (high, low) = (session.random(), session.random());
             let digits = format!("{high:016x}{low:016x}");
             let variant = 8 + (low >> 62);
-            let (one, two, three, four) = (&digits[..8], &digits[8..12], &digits[13..16], &digits[17..20]);
+            let (one, two, three, four) =
+                (&digits[..8], &digits[8..12], &digits[13..16], &digits[17..20]);
             text(&format!("{one}-{two}-4{three}-{variant:x}{four}-{}", &digits[20..]))
         }
         "pg_sleep" => {
-            session.slept_micros =
-                session.slept_micros.saturating_add((arguments[0].to_float().clamp(0.0, 1e9) * 1e6) as u64);
+            session.slept_micros = session
+                .slept_micros
+                .saturating_add((arguments[0].to_float().clamp(0.0, 1e9) * 1e6) as u64);
             text("")
         }
         "pg_is_in_recovery" => Value::Boolean(false),
         "pg_reload_conf" => Value::Boolean(true),
-        "pg_backend_pid" => Value::Integer(session.settings.get("pid").and_then(|pid| pid.parse().ok()).unwrap_or(0)),
+        "pg_backend_pid" => Value::Integer(
+            session.settings.get("pid").and_then(|pid| pid.parse().ok()).unwrap_or(0),
+        ),
         "nextval" => Value::Integer(session.nextval(arguments[0].text())?),
         "setval" => {
             session
@@ -154,18 +181,20 @@ pub(crate) fn eval(name: &str, arguments: &[Value], session: &mut Session<'_>) -
         }
         "currval" => {
             let last = session.current_database().sequences.get(arguments[0].text()).copied();
-            last.map(Value::Integer)
-                .ok_or_else(|| SqlError::new(format!("relation \"{}\" does not exist", arguments[0].text())))?
+            last.map(Value::Integer).ok_or_else(|| {
+                SqlError::new(format!("relation \"{}\" does not exist", arguments[0].text()))
+            })?
         }
         "pg_database_size" => {
             let name = arguments[0].text();
             let database = session.cluster.databases.get(name);
-            let database = database.ok_or_else(|| SqlError::new(format!("database \"{name}\" does not exist")))?;
+            let database = database
+                .ok_or_else(|| SqlError::new(format!("database \"{name}\" does not exist")))?;
             Value::Integer(i64::try_from(EMPTY_DATABASE_SIZE + database.size()).unwrap_or(i64::MAX))
         }
-        "pg_relation_size" | "pg_total_relation_size" => {
-            Value::Integer(i64::try_from(session.table(arguments[0].text())?.size()).unwrap_or(i64::MAX))
-        }
+        "pg_relation_size" | "pg_total_relation_size" => Value::Integer(
+            i64::try_from(session.table(arguments[0].text())?.size()).unwrap_or(i64::MAX),
+        ),
         "pg_size_pretty" => text(&size_pretty(number(0))),
         _ => return Err(SqlError::not_modelled(&format!("the function {name}"))),
     })
@@ -186,18 +215,26 @@ fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<V
     };
     let text: String = match name {
         // The C library maps each character to exactly one character.
-        "upper" => text.chars().map(|letter| single_uppercase(letter, letter.to_uppercase())).collect(),
+        "upper" => {
+            text.chars().map(|letter| single_uppercase(letter, letter.to_uppercase())).collect()
+        }
         "lower" => text.to_lowercase(),
         "initcap" => {
             let mut is_first = true;
             let letter = |letter: char| {
-                let shown = if is_first { letter.to_ascii_uppercase() } else { letter.to_ascii_lowercase() };
+                let shown = if is_first {
+                    letter.to_ascii_uppercase()
+                } else {
+                    letter.to_ascii_lowercase()
+                };
                 is_first = !letter.is_alphanumeric();
                 shown
             };
             text.chars().map(letter).collect()
         }
-        "length" | "char_length" => return Some(Ok(Value::Integer(i64::try_from(char_count()).unwrap_or(i64::MAX)))),
+        "length" | "char_length" => {
+            return Some(Ok(Value::Integer(i64::try_from(char_count()).unwrap_or(i64::MAX))));
+        }
         "btrim" => text.trim_matches(' ').into(),
         "ltrim" => text.trim_start_matches(' ').into(),
         "rtrim" => text.trim_end_matches(' ').into(),
@@ -222,14 +259,19 @@ fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<V
         "substr" => {
             let from = number(0);
             let to = if rest.len() > 1 { from.saturating_add(number(1)) } else { i64::MAX };
-            text.chars().zip(1..).filter(|(_, at)| (from..to).contains(at)).map(|(letter, _)| letter).collect()
+            text.chars()
+                .zip(1..)
+                .filter(|(_, at)| (from..to).contains(at))
+                .map(|(letter, _)| letter)
+                .collect()
         }
         _ => return None,
     };
     Some(Ok(Value::Text(text.into())))
 }
 
-/// `pg_size_pretty`. Source: `size_pretty_units` in `dbsize.c`: a unit is used up to ten times the next one.
+/// `pg_size_pretty`. Source: `size_pretty_units` in `dbsize.c`: a unit is used up to ten times the
+/// next one.
 fn size_pretty(bytes: i64) -> String {
     let (mut size, mut unit) = (bytes, "bytes");
     for next in ["kB", "MB", "GB", "TB"] {

@@ -16,7 +16,8 @@ use super::value::Value;
 
 /// Aggregates inside subqueries do not count.
 pub(super) fn contains_aggregate(expression: &Expr) -> bool {
-    let Ok(mut tokens) = Tokenizer::new(&PostgreSqlDialect {}, &expression.to_string()).tokenize() else {
+    let Ok(mut tokens) = Tokenizer::new(&PostgreSqlDialect {}, &expression.to_string()).tokenize()
+    else {
         return false;
     };
     tokens.retain(|token| !matches!(token, Token::Whitespace(_)));
@@ -60,9 +61,11 @@ pub(super) fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem
     };
     let found = match key {
         Expr::Value(value) => match &value.value {
-            Literal::Number(digits, _) => {
-                digits.parse::<usize>().ok().and_then(|at| items.get(at.checked_sub(1)?)).and_then(expression_of)
-            }
+            Literal::Number(digits, _) => digits
+                .parse::<usize>()
+                .ok()
+                .and_then(|at| items.get(at.checked_sub(1)?))
+                .and_then(expression_of),
             _ => None,
         },
         Expr::Identifier(ident) => by_name(&fold_case(ident)),
@@ -72,10 +75,18 @@ pub(super) fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem
 }
 
 /// Returns one row per group: its keys, followed by its aggregates.
-pub(super) fn group_rows(grouping: &Grouping, rows: Vec<Row>, session: &mut Session<'_>) -> Result<Vec<Row>, SqlError> {
+pub(super) fn group_rows(
+    grouping: &Grouping,
+    rows: Vec<Row>,
+    session: &mut Session<'_>,
+) -> Result<Vec<Row>, SqlError> {
     let mut keyed = Vec::new();
     for row in rows {
-        let key = grouping.keys.iter().map(|key| key.node.eval(&row, session)).collect::<Result<Vec<_>, _>>()?;
+        let key = grouping
+            .keys
+            .iter()
+            .map(|key| key.node.eval(&row, session))
+            .collect::<Result<Vec<_>, _>>()?;
         keyed.push((key, row));
     }
     keyed.sort_by(|(one, _), (other, _)| compare_rows(one, other));

@@ -61,12 +61,18 @@ impl Index {
     /// `searches` is the expected number of lookups.
     pub(super) fn new(rows: &[Row], columns: &[usize], searches: usize) -> Self {
         let columns: Arc<[usize]> = columns.into();
-        let entry = |(at, row): (usize, &Row)| Entry { row: Arc::clone(row), columns: Arc::clone(&columns), at };
-        let entries = (searches > LINEAR_SEARCHES_MAX).then(|| rows.iter().enumerate().map(entry).collect());
+        let entry = |(at, row): (usize, &Row)| Entry {
+            row: Arc::clone(row),
+            columns: Arc::clone(&columns),
+            at,
+        };
+        let entries =
+            (searches > LINEAR_SEARCHES_MAX).then(|| rows.iter().enumerate().map(entry).collect());
         Self { columns, entries }
     }
 
-    /// Positions of the rows that match `row`'s values in `columns`. NULL matches nothing, not even NULL.
+    /// Positions of the rows that match `row`'s values in `columns`. NULL matches nothing, not even
+    /// NULL.
     pub(super) fn find(&self, rows: &[Row], row: &Row, columns: &[usize]) -> Vec<usize> {
         let wanted = Entry { row: Arc::clone(row), columns: columns.into(), at: 0 };
         if wanted.key().any(Value::is_null) {

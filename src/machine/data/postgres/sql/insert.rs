@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use sqlparser::ast::{
-    ConflictTarget, DoUpdate, Expr, Ident, Insert, OnConflictAction, OnInsert, SetExpr, Spanned, TableObject,
+    ConflictTarget, DoUpdate, Expr, Ident, Insert, OnConflictAction, OnInsert, SetExpr, Spanned,
+    TableObject,
 };
 use sqlparser::tokenizer::Location;
 
@@ -13,8 +14,8 @@ use super::constraints::{self, ConstraintChecker};
 use super::error::SqlError;
 use super::expr::{self, ExprNode};
 use super::modify::{
-    apply_assignments, apply_returning, fit_to_column, is_default, plan_assignment, plan_assignments, plan_default,
-    resolve_column, resolve_table, store_table, unqualified_name,
+    apply_assignments, apply_returning, fit_to_column, is_default, plan_assignment,
+    plan_assignments, plan_default, resolve_column, resolve_table, store_table, unqualified_name,
 };
 use super::plan::Planner;
 use super::relation::{Field, fold_case, table_fields};
@@ -34,12 +35,14 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
         let Some(ident) = column.0.last().and_then(|part| part.as_ident()) else { continue };
         columns.push(resolve_column(&table, &name, ident)?);
     }
-    let targets: Vec<usize> = if columns.is_empty() { (0..table.columns.len()).collect() } else { columns.clone() };
+    let targets: Vec<usize> =
+        if columns.is_empty() { (0..table.columns.len()).collect() } else { columns.clone() };
     let new = match &statement.source {
         None => vec![vec![]],
         Some(query) => match &*query.body {
             SetExpr::Values(values) => {
-                let rows: Vec<&[Expr]> = values.rows.iter().map(|row| row.content.as_slice()).collect();
+                let rows: Vec<&[Expr]> =
+                    values.rows.iter().map(|row| row.content.as_slice()).collect();
                 eval_values(&rows, &targets, !columns.is_empty(), &table, session)?
             }
             _ => {
@@ -50,7 +53,11 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
                     let values = row.iter().zip(&kinds).zip(&targets);
                     let cast = values.map(|((value, from), to)| {
                         let to = table.columns[*to].kind;
-                        let value = if *from == to { Ok(value.clone()) } else { expr::cast(value.clone(), *from, to) };
+                        let value = if *from == to {
+                            Ok(value.clone())
+                        } else {
+                            expr::cast(value.clone(), *from, to)
+                        };
                         value.map(Some)
                     });
                     cast.collect::<Result<Vec<_>, SqlError>>()
@@ -59,15 +66,17 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
             }
         },
     };
-    let positions: Vec<Option<usize>> =
-        (0..table.columns.len()).map(|column| targets.iter().position(|own| *own == column)).collect();
+    let positions: Vec<Option<usize>> = (0..table.columns.len())
+        .map(|column| targets.iter().position(|own| *own == column))
+        .collect();
     let defaults = (0..table.columns.len()).map(|column| plan_default(&table, column, session));
     let (defaults, mut rows) = (defaults.collect::<Result<Vec<_>, _>>()?, Vec::new());
     for mut values in new {
         let mut made = Vec::new();
         for (column, position) in positions.iter().enumerate() {
             let given = position.and_then(|position| values.get_mut(position)?.take());
-            let is_filled = session.fills_null_serials && table.columns[column].sequence().is_some();
+            let is_filled =
+                session.fills_null_serials && table.columns[column].sequence().is_some();
             let given = given.filter(|value| !(is_filled && value.is_null()));
             let value = given.map_or_else(|| defaults[column].eval(&[], session), Ok)?;
             made.push(fit_to_column(&table, column, value, session)?);
@@ -79,7 +88,12 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
     apply_returning(tag, statement.returning.as_deref(), &name, &table, touched, session)
 }
 
-fn check_width(given: usize, wanted: &[usize], is_named: bool, location: Location) -> Result<(), SqlError> {
+fn check_width(
+    given: usize,
+    wanted: &[usize],
+    is_named: bool,
+    location: Location,
+) -> Result<(), SqlError> {
     if given > wanted.len() {
         return Err(SqlError::new("INSERT has more expressions than target columns").at(location));
     }
@@ -137,8 +151,9 @@ fn insert_rows(
     for row in rows {
         checker.check(&table, &row, session)?;
         let conflicts = checker.find_conflicts(&table, &row, None);
-        let handled =
-            conflicts.iter().find(|(key, _)| conflict.as_ref().is_some_and(|conflict| conflict.applies_to(key)));
+        let handled = conflicts
+            .iter()
+            .find(|(key, _)| conflict.as_ref().is_some_and(|conflict| conflict.applies_to(key)));
         let (at, new) = match (handled, conflicts.first(), &conflict) {
             (Some((_, at)), _, Some(conflict)) => {
                 let OnConflictAction::DoUpdate(update) = conflict.action else { continue };
@@ -152,7 +167,9 @@ fn insert_rows(
                     None => continue,
                 }
             }
-            (_, Some((key, _)), _) => return Err(constraints::duplicate_key_error(&table, key, &row)),
+            (_, Some((key, _)), _) => {
+                return Err(constraints::duplicate_key_error(&table, key, &row));
+            }
             _ => (table.rows.len(), row),
         };
         let old = table.rows.get(at).cloned();
@@ -193,8 +210,11 @@ impl<'i> ConflictClause<'i> {
         let mut made = Self { columns: None, constraint: None, action: &clause.action };
         match &clause.conflict_target {
             None if matches!(clause.action, OnConflictAction::DoUpdate(_)) => {
-                let text = "ON CONFLICT DO UPDATE requires inference specification or constraint name";
-                return Err(SqlError::new(text).with_hint("For example, ON CONFLICT (column_name)."));
+                let text =
+                    "ON CONFLICT DO UPDATE requires inference specification or constraint name";
+                return Err(
+                    SqlError::new(text).with_hint("For example, ON CONFLICT (column_name).")
+                );
             }
             None => return Ok(Some(made)),
             Some(ConflictTarget::Columns { predicate: Some(_), .. }) => {
@@ -202,24 +222,33 @@ impl<'i> ConflictClause<'i> {
             }
             Some(ConflictTarget::Columns { columns, .. }) => {
                 let column = |ident: &Ident| {
-                    let missing = || SqlError::new(format!("column \"{}\" does not exist", fold_case(ident)));
-                    table.column_index(&fold_case(ident)).ok_or_else(|| missing().at(ident.span.start))
+                    let missing =
+                        || SqlError::new(format!("column \"{}\" does not exist", fold_case(ident)));
+                    table
+                        .column_index(&fold_case(ident))
+                        .ok_or_else(|| missing().at(ident.span.start))
                 };
                 made.columns = Some(columns.iter().map(column).collect::<Result<_, _>>()?);
             }
-            Some(ConflictTarget::OnConstraint(name)) => made.constraint = Some(unqualified_name(name)),
+            Some(ConflictTarget::OnConstraint(name)) => {
+                made.constraint = Some(unqualified_name(name))
+            }
         }
         let mut keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
         if keys.any(|key| made.applies_to(key)) {
             return Ok(Some(made));
         }
-        let text = "there is no unique or exclusion constraint matching the ON CONFLICT specification";
+        let text =
+            "there is no unique or exclusion constraint matching the ON CONFLICT specification";
         Err(SqlError::new(text))
     }
 
     fn applies_to(&self, key: &Key) -> bool {
-        let is_own = |own: &Vec<usize>| own.len() == key.columns.len() && own.iter().all(|at| key.columns.contains(at));
-        self.columns.as_ref().is_none_or(is_own) && self.constraint.as_ref().is_none_or(|name| *name == key.name)
+        let is_own = |own: &Vec<usize>| {
+            own.len() == key.columns.len() && own.iter().all(|at| key.columns.contains(at))
+        };
+        self.columns.as_ref().is_none_or(is_own)
+            && self.constraint.as_ref().is_none_or(|name| *name == key.name)
     }
 }
 
@@ -233,10 +262,13 @@ fn apply_do_update(
 ) -> Result<Option<Row>, SqlError> {
     // `excluded` is the proposed row; unqualified names refer to the existing row.
     let mut scope = table_fields(table, name);
-    scope.extend(table_fields(table, "excluded").into_iter().map(|field| Field { is_hidden: true, ..field }));
+    scope.extend(
+        table_fields(table, "excluded").into_iter().map(|field| Field { is_hidden: true, ..field }),
+    );
     let both: Row = old.iter().chain(new.iter()).cloned().collect();
     if let Some(selection) = &update.selection {
-        let condition = Planner::new(session, &scope, &Ctes::new()).plan_condition("WHERE", selection)?;
+        let condition =
+            Planner::new(session, &scope, &Ctes::new()).plan_condition("WHERE", selection)?;
         if condition.eval(&both, session)? != Value::Boolean(true) {
             return Ok(None);
         }

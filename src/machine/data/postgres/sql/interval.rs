@@ -1,4 +1,5 @@
-//! The `interval` type. Months, days and microseconds are stored separately because their ratios vary.
+//! The `interval` type. Months, days and microseconds are stored separately because their ratios
+//! vary.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -55,10 +56,13 @@ fn parse_clock(text: &str) -> Option<i128> {
 /// Parses a number such as `-1.5` into millionths.
 fn parse_fixed_point(text: &str) -> Option<i128> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
-    let (sign, whole) = whole.strip_prefix('-').map_or((1, whole.trim_start_matches('+')), |whole| (-1, whole));
+    let (sign, whole) =
+        whole.strip_prefix('-').map_or((1, whole.trim_start_matches('+')), |whole| (-1, whole));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let is_number = digits(whole) && digits(rest) && !(whole.is_empty() && rest.is_empty());
-    let read = |text: &str| if text.is_empty() { Some(0) } else { text.parse::<u64>().ok().map(i128::from) };
+    let read = |text: &str| {
+        if text.is_empty() { Some(0) } else { text.parse::<u64>().ok().map(i128::from) }
+    };
     is_number.then_some(())?;
     Some(sign * (read(whole)? * FIXED_POINT_ONE + read(&format!("{rest:0<6.6}"))?))
 }
@@ -75,7 +79,8 @@ impl Interval {
         Some(Self { months, days, micros: micros.try_into().ok()? })
     }
 
-    /// `parts` is in millionths of `unit`. Fractional months spill into days, and fractional days into microseconds.
+    /// `parts` is in millionths of `unit`. Fractional months spill into days, and fractional days
+    /// into microseconds.
     fn from_units(parts: i128, unit: Unit) -> Option<Self> {
         let (months, days, micros) = match unit {
             Unit::Months(months) => (parts.checked_mul(months)?, 0, 0),
@@ -84,29 +89,41 @@ impl Interval {
         };
         let days = days + months % FIXED_POINT_ONE * MONTH_DAYS;
         let micros = micros + days % FIXED_POINT_ONE * i128::from(MICROS_PER_DAY);
-        Self::checked_new(months / FIXED_POINT_ONE, days / FIXED_POINT_ONE, micros / FIXED_POINT_ONE)
+        Self::checked_new(
+            months / FIXED_POINT_ONE,
+            days / FIXED_POINT_ONE,
+            micros / FIXED_POINT_ONE,
+        )
     }
 
     /// Accepts `1 day 2 hours`, `1h 30m`, `02:30:00`, `1 week ago`.
     pub(crate) fn parse(text: &str) -> Result<Self, SqlError> {
-        let invalid = || SqlError::new(format!("invalid input syntax for type interval: \"{text}\""));
-        let out_of_range = || SqlError::new(format!("interval field value out of range: \"{text}\""));
+        let invalid =
+            || SqlError::new(format!("invalid input syntax for type interval: \"{text}\""));
+        let out_of_range =
+            || SqlError::new(format!("interval field value out of range: \"{text}\""));
         let lower = text.trim().to_lowercase();
         if lower.starts_with('p') {
             return Err(SqlError::not_modelled("intervals as ISO 8601 writes them"));
         }
-        let (body, is_ago) = lower.strip_suffix("ago").map_or((lower.as_str(), false), |body| (body, true));
+        let (body, is_ago) =
+            lower.strip_suffix("ago").map_or((lower.as_str(), false), |body| (body, true));
         let (mut total, mut rest) = (Self::default(), body.trim_start_matches('@').trim());
         if rest.is_empty() {
             return Err(invalid());
         }
         while !rest.is_empty() {
             let is_of_number = |c: char| c.is_ascii_digit() || matches!(c, '.' | ':' | '-' | '+');
-            let (count, behind) = rest.split_at(rest.find(|c| !is_of_number(c)).unwrap_or(rest.len()));
+            let (count, behind) =
+                rest.split_at(rest.find(|c| !is_of_number(c)).unwrap_or(rest.len()));
             let behind = behind.trim_start();
-            let (name, after) = behind.split_at(behind.find(|c: char| !c.is_alphabetic()).unwrap_or(behind.len()));
+            let (name, after) =
+                behind.split_at(behind.find(|c: char| !c.is_alphabetic()).unwrap_or(behind.len()));
             let own = match count.contains(':') {
-                true => Self::from_units(parse_clock(count).ok_or_else(invalid)?, Unit::Micros(FIXED_POINT_ONE)),
+                true => Self::from_units(
+                    parse_clock(count).ok_or_else(invalid)?,
+                    Unit::Micros(FIXED_POINT_ONE),
+                ),
                 false => Self::from_units(
                     parse_fixed_point(count).ok_or_else(invalid)?,
                     parse_unit(name).ok_or_else(invalid)?,
@@ -120,7 +137,11 @@ impl Interval {
 
     pub(crate) fn checked_add(self, other: Self) -> Option<Self> {
         let sum = |one: i64, other: i64| i128::from(one) + i128::from(other);
-        Self::checked_new(sum(self.months, other.months), sum(self.days, other.days), sum(self.micros, other.micros))
+        Self::checked_new(
+            sum(self.months, other.months),
+            sum(self.days, other.days),
+            sum(self.micros, other.micros),
+        )
     }
 
     pub(crate) fn negated(self) -> Self {
@@ -132,7 +153,9 @@ impl Interval {
         let parts = (parts.abs() < 1e18).then_some(parts as i128)?;
         let months = Self::from_units(parts, Unit::Months(self.months.into()))?;
         let days = Self::from_units(parts, Unit::Days(self.days.into()))?;
-        months.checked_add(days)?.checked_add(Self::from_units(parts, Unit::Micros(self.micros.into()))?)
+        months
+            .checked_add(days)?
+            .checked_add(Self::from_units(parts, Unit::Micros(self.micros.into()))?)
     }
 
     pub(crate) fn sql_cmp(&self, other: &Self) -> Ordering {
@@ -149,7 +172,9 @@ impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut parts = Vec::new();
         let mut is_before = false;
-        for (count, name) in [(self.months / 12, "year"), (self.months % 12, "mon"), (self.days, "day")] {
+        for (count, name) in
+            [(self.months / 12, "year"), (self.months % 12, "mon"), (self.days, "day")]
+        {
             if count != 0 {
                 let sign = if is_before && count > 0 { "+" } else { "" };
                 parts.push(format!("{sign}{count} {name}{}", if count == 1 { "" } else { "s" }));
@@ -160,7 +185,12 @@ impl fmt::Display for Interval {
             let (size, sign) = (self.micros.unsigned_abs(), if self.micros < 0 { "-" } else { "" });
             let sign = if is_before && self.micros > 0 { "+" } else { sign };
             let (seconds, rest) = (size / 1_000_000, size % 1_000_000);
-            let mut time = format!("{sign}{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60);
+            let mut time = format!(
+                "{sign}{:02}:{:02}:{:02}",
+                seconds / 3_600,
+                seconds / 60 % 60,
+                seconds % 60
+            );
             if rest != 0 {
                 time += format!(".{rest:06}").trim_end_matches('0');
             }

@@ -1,11 +1,14 @@
-//! A small in-memory SQL engine. Results are a pure function of the tables, the time and the statement.
+//! A small in-memory SQL engine. Results are a pure function of the tables, the time and the
+//! statement.
 //!
-//! `sqlparser` parses the statements; names, types and errors follow PostgreSQL. **Not modelled.** Views, triggers,
-//! user-defined functions, window functions, recursion; using one reports an error that says so.
+//! `sqlparser` parses the statements; names, types and errors follow PostgreSQL. **Not modelled.**
+//! Views, triggers, user-defined functions, window functions, recursion; using one reports an error
+//! that says so.
 //!
-//! Reading order: [`types`], [`value`], [`catalog`], [`relation`], [`expr`], [`plan`], [`operator`], [`function_call`],
-//! [`subquery`], [`from_clause`], [`select`], [`group`], [`order`], [`index`], [`constraints`], [`insert`], [`modify`],
-//! [`create`], [`alter`], [`mod@drop`], [`run`].
+//! Reading order: [`types`], [`value`], [`catalog`], [`relation`], [`expr`], [`plan`],
+//! [`operator`], [`function_call`], [`subquery`], [`from_clause`], [`select`], [`group`],
+//! [`order`], [`index`], [`constraints`], [`insert`], [`modify`], [`create`], [`alter`],
+//! [`mod@drop`], [`run`].
 //!
 //! **Invariants.** The step budget in [`session`] bounds the time and memory of every request.
 

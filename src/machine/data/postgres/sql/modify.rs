@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use sqlparser::ast::{
-    Assignment, AssignmentTarget, CascadeOption, Delete, Expr, FromTable, Ident, ObjectName, SelectItem, Spanned,
-    TableFactor, TableWithJoins, Truncate, TruncateIdentityOption, Update,
+    Assignment, AssignmentTarget, CascadeOption, Delete, Expr, FromTable, Ident, ObjectName,
+    SelectItem, Spanned, TableFactor, TableWithJoins, Truncate, TruncateIdentityOption, Update,
 };
 
 use super::catalog::{Row, Table};
@@ -24,7 +24,10 @@ pub(crate) fn unqualified_name(name: &ObjectName) -> String {
     name.0.last().and_then(|part| part.as_ident()).map(fold_case).unwrap_or_default()
 }
 
-pub(super) fn resolve_table(name: &ObjectName, session: &Session<'_>) -> Result<(String, Arc<Table>), SqlError> {
+pub(super) fn resolve_table(
+    name: &ObjectName,
+    session: &Session<'_>,
+) -> Result<(String, Arc<Table>), SqlError> {
     let own = unqualified_name(name);
     let table = session.table(&own).map_err(|error| error.at(name.span().start))?;
     Ok((own, table))
@@ -41,13 +44,18 @@ pub(super) fn resolve_column(table: &Table, name: &str, ident: &Ident) -> Result
 }
 
 /// Plans the column's default expression, or `NULL` if it has none.
-pub(super) fn plan_default(table: &Table, column: usize, session: &mut Session<'_>) -> Result<ExprNode, SqlError> {
+pub(super) fn plan_default(
+    table: &Table,
+    column: usize,
+    session: &mut Session<'_>,
+) -> Result<ExprNode, SqlError> {
     let definition = &table.columns[column];
     let Some(text) = &definition.default else { return Ok(ExprNode::Value(Value::Null)) };
     let (expression, ctes) = (parse::expression(text)?, Ctes::new());
     let mut planner = Planner::new(session, &[], &ctes);
-    let planned =
-        planner.plan(&expression).and_then(|typed| planner.coerce(typed, definition.kind, expression.span().start));
+    let planned = planner
+        .plan(&expression)
+        .and_then(|typed| planner.coerce(typed, definition.kind, expression.span().start));
     planned.map(|planned| planned.node).map_err(SqlError::without_location)
 }
 
@@ -82,7 +90,8 @@ pub(super) fn plan_assignment(
         || is_time(planned.kind) && is_time(kind);
     if !is_assignable {
         let (wanted, given) = (kind.name(), planned.kind.name());
-        let text = format!("column \"{name}\" is of type {wanted} but expression is of type {given}");
+        let text =
+            format!("column \"{name}\" is of type {wanted} but expression is of type {given}");
         let hint = "You will need to rewrite or cast the expression.";
         return Err(SqlError::new(text).with_hint(hint).at(expression.span().start));
     }
@@ -115,7 +124,12 @@ pub(super) fn plan_assignments(
         let definition = &table.columns[column];
         let node = match is_default(&assignment.value) {
             true => None,
-            false => Some(plan_assignment(&mut planner, &assignment.value, &definition.name, definition.kind)?),
+            false => Some(plan_assignment(
+                &mut planner,
+                &assignment.value,
+                &definition.name,
+                definition.kind,
+            )?),
         };
         set.push((column, node));
     }
@@ -141,11 +155,15 @@ pub(super) fn apply_assignments(
 }
 
 /// Returns the target table's name, its alias (or the name again) and the table.
-fn resolve_target(from: &TableWithJoins, session: &Session<'_>) -> Result<(String, String, Arc<Table>), SqlError> {
+fn resolve_target(
+    from: &TableWithJoins,
+    session: &Session<'_>,
+) -> Result<(String, String, Arc<Table>), SqlError> {
     match &from.relation {
         TableFactor::Table { name, alias, .. } if from.joins.is_empty() => {
             let (name, table) = resolve_table(name, session)?;
-            let range_name = alias.as_ref().map_or_else(|| name.clone(), |alias| fold_case(&alias.name));
+            let range_name =
+                alias.as_ref().map_or_else(|| name.clone(), |alias| fold_case(&alias.name));
             Ok((name, range_name, table))
         }
         _ => Err(SqlError::not_modelled("changes over several tables")),
@@ -160,7 +178,9 @@ fn plan_where(
 ) -> Result<ExprNode, SqlError> {
     let (fields, ctes) = (table_fields(table, range_name), Ctes::new());
     match selection {
-        Some(expression) => Planner::new(session, &fields, &ctes).plan_condition("WHERE", expression),
+        Some(expression) => {
+            Planner::new(session, &fields, &ctes).plan_condition("WHERE", expression)
+        }
         None => Ok(ExprNode::Value(Value::Boolean(true))),
     }
 }
@@ -170,7 +190,13 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
         return Err(SqlError::not_modelled("UPDATE … FROM"));
     }
     let (name, range_name, table) = resolve_target(&statement.table, session)?;
-    let set = plan_assignments(&statement.assignments, &name, &table, &table_fields(&table, &range_name), session)?;
+    let set = plan_assignments(
+        &statement.assignments,
+        &name,
+        &table,
+        &table_fields(&table, &range_name),
+        session,
+    )?;
     let condition = plan_where(statement.selection.as_ref(), &table, &range_name, session)?;
     let mut matched = Vec::new();
     for (at, row) in table.rows.iter().enumerate() {
@@ -184,7 +210,8 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
         let row = &table.rows[at];
         let new_row = apply_assignments(row, row, &set, &table, session)?;
         checker.check(&new, &new_row, session)?;
-        // As in PostgreSQL, uniqueness is checked row by row, so a key conflicts even if a later row would release it.
+        // As in PostgreSQL, uniqueness is checked row by row, so a key conflicts even if a later
+        // row would release it.
         if let Some((key, _)) = checker.find_conflicts(&new, &new_row, Some(at)).first() {
             return Err(constraints::duplicate_key_error(&table, key, &new_row));
         }
@@ -203,7 +230,9 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
 
 pub(super) fn delete(statement: &Delete, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
     let (FromTable::WithFromKeyword(from) | FromTable::WithoutKeyword(from)) = &statement.from;
-    let [only] = from.as_slice() else { return Err(SqlError::not_modelled("changes over several tables")) };
+    let [only] = from.as_slice() else {
+        return Err(SqlError::not_modelled("changes over several tables"));
+    };
     if statement.using.is_some() {
         return Err(SqlError::not_modelled("DELETE … USING"));
     }
@@ -222,7 +251,10 @@ pub(super) fn delete(statement: &Delete, session: &mut Session<'_>) -> Result<Ou
     apply_returning(tag, statement.returning.as_deref(), &range_name, &table, old_rows, session)
 }
 
-pub(super) fn truncate(statement: &Truncate, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
+pub(super) fn truncate(
+    statement: &Truncate,
+    session: &mut Session<'_>,
+) -> Result<Outcome, SqlError> {
     let mut names = Vec::new();
     for target in &statement.table_names {
         names.push(resolve_table(&target.name, session)?.0);
@@ -231,13 +263,23 @@ pub(super) fn truncate(statement: &Truncate, session: &mut Session<'_>) -> Resul
     let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
         next += 1;
-        let points_here = |own: &Table| own.references.iter().any(|reference| reference.table == name);
-        let others = database.tables.iter().filter(|(other, own)| !names.contains(other) && points_here(own));
+        let points_here =
+            |own: &Table| own.references.iter().any(|reference| reference.table == name);
+        let others = database
+            .tables
+            .iter()
+            .filter(|(other, own)| !names.contains(other) && points_here(own));
         let others: Vec<String> = others.map(|(other, _)| other.clone()).collect();
-        if let (Some(other), false) = (others.first(), statement.cascade == Some(CascadeOption::Cascade)) {
-            return Err(SqlError::new("cannot truncate a table referenced in a foreign key constraint")
-                .with_detail(format!("Table \"{other}\" references \"{name}\"."))
-                .with_hint(format!("Truncate table \"{other}\" at the same time, or use TRUNCATE ... CASCADE.")));
+        if let (Some(other), false) =
+            (others.first(), statement.cascade == Some(CascadeOption::Cascade))
+        {
+            return Err(SqlError::new(
+                "cannot truncate a table referenced in a foreign key constraint",
+            )
+            .with_detail(format!("Table \"{other}\" references \"{name}\"."))
+            .with_hint(format!(
+                "Truncate table \"{other}\" at the same time, or use TRUNCATE ... CASCADE."
+            )));
         }
         for other in others {
             session.notice(format!("truncate cascades to table \"{other}\""));
@@ -249,7 +291,9 @@ pub(super) fn truncate(statement: &Truncate, session: &mut Session<'_>) -> Resul
         if statement.identity == Some(TruncateIdentityOption::Restart) {
             let sequences = &mut session.current_database_mut().sequences;
             for column in &table.columns {
-                if let Some(last) = column.sequence().and_then(|sequence| sequences.get_mut(sequence)) {
+                if let Some(last) =
+                    column.sequence().and_then(|sequence| sequences.get_mut(sequence))
+                {
                     *last = 0;
                 }
             }
@@ -271,7 +315,9 @@ pub(super) fn apply_returning(
     let Some(items) = items else { return Ok(Outcome::tagged(tag)) };
     let (scope, ctes) = (table_fields(table, name), Ctes::new());
     let outputs = select::projection(items, &mut Planner::new(session, &scope, &ctes))?;
-    let project = |row: &Row| outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>();
+    let project = |row: &Row| {
+        outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>()
+    };
     let rows = rows.iter().map(project).collect::<Result<_, _>>()?;
     let fields = outputs.iter().map(|(field, _)| field.clone()).collect();
     Ok(Outcome { table: Some(Relation { fields, rows }), ..Outcome::tagged(tag) })

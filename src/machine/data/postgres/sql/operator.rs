@@ -20,7 +20,9 @@ impl Planner<'_, '_> {
         let kind = match one.kind.common_type(other.kind) {
             Some(SqlType::Unknown) => SqlType::Text,
             Some(kind) => kind,
-            None => return Err(no_operator(one.kind, operator, other.kind).at(operator_location(left))),
+            None => {
+                return Err(no_operator(one.kind, operator, other.kind).at(operator_location(left)));
+            }
         };
         let one = self.coerce(one, kind, left.span().start)?;
         let other = self.coerce(other, kind, right.span().start)?;
@@ -38,7 +40,8 @@ impl Planner<'_, '_> {
         for (own, location) in planned.iter().zip(locations) {
             kind = kind.common_type(own.kind).ok_or_else(|| {
                 let (one, other) = (kind.name(), own.kind.name());
-                SqlError::new(format!("{construct} types {one} and {other} cannot be matched")).at(*location)
+                SqlError::new(format!("{construct} types {one} and {other} cannot be matched"))
+                    .at(*location)
             })?;
         }
         let kind = if kind == SqlType::Unknown { SqlType::Text } else { kind };
@@ -58,8 +61,13 @@ impl Planner<'_, '_> {
         let compare = match operator {
             BinaryOperator::And | BinaryOperator::Or => {
                 let name = if *operator == BinaryOperator::And { "AND" } else { "OR" };
-                let sides = pair(self.plan_condition(name, left)?, self.plan_condition(name, right)?);
-                return Ok(boolean(if name == "AND" { ExprNode::And(sides) } else { ExprNode::Or(sides) }));
+                let sides =
+                    pair(self.plan_condition(name, left)?, self.plan_condition(name, right)?);
+                return Ok(boolean(if name == "AND" {
+                    ExprNode::And(sides)
+                } else {
+                    ExprNode::Or(sides)
+                }));
             }
             BinaryOperator::StringConcat => {
                 let (one, other) = (self.plan(left)?, self.plan(right)?);
@@ -68,7 +76,8 @@ impl Planner<'_, '_> {
                 }
                 let one = self.coerce(one, SqlType::Text, left.span().start)?;
                 let other = self.coerce(other, SqlType::Text, right.span().start)?;
-                let node = ExprNode::Binary(Operator::Concat, SqlType::Text, pair(one.node, other.node));
+                let node =
+                    ExprNode::Binary(Operator::Concat, SqlType::Text, pair(one.node, other.node));
                 return Ok(TypedExpr { node, kind: SqlType::Text });
             }
             BinaryOperator::Eq => Some(Operator::Equal),
@@ -90,7 +99,10 @@ impl Planner<'_, '_> {
             BinaryOperator::Divide => Operator::Divide,
             BinaryOperator::Modulo => Operator::Remainder,
             BinaryOperator::PGExp => Operator::Power,
-            other => return Err(SqlError::not_modelled(&format!("the operator {other}")).at(operator_location(left))),
+            other => {
+                return Err(SqlError::not_modelled(&format!("the operator {other}"))
+                    .at(operator_location(left)));
+            }
         };
         self.plan_arithmetic(arithmetic, left, operator, right)
     }
@@ -108,11 +120,16 @@ impl Planner<'_, '_> {
             let Some((left_type, right_type, kind)) = known else {
                 let has_unknown = one.kind == SqlType::Unknown || other.kind == SqlType::Unknown;
                 let error = if has_unknown { not_unique } else { no_operator };
-                return Err(error(one.kind, &name.to_string(), other.kind).at(operator_location(left)));
+                return Err(
+                    error(one.kind, &name.to_string(), other.kind).at(operator_location(left))
+                );
             };
             let one = self.coerce(one, left_type, left.span().start)?;
             let other = self.coerce(other, right_type, right.span().start)?;
-            return Ok(TypedExpr { node: ExprNode::Binary(operator, kind, pair(one.node, other.node)), kind });
+            return Ok(TypedExpr {
+                node: ExprNode::Binary(operator, kind, pair(one.node, other.node)),
+                kind,
+            });
         }
         let (mut one, mut other, mut kind) = self.plan_operands(left, right, &name.to_string())?;
         if operator == Operator::Power {
@@ -131,8 +148,7 @@ fn is_time(kind: SqlType) -> bool {
     matches!(kind, SqlType::Date | SqlType::Timestamp | SqlType::Timestamptz | SqlType::Interval)
 }
 
-const TYPES_HINT: &str =
-    "No operator matches the given name and argument types. You might need to add explicit type casts.";
+const TYPES_HINT: &str = "No operator matches the given name and argument types. You might need to add explicit type casts.";
 
 fn no_operator(one: SqlType, operator: &str, other: SqlType) -> SqlError {
     let text = format!("operator does not exist: {} {operator} {}", one.name(), other.name());
@@ -145,7 +161,11 @@ fn not_unique(one: SqlType, operator: &str, other: SqlType) -> SqlError {
 }
 
 /// The (left, right, result) types of a date/time operator. Source: `\do` on version 18.
-fn time_operator_types(operator: Operator, one: SqlType, other: SqlType) -> Option<(SqlType, SqlType, SqlType)> {
+fn time_operator_types(
+    operator: Operator,
+    one: SqlType,
+    other: SqlType,
+) -> Option<(SqlType, SqlType, SqlType)> {
     use SqlType::{Date, Double, Integer, Interval, Timestamp, Timestamptz, Unknown};
     Some(match (operator, one, other) {
         // An untyped literal takes the other operand's type if such an operator exists.
@@ -160,13 +180,20 @@ fn time_operator_types(operator: Operator, one: SqlType, other: SqlType) -> Opti
         (Operator::Add, kind, Date) if kind.is_integer() => (kind, Date, Date),
         (Operator::Add | Operator::Subtract, Date, Interval) => (Timestamp, Interval, Timestamp),
         (Operator::Add, Interval, Date) => (Interval, Timestamp, Timestamp),
-        (Operator::Add | Operator::Subtract, kind, Interval) if is_time(kind) => (kind, Interval, kind),
+        (Operator::Add | Operator::Subtract, kind, Interval) if is_time(kind) => {
+            (kind, Interval, kind)
+        }
         (Operator::Add, Interval, kind) if is_time(kind) => (Interval, kind, kind),
-        (Operator::Subtract, one, other) if is_time(one) && is_time(other) && one != Interval && other != Interval => {
-            let kind = if one == Timestamptz || other == Timestamptz { Timestamptz } else { Timestamp };
+        (Operator::Subtract, one, other)
+            if is_time(one) && is_time(other) && one != Interval && other != Interval =>
+        {
+            let kind =
+                if one == Timestamptz || other == Timestamptz { Timestamptz } else { Timestamp };
             (kind, kind, Interval)
         }
-        (Operator::Multiply | Operator::Divide, Interval, kind) if kind.is_number() => (Interval, Double, Interval),
+        (Operator::Multiply | Operator::Divide, Interval, kind) if kind.is_number() => {
+            (Interval, Double, Interval)
+        }
         (Operator::Multiply, kind, Interval) if kind.is_number() => (Double, Interval, Interval),
         _ => return None,
     })

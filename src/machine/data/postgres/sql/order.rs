@@ -4,7 +4,8 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use sqlparser::ast::{
-    Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned, Value as Literal,
+    Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned,
+    Value as Literal,
 };
 use sqlparser::tokenizer::Location;
 
@@ -40,7 +41,9 @@ pub(super) fn plan_order_by(
     planner: &mut Planner<'_, '_>,
 ) -> Result<Vec<SortKey>, SqlError> {
     let Some(order) = order else { return Ok(Vec::new()) };
-    let OrderByKind::Expressions(list) = &order.kind else { return Err(SqlError::not_modelled("ORDER BY ALL")) };
+    let OrderByKind::Expressions(list) = &order.kind else {
+        return Err(SqlError::not_modelled("ORDER BY ALL"));
+    };
     let mut orders = Vec::new();
     for item in list {
         let is_descending = item.options.sort == Some(OrderBySort::Desc);
@@ -49,8 +52,11 @@ pub(super) fn plan_order_by(
             Expr::Identifier(ident) => by_name(&fold_case(ident)),
             Expr::Value(value) => match &value.value {
                 Literal::Number(digits, _) => {
-                    let at =
-                        digits.parse::<usize>().ok().and_then(|at| at.checked_sub(1)).filter(|at| *at < outputs.len());
+                    let at = digits
+                        .parse::<usize>()
+                        .ok()
+                        .and_then(|at| at.checked_sub(1))
+                        .filter(|at| *at < outputs.len());
                     let text = format!("ORDER BY position {digits} is not in select list");
                     Some(at.ok_or_else(|| SqlError::new(text).at(value.span.start))?)
                 }
@@ -63,7 +69,10 @@ pub(super) fn plan_order_by(
             None => {
                 let node = planner.plan(resolve_output_reference(&item.expr, items))?.node;
                 // Reuse an output column instead of evaluating the expression twice.
-                outputs.iter().position(|(_, own)| *own == node).map_or(SortSource::Expr(node), SortSource::Output)
+                outputs
+                    .iter()
+                    .position(|(_, own)| *own == node)
+                    .map_or(SortSource::Expr(node), SortSource::Output)
             }
         };
         let nulls_first = item.options.nulls_first.unwrap_or(is_descending);
@@ -96,9 +105,14 @@ pub(super) fn sort_relation(
     session: &mut Session<'_>,
     ctes: &Ctes,
 ) -> Result<Relation, SqlError> {
-    let outputs: Vec<Output> =
-        relation.fields.iter().enumerate().map(|(index, field)| (field.clone(), ExprNode::Column(index))).collect();
-    let orders = plan_order_by(order, &[], &outputs, &mut Planner::new(session, &relation.fields, ctes))?;
+    let outputs: Vec<Output> = relation
+        .fields
+        .iter()
+        .enumerate()
+        .map(|(index, field)| (field.clone(), ExprNode::Column(index)))
+        .collect();
+    let orders =
+        plan_order_by(order, &[], &outputs, &mut Planner::new(session, &relation.fields, ctes))?;
     let mut keyed_rows = Vec::new();
     for row in relation.rows {
         let keys = orders.iter().map(|order| match &order.by {
@@ -108,7 +122,10 @@ pub(super) fn sort_relation(
         keyed_rows.push((keys.collect::<Result<Vec<_>, _>>()?, Arc::clone(&row)));
     }
     sort(&mut keyed_rows, &orders);
-    Ok(Relation { fields: relation.fields, rows: keyed_rows.into_iter().map(|(_, row)| row).collect() })
+    Ok(Relation {
+        fields: relation.fields,
+        rows: keyed_rows.into_iter().map(|(_, row)| row).collect(),
+    })
 }
 
 /// `LIMIT` and `OFFSET`.
@@ -124,18 +141,22 @@ pub(super) fn apply_limit(
             (limit.as_ref(), offset.as_ref().map(|Offset { value, .. }| value))
         }
         Some(LimitClause::OffsetCommaLimit { .. }) => {
-            return Err(
-                SqlError::new("LIMIT #,# syntax is not supported").with_hint("Use separate LIMIT and OFFSET clauses.")
-            );
+            return Err(SqlError::new("LIMIT #,# syntax is not supported")
+                .with_hint("Use separate LIMIT and OFFSET clauses."));
         }
     };
     let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, SqlError> {
         let Some(expression) = expression else { return Ok(None) };
         let mut planner = Planner::new(session, &[], ctes);
         let planned = planner.plan(expression)?;
-        let value = planner.coerce(planned, SqlType::Big, expression.span().start)?.node.eval(&[], session)?;
+        let value = planner
+            .coerce(planned, SqlType::Big, expression.span().start)?
+            .node
+            .eval(&[], session)?;
         let Some(number) = value.to_integer() else { return Ok(None) };
-        usize::try_from(number).map(Some).map_err(|_| SqlError::new(format!("{name} must not be negative")))
+        usize::try_from(number)
+            .map(Some)
+            .map_err(|_| SqlError::new(format!("{name} must not be negative")))
     };
     if let Some(offset) = number("OFFSET", offset)? {
         relation.rows.drain(..offset.min(relation.rows.len()));

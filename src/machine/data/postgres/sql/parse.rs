@@ -7,8 +7,8 @@ use sqlparser::tokenizer::{Token, Tokenizer};
 
 use super::error::SqlError;
 
-/// Maximum tokens in one expression: `1+1+1…` nests, and planning recurses. PostgreSQL's own limit (`max_stack_depth`) is
-/// higher.
+/// Maximum tokens in one expression: `1+1+1…` nests, and planning recurses. PostgreSQL's own limit
+/// (`max_stack_depth`) is higher.
 const CHAIN_MAX: usize = 400;
 
 /// Maximum bracket depth; the parser backtracks at every level.
@@ -42,11 +42,15 @@ fn check_depth(sql: &str) -> Result<(), SqlError> {
     });
     let hint = "Increase the configuration parameter \"max_stack_depth\" (currently 2048kB), after ensuring the platform's stack depth \
                 limit is adequate.";
-    if is_too_deep { Err(SqlError::new("stack depth limit exceeded").with_hint(hint)) } else { Ok(()) }
+    if is_too_deep {
+        Err(SqlError::new("stack depth limit exceeded").with_hint(hint))
+    } else {
+        Ok(())
+    }
 }
 
-/// `CREATE USER` means `CREATE ROLE`, which the parser reads as PostgreSQL does. Both have the same length, so locations stay
-/// valid.
+/// `CREATE USER` means `CREATE ROLE`, which the parser reads as PostgreSQL does. Both have the same
+/// length, so locations stay valid.
 fn rewrite_create_user(sql: &str) -> String {
     let mut text = sql.to_owned();
     for (at, _) in sql.to_ascii_lowercase().match_indices("create user ") {
@@ -68,7 +72,9 @@ pub(crate) fn expression(text: &str) -> Result<Expr, SqlError> {
 fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
     let text = match error {
         ParserError::TokenizerError(text) | ParserError::ParserError(text) => text,
-        ParserError::RecursionLimitExceeded => return SqlError::not_modelled("statements as deep as this one"),
+        ParserError::RecursionLimitExceeded => {
+            return SqlError::not_modelled("statements as deep as this one");
+        }
     };
     let location = text.rsplit_once(" at Line: ").and_then(|(_, rest)| {
         let (line, column) = rest.split_once(", Column: ")?;
@@ -81,10 +87,14 @@ fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
         }
         let last = sql.lines().count().max(1);
         let column = sql.lines().last().map_or(0, |line| line.chars().count()) + 1;
-        return SqlError { location: Some((last, column)), ..SqlError::new("syntax error at end of input") };
+        return SqlError {
+            location: Some((last, column)),
+            ..SqlError::new("syntax error at end of input")
+        };
     };
     let column = adjust_error_column(sql.lines().nth(line - 1).unwrap_or_default(), column);
-    let rest: String = sql.split_inclusive('\n').skip(line - 1).flat_map(str::chars).skip(column - 1).collect();
+    let rest: String =
+        sql.split_inclusive('\n').skip(line - 1).flat_map(str::chars).skip(column - 1).collect();
     let message = if text.starts_with("Unterminated string") {
         format!("unterminated quoted string at or near \"{rest}\"")
     } else {
@@ -93,13 +103,18 @@ fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
     SqlError { location: Some((line, column)), ..SqlError::new(message) }
 }
 
-/// In `SELECT * form users` the parser takes `form` for a name and stops behind it, PostgreSQL stops before it.
+/// In `SELECT * form users` the parser takes `form` for a name and stops behind it, PostgreSQL
+/// stops before it.
 fn adjust_error_column(line: &str, column: usize) -> usize {
     let before: String = line.chars().take(column - 1).collect();
     let words = before.trim_end();
     let word = words.rsplit(char::is_whitespace).next().unwrap_or_default();
     let ahead = words.strip_suffix(word).unwrap_or_default();
-    if !word.is_empty() && ahead.trim_end().ends_with('*') { ahead.chars().count() + 1 } else { column }
+    if !word.is_empty() && ahead.trim_end().ends_with('*') {
+        ahead.chars().count() + 1
+    } else {
+        column
+    }
 }
 
 fn first_token(rest: &str) -> String {

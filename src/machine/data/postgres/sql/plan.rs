@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use sqlparser::ast::{CastKind, Expr, Ident, InTarget, Spanned, UnaryOperator, Value as Literal, ValueWithSpan};
+use sqlparser::ast::{
+    CastKind, Expr, Ident, InTarget, Spanned, UnaryOperator, Value as Literal, ValueWithSpan,
+};
 use sqlparser::tokenizer::Location;
 
 use super::aggregate::Aggregate;
@@ -53,7 +55,8 @@ impl<'p, 'c> Planner<'p, 'c> {
         let has_keys = self.grouping.as_ref().is_some_and(|grouping| !grouping.keys.is_empty());
         if has_keys && let Some(grouping) = self.grouping.take() {
             let plain = self.plan_ungrouped(expression);
-            let key = plain.ok().and_then(|plain| grouping.keys.iter().position(|key| *key == plain));
+            let key =
+                plain.ok().and_then(|plain| grouping.keys.iter().position(|key| *key == plain));
             let kind = key.map(|key| grouping.keys[key].kind);
             self.grouping = Some(grouping);
             if let (Some(key), Some(kind)) = (key, kind) {
@@ -76,25 +79,32 @@ impl<'p, 'c> Planner<'p, 'c> {
             }
             Expr::Interval(interval) => {
                 let text = self.plan(&interval.value)?;
-                let unit = interval.leading_field.as_ref().map(|unit| unit.to_string().to_lowercase());
+                let unit =
+                    interval.leading_field.as_ref().map(|unit| unit.to_string().to_lowercase());
                 let ExprNode::Value(Value::Text(own)) = &text.node else {
                     return Err(SqlError::not_modelled("such an interval"));
                 };
                 let own = unit.map_or_else(|| own.to_string(), |unit| format!("{own} {unit}"));
-                let value =
-                    SqlType::Interval.parse_value(&own).map_err(|error| error.at(interval.value.span().start))?;
+                let value = SqlType::Interval
+                    .parse_value(&own)
+                    .map_err(|error| error.at(interval.value.span().start))?;
                 TypedExpr { node: ExprNode::Value(value), kind: SqlType::Interval }
             }
             Expr::BinaryOp { left, op, right } => return self.plan_binary(left, op, right),
             Expr::UnaryOp { op, expr } => {
                 let inner = self.plan(expr)?;
                 match op {
-                    UnaryOperator::Not => {
-                        boolean(ExprNode::Not(Box::new(self.require_boolean(inner, "NOT", expr)?.node)))
-                    }
+                    UnaryOperator::Not => boolean(ExprNode::Not(Box::new(
+                        self.require_boolean(inner, "NOT", expr)?.node,
+                    ))),
                     UnaryOperator::Plus => inner,
-                    UnaryOperator::Minus if inner.kind.is_number() || inner.kind == SqlType::Interval => {
-                        TypedExpr { node: ExprNode::Negated(Box::new(inner.node)), kind: inner.kind }
+                    UnaryOperator::Minus
+                        if inner.kind.is_number() || inner.kind == SqlType::Interval =>
+                    {
+                        TypedExpr {
+                            node: ExprNode::Negated(Box::new(inner.node)),
+                            kind: inner.kind,
+                        }
                     }
                     op => return Err(SqlError::not_modelled(&format!("the operator {op}"))),
                 }
@@ -103,14 +113,20 @@ impl<'p, 'c> Planner<'p, 'c> {
             Expr::IsNotNull(inner) => {
                 boolean(ExprNode::Not(Box::new(ExprNode::IsNull(Box::new(self.plan(inner)?.node)))))
             }
-            Expr::IsTrue(inner) => boolean(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(true))),
-            Expr::IsFalse(inner) => boolean(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(false))),
-            Expr::IsNotTrue(inner) => {
-                boolean(ExprNode::Not(Box::new(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(true)))))
+            Expr::IsTrue(inner) => {
+                boolean(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(true)))
             }
-            Expr::IsNotFalse(inner) => {
-                boolean(ExprNode::Not(Box::new(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(false)))))
+            Expr::IsFalse(inner) => {
+                boolean(ExprNode::Is(Box::new(self.plan(inner)?.node), Value::Boolean(false)))
             }
+            Expr::IsNotTrue(inner) => boolean(ExprNode::Not(Box::new(ExprNode::Is(
+                Box::new(self.plan(inner)?.node),
+                Value::Boolean(true),
+            )))),
+            Expr::IsNotFalse(inner) => boolean(ExprNode::Not(Box::new(ExprNode::Is(
+                Box::new(self.plan(inner)?.node),
+                Value::Boolean(false),
+            )))),
             Expr::IsDistinctFrom(one, other) | Expr::IsNotDistinctFrom(one, other) => {
                 let (one, other, _) = self.plan_operands(one, other, "=")?;
                 let node = ExprNode::IsDistinct(pair(one, other));
@@ -130,19 +146,27 @@ impl<'p, 'c> Planner<'p, 'c> {
                 let node = self.plan_in(expr, target)?;
                 boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
             }
-            Expr::Like { negated, expr, pattern, .. } | Expr::ILike { negated, expr, pattern, .. } => {
+            Expr::Like { negated, expr, pattern, .. }
+            | Expr::ILike { negated, expr, pattern, .. } => {
                 let (own, pattern) = (self.plan(expr)?, self.plan(pattern)?);
-                let node = ExprNode::Like(pair(own.node, pattern.node), matches!(expression, Expr::ILike { .. }));
+                let node = ExprNode::Like(
+                    pair(own.node, pattern.node),
+                    matches!(expression, Expr::ILike { .. }),
+                );
                 boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
             }
-            Expr::Cast { kind: CastKind::Cast | CastKind::DoubleColon, expr, data_type, .. } => {
+            Expr::Cast {
+                kind: CastKind::Cast | CastKind::DoubleColon, expr, data_type, ..
+            } => {
                 // The type name follows `::`.
                 let end = expr.span().end;
                 let location = Location { line: end.line, column: end.column + 2 };
                 let kind = SqlType::from_ast(data_type).map_err(|error| error.at(location))?;
                 let inner = match &**expr {
                     // The literal may be too large for any other numeric type.
-                    Expr::Value(ValueWithSpan { value: Literal::Number(digits, _), .. }) if kind == SqlType::Double => {
+                    Expr::Value(ValueWithSpan { value: Literal::Number(digits, _), .. })
+                        if kind == SqlType::Double =>
+                    {
                         TypedExpr { node: ExprNode::Value(kind.parse_value(digits)?), kind }
                     }
                     _ => self.plan(expr)?,
@@ -168,7 +192,9 @@ impl<'p, 'c> Planner<'p, 'c> {
             Expr::Floor { expr, .. } => self.plan_rounding("floor", expr)?,
             Expr::Subquery(query) => {
                 let (node, fields) = match self.plan_subquery(query)? {
-                    PlannedSubquery::Uncorrelated(found) => (ExprNode::Value(scalar_value(&found)?), found.fields),
+                    PlannedSubquery::Uncorrelated(found) => {
+                        (ExprNode::Value(scalar_value(&found)?), found.fields)
+                    }
                     PlannedSubquery::Correlated(inner, fields) => {
                         (ExprNode::Subquery(inner, SubqueryUse::Scalar), fields)
                     }
@@ -177,16 +203,27 @@ impl<'p, 'c> Planner<'p, 'c> {
             }
             Expr::Exists { subquery, negated } => {
                 let node = match self.plan_subquery(subquery)? {
-                    PlannedSubquery::Uncorrelated(found) => ExprNode::Value(Value::Boolean(!found.rows.is_empty())),
-                    PlannedSubquery::Correlated(inner, _) => ExprNode::Subquery(inner, SubqueryUse::Exists),
+                    PlannedSubquery::Uncorrelated(found) => {
+                        ExprNode::Value(Value::Boolean(!found.rows.is_empty()))
+                    }
+                    PlannedSubquery::Correlated(inner, _) => {
+                        ExprNode::Subquery(inner, SubqueryUse::Exists)
+                    }
                 };
                 boolean(if *negated { ExprNode::Not(Box::new(node)) } else { node })
             }
-            other => return Err(SqlError::not_modelled(&format!("the expression {other}")).at(other.span().start)),
+            other => {
+                return Err(SqlError::not_modelled(&format!("the expression {other}"))
+                    .at(other.span().start));
+            }
         })
     }
 
-    fn plan_rounding(&mut self, name: &'static str, expression: &Expr) -> Result<TypedExpr, SqlError> {
+    fn plan_rounding(
+        &mut self,
+        name: &'static str,
+        expression: &Expr,
+    ) -> Result<TypedExpr, SqlError> {
         let inner = self.plan(expression)?;
         Ok(TypedExpr { node: ExprNode::Call(name, vec![inner.node]), kind: SqlType::Numeric(None) })
     }
@@ -224,32 +261,50 @@ impl<'p, 'c> Planner<'p, 'c> {
     fn outer_column(&self, parts: &[Ident]) -> Option<TypedExpr> {
         self.session.outer_rows.iter().rev().find_map(|(fields, row)| {
             let index = find_column(fields, parts).ok()?;
-            Some(TypedExpr { node: ExprNode::Value(row.get(index)?.clone()), kind: fields[index].kind })
+            Some(TypedExpr {
+                node: ExprNode::Value(row.get(index)?.clone()),
+                kind: fields[index].kind,
+            })
         })
     }
 
-    /// Whether the rows are grouped by the whole primary key of a table, so that a group has one row of it.
+    /// Whether the rows are grouped by the whole primary key of a table, so that a group has one
+    /// row of it.
     fn is_grouped_by_primary_key(&self, table: &str) -> bool {
         let Some(grouping) = &self.grouping else { return false };
         let is_key = |at: usize| grouping.keys.iter().any(|key| key.node == ExprNode::Column(at));
-        let own = self.fields.iter().enumerate().filter(|(_, field)| field.is_primary && field.table == table);
+        let own = self
+            .fields
+            .iter()
+            .enumerate()
+            .filter(|(_, field)| field.is_primary && field.table == table);
         let mut own = own.map(|(at, _)| is_key(at)).peekable();
         own.peek().is_some() && own.all(|is_key| is_key)
     }
 
-    fn require_boolean(&mut self, typed: TypedExpr, clause: &str, expression: &Expr) -> Result<TypedExpr, SqlError> {
+    fn require_boolean(
+        &mut self,
+        typed: TypedExpr,
+        clause: &str,
+        expression: &Expr,
+    ) -> Result<TypedExpr, SqlError> {
         if typed.kind == SqlType::Unknown {
             return self.coerce(typed, SqlType::Boolean, expression.span().start);
         }
         if typed.kind == SqlType::Boolean {
             return Ok(typed);
         }
-        let text = format!("argument of {clause} must be type boolean, not type {}", typed.kind.name());
+        let text =
+            format!("argument of {clause} must be type boolean, not type {}", typed.kind.name());
         Err(SqlError::new(text).at(expression.span().start))
     }
 
     /// The condition of a clause such as `WHERE`.
-    pub(crate) fn plan_condition(&mut self, name: &str, expression: &Expr) -> Result<ExprNode, SqlError> {
+    pub(crate) fn plan_condition(
+        &mut self,
+        name: &str,
+        expression: &Expr,
+    ) -> Result<ExprNode, SqlError> {
         let typed = self.plan(expression)?;
         Ok(self.require_boolean(typed, name, expression)?.node)
     }
@@ -261,10 +316,13 @@ impl<'p, 'c> Planner<'p, 'c> {
         location: Location,
     ) -> Result<TypedExpr, SqlError> {
         let node = match typed.node {
-            ExprNode::Value(value) => ExprNode::Value(super::expr::cast(value, typed.kind, kind).map_err(|error| {
-                // Only errors of untyped literals have a location; numeric overflow is a run-time error.
-                if typed.kind == SqlType::Unknown { error.at(location) } else { error }
-            })?),
+            ExprNode::Value(value) => {
+                ExprNode::Value(super::expr::cast(value, typed.kind, kind).map_err(|error| {
+                    // Only errors of untyped literals have a location; numeric overflow is a
+                    // run-time error.
+                    if typed.kind == SqlType::Unknown { error.at(location) } else { error }
+                })?)
+            }
             node if typed.kind == kind => node,
             node => ExprNode::Cast(Box::new(node), typed.kind, kind),
         };
@@ -278,7 +336,8 @@ impl<'p, 'c> Planner<'p, 'c> {
                 let mut nodes = Vec::new();
                 for item in list {
                     let planned = self.plan(item)?;
-                    let kind = own.kind.common_type(planned.kind).filter(|kind| *kind != SqlType::Unknown);
+                    let kind =
+                        own.kind.common_type(planned.kind).filter(|kind| *kind != SqlType::Unknown);
                     let kind = kind.unwrap_or(planned.kind);
                     nodes.push(self.coerce(planned, kind, item.span().start)?.node);
                 }
@@ -291,7 +350,8 @@ impl<'p, 'c> Planner<'p, 'c> {
                     }
                     PlannedSubquery::Uncorrelated(found) => found,
                 };
-                let values = found.rows.iter().filter_map(|row| row.first().cloned()).map(ExprNode::Value);
+                let values =
+                    found.rows.iter().filter_map(|row| row.first().cloned()).map(ExprNode::Value);
                 Ok(ExprNode::In(Box::new(own.node), values.collect()))
             }
             other => Err(SqlError::not_modelled(&format!("IN {other}"))),
@@ -320,12 +380,18 @@ impl<'p, 'c> Planner<'p, 'c> {
         }
         let (mut nodes, kind) = self.unify_types("CASE", results, &locations)?;
         let otherwise = otherwise.and_then(|_| nodes.pop()).unwrap_or(ExprNode::Value(Value::Null));
-        Ok(TypedExpr { node: ExprNode::Case(conditions.into_iter().zip(nodes).collect(), Box::new(otherwise)), kind })
+        Ok(TypedExpr {
+            node: ExprNode::Case(conditions.into_iter().zip(nodes).collect(), Box::new(otherwise)),
+            kind,
+        })
     }
 }
 
 fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
-    let text = |text: &str| TypedExpr { node: ExprNode::Value(Value::Text(Arc::from(text))), kind: SqlType::Unknown };
+    let text = |text: &str| TypedExpr {
+        node: ExprNode::Value(Value::Text(Arc::from(text))),
+        kind: SqlType::Unknown,
+    };
     Ok(match &value.value {
         Literal::Number(digits, _) => {
             let whole = digits.parse::<i64>().ok();
@@ -334,13 +400,18 @@ fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
                 Some(_) => SqlType::Big,
                 None => SqlType::Numeric(None),
             };
-            let node = whole.map_or_else(|| kind.parse_value(digits), |number| Ok(Value::Integer(number)))?;
+            let node = whole
+                .map_or_else(|| kind.parse_value(digits), |number| Ok(Value::Integer(number)))?;
             TypedExpr { node: ExprNode::Value(node), kind }
         }
         Literal::SingleQuotedString(own) | Literal::EscapedStringLiteral(own) => text(own),
         Literal::DollarQuotedString(own) => text(&own.value),
         Literal::Boolean(flag) => boolean(ExprNode::Value(Value::Boolean(*flag))),
         Literal::Null => TypedExpr { node: ExprNode::Value(Value::Null), kind: SqlType::Unknown },
-        other => return Err(SqlError::not_modelled(&format!("the constant {other}")).at(value.span.start)),
+        other => {
+            return Err(
+                SqlError::not_modelled(&format!("the constant {other}")).at(value.span.start)
+            );
+        }
     })
 }

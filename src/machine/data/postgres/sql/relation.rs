@@ -24,7 +24,13 @@ pub(crate) struct Field {
 
 impl Field {
     pub(crate) fn new(table: &str, name: &str, kind: SqlType) -> Self {
-        Self { table: table.to_owned(), name: name.to_owned(), kind, is_primary: false, is_hidden: false }
+        Self {
+            table: table.to_owned(),
+            name: name.to_owned(),
+            kind,
+            is_primary: false,
+            is_hidden: false,
+        }
     }
 }
 
@@ -60,7 +66,12 @@ pub(crate) fn table_fields(table: &Table, name: &str) -> Vec<Field> {
     let primary = table.keys.iter().find(|key| key.sort == KeyKind::Primary);
     let is_primary = |at: usize| primary.is_some_and(|key| key.columns.contains(&at));
     let columns = table.columns.iter().enumerate();
-    columns.map(|(at, own)| Field { is_primary: is_primary(at), ..Field::new(name, &own.name, own.kind) }).collect()
+    columns
+        .map(|(at, own)| Field {
+            is_primary: is_primary(at),
+            ..Field::new(name, &own.name, own.kind)
+        })
+        .collect()
 }
 
 /// Lowercases an identifier unless it is quoted.
@@ -84,9 +95,12 @@ pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, Sq
     match (found.as_slice(), table) {
         ([(index, _)], _) => Ok(*index),
         ([], Some(table)) if !fields.iter().any(|field| field.table == *table) => {
-            Err(SqlError::new(format!("missing FROM-clause entry for table \"{table}\"")).at(location))
+            Err(SqlError::new(format!("missing FROM-clause entry for table \"{table}\""))
+                .at(location))
         }
-        ([], Some(table)) => Err(SqlError::new(format!("column {table}.{name} does not exist")).at(location)),
+        ([], Some(table)) => {
+            Err(SqlError::new(format!("column {table}.{name} does not exist")).at(location))
+        }
         ([], None) => {
             let error = SqlError::new(format!("column \"{name}\" does not exist")).at(location);
             Err(match closest_field(fields, name) {
@@ -101,7 +115,8 @@ pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, Sq
     }
 }
 
-/// The one column whose name is nearest, if it is near enough. Source: `updateFuzzyAttrMatchState` in `parse_relation.c`.
+/// The one column whose name is nearest, if it is near enough. Source: `updateFuzzyAttrMatchState`
+/// in `parse_relation.c`.
 fn closest_field<'f>(fields: &'f [Field], name: &str) -> Option<&'f Field> {
     let distance = |field: &&Field| levenshtein(&field.name, name);
     let best = fields.iter().min_by_key(distance)?;

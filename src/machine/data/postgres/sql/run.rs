@@ -45,7 +45,8 @@ pub(crate) struct Transaction {
     pub(crate) has_failed: bool,
 }
 
-/// Runs the statements of `sql`. Without explicit transaction control they form one transaction, which an error rolls back.
+/// Runs the statements of `sql`. Without explicit transaction control they form one transaction,
+/// which an error rolls back.
 pub(crate) fn run(
     sql: &str,
     session: &mut Session<'_>,
@@ -67,13 +68,15 @@ pub(crate) fn run(
                 before = session.cluster.clone();
                 Ok(outcome)
             }
-            None if has_failed => {
-                Err(SqlError::new("current transaction is aborted, commands ignored until end of transaction block"))
-            }
+            None if has_failed => Err(SqlError::new(
+                "current transaction is aborted, commands ignored until end of transaction block",
+            )),
             None => execute(statement, session).and_then(check_result_size),
         };
         match result {
-            Ok(outcome) => outcomes.push(Outcome { notices: std::mem::take(&mut session.notices), ..outcome }),
+            Ok(outcome) => {
+                outcomes.push(Outcome { notices: std::mem::take(&mut session.notices), ..outcome })
+            }
             Err(error) => {
                 roll_back(session, before);
                 mark_failed(transaction);
@@ -87,7 +90,9 @@ pub(crate) fn run(
 /// Bounds the cost of encoding, sending and decoding a result.
 fn check_result_size(outcome: Outcome) -> Result<Outcome, SqlError> {
     let rows = outcome.table.iter().flat_map(|table| &table.rows);
-    let size: usize = rows.map(|row| row.iter().map(|value| CELL_OVERHEAD + value.text().len()).sum::<usize>()).sum();
+    let size: usize = rows
+        .map(|row| row.iter().map(|value| CELL_OVERHEAD + value.text().len()).sum::<usize>())
+        .sum();
     if size > RESULT_MAX_BYTES {
         return Err(SqlError::not_modelled("such long answers: ask for fewer rows, or count them"));
     }
@@ -105,7 +110,9 @@ fn roll_back(session: &mut Session<'_>, before: Cluster) {
     let mut after = std::mem::replace(session.cluster, before);
     for (name, database) in &mut session.cluster.databases {
         let Some(later) = after.databases.remove(name) else { continue };
-        let is_behind = |(name, last): (&String, &i64)| later.sequences.get(name).is_some_and(|later| later > last);
+        let is_behind = |(name, last): (&String, &i64)| {
+            later.sequences.get(name).is_some_and(|later| later > last)
+        };
         if database.sequences.iter().any(is_behind) {
             for (sequence, last) in &mut Arc::make_mut(database).sequences {
                 *last = later.sequences.get(sequence).map_or(*last, |later| (*last).max(*later));
@@ -120,13 +127,15 @@ fn run_transaction_control(
     session: &mut Session<'_>,
     transaction: &mut Option<Transaction>,
 ) -> Option<Outcome> {
-    let warn = |session: &mut Session<'_>, text: &str| session.notices.push(format!("WARNING:  {text}"));
+    let warn =
+        |session: &mut Session<'_>, text: &str| session.notices.push(format!("WARNING:  {text}"));
     Some(Outcome::tagged(match statement {
         Statement::StartTransaction { begin, .. } => {
             if transaction.is_some() {
                 warn(session, "there is already a transaction in progress");
             } else {
-                *transaction = Some(Transaction { before: session.cluster.clone(), has_failed: false });
+                *transaction =
+                    Some(Transaction { before: session.cluster.clone(), has_failed: false });
             }
             if *begin { "BEGIN" } else { "START TRANSACTION" }
         }
@@ -159,7 +168,9 @@ pub(crate) fn abandon(transaction: Transaction, cluster: &mut Cluster) {
 
 fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
     match statement {
-        Statement::Query(query) => select::run(query, session, &Ctes::new()).map(Outcome::from_relation),
+        Statement::Query(query) => {
+            select::run(query, session, &Ctes::new()).map(Outcome::from_relation)
+        }
         Statement::Insert(own) => insert::insert(own, session),
         Statement::Update(own) => modify::update(own, session),
         Statement::Delete(own) => modify::delete(own, session),
@@ -175,15 +186,19 @@ fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, 
         Statement::ShowVariable { variable } => {
             let name = variable.iter().map(fold_case).collect::<Vec<_>>().join(".");
             let value = session.settings.get(&name).cloned();
-            let value =
-                value.ok_or_else(|| SqlError::new(format!("unrecognized configuration parameter \"{name}\"")))?;
+            let value = value.ok_or_else(|| {
+                SqlError::new(format!("unrecognized configuration parameter \"{name}\""))
+            })?;
             let field = Field::new("", &name, SqlType::Text);
             let rows = vec![[Value::Text(value.into())].into()];
-            Ok(Outcome { tag: "SHOW".into(), ..Outcome::from_relation(Relation { fields: vec![field], rows }) })
+            Ok(Outcome {
+                tag: "SHOW".into(),
+                ..Outcome::from_relation(Relation { fields: vec![field], rows })
+            })
         }
-        Statement::Set(Set::SingleAssignment { .. } | Set::SetTimeZone { .. } | Set::SetNames { .. }) => {
-            Ok(Outcome::tagged("SET"))
-        }
+        Statement::Set(
+            Set::SingleAssignment { .. } | Set::SetTimeZone { .. } | Set::SetNames { .. },
+        ) => Ok(Outcome::tagged("SET")),
         // Privileges are not modelled: every role may do everything.
         Statement::Grant(_) => Ok(Outcome::tagged("GRANT")),
         Statement::Revoke(_) => Ok(Outcome::tagged("REVOKE")),

@@ -4,8 +4,8 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use sqlparser::ast::{
-    Distinct, Expr, GroupByExpr, OrderBy, Query, Select, SelectItem, SelectItemQualifiedWildcardKind, SetExpr,
-    SetOperator, SetQuantifier, Spanned,
+    Distinct, Expr, GroupByExpr, OrderBy, Query, Select, SelectItem,
+    SelectItemQualifiedWildcardKind, SetExpr, SetOperator, SetQuantifier, Spanned,
 };
 use sqlparser::tokenizer::Location;
 
@@ -27,7 +27,11 @@ pub(crate) type Ctes = BTreeMap<String, Relation>;
 /// How many columns a result may have. Source: `MaxTupleAttributeNumber` in `htup_details.h`.
 const COLUMNS_MAX: usize = 1_664;
 
-pub(crate) fn run(query: &Query, session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
+pub(crate) fn run(
+    query: &Query,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     session.spend_steps(1)?;
     let mut local_ctes;
     let mut ctes = ctes;
@@ -37,8 +41,10 @@ pub(crate) fn run(query: &Query, session: &mut Session<'_>, ctes: &Ctes) -> Resu
             return Err(SqlError::not_modelled("WITH RECURSIVE"));
         }
         for table in &with.cte_tables {
-            let (name, relation) = (fold_case(&table.alias.name), run(&table.query, session, &local_ctes)?);
-            let columns: Vec<String> = table.alias.columns.iter().map(|column| fold_case(&column.name)).collect();
+            let (name, relation) =
+                (fold_case(&table.alias.name), run(&table.query, session, &local_ctes)?);
+            let columns: Vec<String> =
+                table.alias.columns.iter().map(|column| fold_case(&column.name)).collect();
             local_ctes.insert(name.clone(), relation.with_alias(&name, &columns));
         }
         ctes = &local_ctes;
@@ -55,7 +61,11 @@ pub(crate) fn run(query: &Query, session: &mut Session<'_>, ctes: &Ctes) -> Resu
     Ok(relation)
 }
 
-fn run_set_expr(body: &SetExpr, session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
+fn run_set_expr(
+    body: &SetExpr,
+    session: &mut Session<'_>,
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     match body {
         SetExpr::Select(own) => select(own, None, session, ctes),
         SetExpr::Query(query) => run(query, session, ctes),
@@ -68,9 +78,10 @@ fn run_set_expr(body: &SetExpr, session: &mut Session<'_>, ctes: &Ctes) -> Resul
             Ok(Relation::from_table(&*session.table(&name)?, &name))
         }
         SetExpr::SetOperation { left, op: SetOperator::Union, set_quantifier, right } => {
-            let (one, other) = (run_set_expr(left, session, ctes)?, run_set_expr(right, session, ctes)?);
-            let mut all =
-                union_all(one, other, session).map_err(|(error, column)| error.at(column_location(right, column)))?;
+            let (one, other) =
+                (run_set_expr(left, session, ctes)?, run_set_expr(right, session, ctes)?);
+            let mut all = union_all(one, other, session)
+                .map_err(|(error, column)| error.at(column_location(right, column)))?;
             if *set_quantifier != SetQuantifier::All {
                 all.rows = distinct(all.rows);
             }
@@ -84,13 +95,15 @@ fn run_set_expr(body: &SetExpr, session: &mut Session<'_>, ctes: &Ctes) -> Resul
 fn values(rows: &[&[Expr]], session: &mut Session<'_>, ctes: &Ctes) -> Result<Relation, SqlError> {
     let width = rows.first().map_or(0, |row| row.len());
     if let Some(other) = rows.iter().find(|row| row.len() != width) {
-        let location = other.first().map_or(Location { line: 0, column: 0 }, |own| own.span().start);
+        let location =
+            other.first().map_or(Location { line: 0, column: 0 }, |own| own.span().start);
         return Err(SqlError::new("VALUES lists must all be the same length").at(location));
     }
     let mut planner = Planner::new(session, &[], ctes);
     let (mut fields, mut result_rows) = (Vec::new(), vec![Vec::new(); rows.len()]);
     for column in 0..width {
-        let planned = rows.iter().map(|row| planner.plan(&row[column])).collect::<Result<Vec<_>, _>>()?;
+        let planned =
+            rows.iter().map(|row| planner.plan(&row[column])).collect::<Result<Vec<_>, _>>()?;
         let locations: Vec<Location> = rows.iter().map(|row| row[column].span().start).collect();
         let (nodes, kind) = planner.unify_types("VALUES", planned, &locations)?;
         fields.push(field(&format!("column{}", column + 1), kind));
@@ -105,18 +118,28 @@ fn values(rows: &[&[Expr]], session: &mut Session<'_>, ctes: &Ctes) -> Result<Re
 ///
 /// # Errors
 /// The error comes with the index of the offending column.
-fn union_all(mut one: Relation, other: Relation, session: &mut Session<'_>) -> Result<Relation, (SqlError, usize)> {
+fn union_all(
+    mut one: Relation,
+    other: Relation,
+    session: &mut Session<'_>,
+) -> Result<Relation, (SqlError, usize)> {
     if one.fields.len() != other.fields.len() {
         return Err((SqlError::new("each UNION query must have the same number of columns"), 0));
     }
     let from: Vec<SqlType> = one.fields.iter().map(|field| field.kind).collect();
     for (own, their) in one.fields.iter_mut().zip(&other.fields) {
         // A column of string literals takes the other side's type.
-        own.kind = own.kind.common_type(their.kind).unwrap_or(if own.kind.is_text() { their.kind } else { own.kind });
+        own.kind = own.kind.common_type(their.kind).unwrap_or(if own.kind.is_text() {
+            their.kind
+        } else {
+            own.kind
+        });
     }
     let to: Vec<SqlType> = one.fields.iter().map(|field| field.kind).collect();
     let theirs: Vec<SqlType> = other.fields.iter().map(|field| field.kind).collect();
-    session.spend_steps((one.rows.len() + other.rows.len()) * to.len()).map_err(|error| (error, 0))?;
+    session
+        .spend_steps((one.rows.len() + other.rows.len()) * to.len())
+        .map_err(|error| (error, 0))?;
     let mut rows = Vec::new();
     for (own, from) in [(one.rows, from), (other.rows, theirs)] {
         for row in own {
@@ -147,7 +170,11 @@ fn field(name: &str, kind: SqlType) -> Field {
 }
 
 pub(super) fn compare_rows(one: &[Value], other: &[Value]) -> Ordering {
-    one.iter().zip(other).map(|(one, other)| one.sql_cmp(other)).find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
+    one.iter()
+        .zip(other)
+        .map(|(one, other)| one.sql_cmp(other))
+        .find(|order| order.is_ne())
+        .unwrap_or(Ordering::Equal)
 }
 
 fn distinct(mut rows: Vec<Row>) -> Vec<Row> {
@@ -194,7 +221,8 @@ fn select(
 ) -> Result<Relation, SqlError> {
     let mut relation = from_clause::read(&statement.from, session, ctes)?;
     if let Some(condition) = &statement.selection {
-        let condition = Planner::new(session, &relation.fields, ctes).plan_condition("WHERE", condition)?;
+        let condition =
+            Planner::new(session, &relation.fields, ctes).plan_condition("WHERE", condition)?;
         let mut kept = Vec::new();
         for row in relation.rows {
             if condition.eval(&row, session)? == Value::Boolean(true) {
@@ -212,7 +240,8 @@ fn select(
         GroupByExpr::All(_) => return Err(SqlError::not_modelled("GROUP BY ALL")),
     };
     let items = || statement.projection.iter().filter_map(expression_of);
-    let is_grouped = !keys.is_empty() || statement.having.is_some() || items().any(contains_aggregate);
+    let is_grouped =
+        !keys.is_empty() || statement.having.is_some() || items().any(contains_aggregate);
     let mut planner = Planner::new(session, &relation.fields, ctes);
     if is_grouped {
         let planned = keys
@@ -222,7 +251,11 @@ fn select(
         planner.grouping = Some(Grouping { keys: planned, aggregates: Vec::new() });
     }
     let outputs = projection(&statement.projection, &mut planner)?;
-    let having = statement.having.as_ref().map(|having| planner.plan_condition("HAVING", having)).transpose()?;
+    let having = statement
+        .having
+        .as_ref()
+        .map(|having| planner.plan_condition("HAVING", having))
+        .transpose()?;
     let orders = plan_order_by(order, &statement.projection, &outputs, &mut planner)?;
     if let Some(grouping) = planner.grouping.take() {
         relation.rows = group_rows(&grouping, relation.rows, session)?;
@@ -248,7 +281,8 @@ fn project_and_sort(
         {
             continue;
         }
-        let projected: Row = outputs.iter().map(|(_, node)| node.eval(&row, session)).collect::<Result<_, _>>()?;
+        let projected: Row =
+            outputs.iter().map(|(_, node)| node.eval(&row, session)).collect::<Result<_, _>>()?;
         let sort_values = orders.iter().map(|order| match order.by {
             SortSource::Output(index) => Ok(projected[index].clone()),
             SortSource::Expr(ref node) => node.eval(&row, session),
@@ -257,7 +291,8 @@ fn project_and_sort(
     }
     match &statement.distinct {
         Some(Distinct::Distinct) => {
-            if let Some(order) = orders.iter().find(|order| matches!(order.by, SortSource::Expr(_))) {
+            if let Some(order) = orders.iter().find(|order| matches!(order.by, SortSource::Expr(_)))
+            {
                 let text = "for SELECT DISTINCT, ORDER BY expressions must appear in select list";
                 return Err(SqlError::new(text).at(order.location));
             }
@@ -275,13 +310,17 @@ fn project_and_sort(
 /// `None` for a wildcard.
 pub(super) fn expression_of(item: &SelectItem) -> Option<&Expr> {
     match item {
-        SelectItem::UnnamedExpr(expression) | SelectItem::ExprWithAlias { expr: expression, .. } => Some(expression),
+        SelectItem::UnnamedExpr(expression)
+        | SelectItem::ExprWithAlias { expr: expression, .. } => Some(expression),
         _ => None,
     }
 }
 
 /// Plans the select list.
-pub(crate) fn projection(items: &[SelectItem], planner: &mut Planner<'_, '_>) -> Result<Vec<Output>, SqlError> {
+pub(crate) fn projection(
+    items: &[SelectItem],
+    planner: &mut Planner<'_, '_>,
+) -> Result<Vec<Output>, SqlError> {
     let mut outputs = Vec::new();
     for item in items {
         let table = match item {
@@ -302,7 +341,8 @@ pub(crate) fn projection(items: &[SelectItem], planner: &mut Planner<'_, '_>) ->
             other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
         };
         let fields = planner.fields.iter().enumerate();
-        for (index, own) in fields.filter(|(_, own)| table.as_ref().map_or(!own.is_hidden, |table| own.table == *table))
+        for (index, own) in fields
+            .filter(|(_, own)| table.as_ref().map_or(!own.is_hidden, |table| own.table == *table))
         {
             outputs.push((own.clone(), ExprNode::Column(index)));
         }
@@ -332,7 +372,9 @@ fn expand_series(
         return Ok(Relation::default());
     };
     let numbers = from_clause::series(function, session, ctes)?;
-    session.spend_steps(relation.rows.len().saturating_mul(numbers.len()).saturating_mul(relation.fields.len() + 1))?;
+    session.spend_steps(
+        relation.rows.len().saturating_mul(numbers.len()).saturating_mul(relation.fields.len() + 1),
+    )?;
     let mut outputs = Vec::new();
     for (index, item) in statement.projection.iter().enumerate() {
         if index == series {
@@ -346,9 +388,17 @@ fn expand_series(
             outputs.extend(projection(std::slice::from_ref(item), &mut planner)?);
         }
     }
-    let orders =
-        plan_order_by(order, &statement.projection, &outputs, &mut Planner::new(session, &relation.fields, ctes))?;
+    let orders = plan_order_by(
+        order,
+        &statement.projection,
+        &outputs,
+        &mut Planner::new(session, &relation.fields, ctes),
+    )?;
     let with = |row: &Row, number: &Value| row.iter().chain([number]).cloned().collect::<Row>();
-    let rows = relation.rows.iter().flat_map(|row| numbers.iter().map(|number| with(row, number))).collect();
+    let rows = relation
+        .rows
+        .iter()
+        .flat_map(|row| numbers.iter().map(|number| with(row, number)))
+        .collect();
     project_and_sort(statement, &outputs, None, &orders, rows, session)
 }

@@ -8,8 +8,8 @@ use super::error::SqlError;
 use super::relation::Field;
 use crate::data::postgres::protocol::{PgRequest, ReplayState};
 
-/// The step budget of one request. Reading or producing a value costs one step, as do 8 bytes of text. The limit is podlab's
-/// own: about one second of work for a real server.
+/// The step budget of one request. Reading or producing a value costs one step, as do 8 bytes of
+/// text. The limit is podlab's own: about one second of work for a real server.
 const STEPS_MAX: usize = 5_000_000;
 
 /// A connection while its statements run.
@@ -72,7 +72,11 @@ impl<'c> Session<'c> {
     }
 
     pub(crate) fn table(&self, name: &str) -> Result<Arc<Table>, SqlError> {
-        let table = self.cluster.databases.get(&self.database).and_then(|database| database.tables.get(name));
+        let table = self
+            .cluster
+            .databases
+            .get(&self.database)
+            .and_then(|database| database.tables.get(name));
         table.cloned().ok_or_else(|| SqlError::new(format!("relation \"{name}\" does not exist")))
     }
 
@@ -80,7 +84,9 @@ impl<'c> Session<'c> {
     pub(crate) fn spend_steps(&mut self, steps: usize) -> Result<(), SqlError> {
         let steps_spent = self.steps_spent.saturating_add(steps);
         if steps_spent > STEPS_MAX {
-            return Err(SqlError::not_modelled("so much work at once: ask for less, or in several pieces"));
+            return Err(SqlError::not_modelled(
+                "so much work at once: ask for less, or in several pieces",
+            ));
         }
         self.steps_spent = steps_spent;
         Ok(())
@@ -100,7 +106,8 @@ impl<'c> Session<'c> {
             return Err(SqlError::new(format!("relation \"{name}\" does not exist")));
         }
         let last = self.current_database_mut().sequences.entry(name.to_owned()).or_default();
-        let text = || format!("nextval: reached maximum value of sequence \"{name}\" ({})", i64::MAX);
+        let text =
+            || format!("nextval: reached maximum value of sequence \"{name}\" ({})", i64::MAX);
         *last = last.checked_add(1).ok_or_else(|| SqlError::new(text()))?;
         Ok(*last)
     }

@@ -71,7 +71,9 @@ pub(super) fn scalar_value(found: &Relation) -> Result<Value, SqlError> {
         return Err(SqlError::new("subquery must return only one column"));
     }
     if found.rows.len() > 1 {
-        return Err(SqlError::new("more than one row returned by a subquery used as an expression"));
+        return Err(SqlError::new(
+            "more than one row returned by a subquery used as an expression",
+        ));
     }
     Ok(found.rows.first().and_then(|row| row.first().cloned()).unwrap_or(Value::Null))
 }
@@ -90,22 +92,28 @@ pub(super) fn is_member<'v>(needle: &Value, values: impl Iterator<Item = &'v Val
 }
 
 impl Planner<'_, '_> {
-    /// Tries to run the subquery on its own. It is correlated if it fails on a name of the outer query.
+    /// Tries to run the subquery on its own. It is correlated if it fails on a name of the outer
+    /// query.
     pub(super) fn plan_subquery(&mut self, query: &Query) -> Result<PlannedSubquery, SqlError> {
         let error = match select::run(query, self.session, self.ctes) {
             Ok(found) => return Ok(PlannedSubquery::Uncorrelated(found)),
             Err(error) => error,
         };
-        let mentions = |name: &str| !name.is_empty() && error.message.contains(&format!("\"{name}\""));
-        if !error.is_missing_name() || !self.fields.iter().any(|field| mentions(&field.name) || mentions(&field.table))
+        let mentions =
+            |name: &str| !name.is_empty() && error.message.contains(&format!("\"{name}\""));
+        if !error.is_missing_name()
+            || !self.fields.iter().any(|field| mentions(&field.name) || mentions(&field.table))
         {
             return Err(error);
         }
         if self.grouping.is_some() {
             return Err(SqlError::not_modelled("queries inside a query that look at its groups"));
         }
-        let subquery =
-            CorrelatedSubquery { query: query.clone(), ctes: self.ctes.clone(), outer_fields: self.fields.into() };
+        let subquery = CorrelatedSubquery {
+            query: query.clone(),
+            ctes: self.ctes.clone(),
+            outer_fields: self.fields.into(),
+        };
         // The output columns do not depend on the outer row.
         let fields = subquery.rows(&vec![Value::Null; self.fields.len()], self.session)?.fields;
         Ok(PlannedSubquery::Correlated(Arc::new(subquery), fields))

@@ -12,12 +12,20 @@ fn text(text: &str) -> Value {
 
 fn relation(name: &str, fields: &[(&str, SqlType)], rows: Vec<Vec<Value>>) -> Relation {
     let field = |(own, kind): &(&str, SqlType)| Field::new(name, own, *kind);
-    Relation { fields: fields.iter().map(field).collect(), rows: rows.into_iter().map(Into::into).collect() }
+    Relation {
+        fields: fields.iter().map(field).collect(),
+        rows: rows.into_iter().map(Into::into).collect(),
+    }
 }
 
 /// `None` if the name is not a system table.
-pub(crate) fn table(schema: Option<&str>, name: &str, session: &Session<'_>) -> Result<Option<Relation>, SqlError> {
-    let names = |own: &[&'static str]| own.iter().map(|own| (*own, SqlType::Name)).collect::<Vec<_>>();
+pub(crate) fn table(
+    schema: Option<&str>,
+    name: &str,
+    session: &Session<'_>,
+) -> Result<Option<Relation>, SqlError> {
+    let names =
+        |own: &[&'static str]| own.iter().map(|own| (*own, SqlType::Name)).collect::<Vec<_>>();
     let database = session.current_database();
     Ok(Some(match (schema, name) {
         (None | Some("pg_catalog"), "pg_database") => {
@@ -36,13 +44,21 @@ pub(crate) fn table(schema: Option<&str>, name: &str, session: &Session<'_>) -> 
         }
         (None | Some("pg_catalog"), "pg_roles" | "pg_user") => {
             let roles = session.cluster.roles.iter();
-            let rows = roles.map(|(name, role)| vec![text(name), Value::Boolean(role.is_superuser)]).collect();
-            let fields = if name == "pg_roles" { ["rolname", "rolsuper"] } else { ["usename", "usesuper"] };
+            let rows = roles
+                .map(|(name, role)| vec![text(name), Value::Boolean(role.is_superuser)])
+                .collect();
+            let fields =
+                if name == "pg_roles" { ["rolname", "rolsuper"] } else { ["usename", "usesuper"] };
             relation(name, &[(fields[0], SqlType::Name), (fields[1], SqlType::Boolean)], rows)
         }
         (None | Some("pg_catalog"), "pg_stat_activity") => {
             let pid = session.settings.get("pid").and_then(|pid| pid.parse().ok()).unwrap_or(0);
-            let row = vec![Value::Integer(pid), text(&session.database), text(&session.user), text("active")];
+            let row = vec![
+                Value::Integer(pid),
+                text(&session.database),
+                text(&session.user),
+                text("active"),
+            ];
             let fields = [
                 ("pid", SqlType::Integer),
                 ("datname", SqlType::Name),
@@ -52,13 +68,17 @@ pub(crate) fn table(schema: Option<&str>, name: &str, session: &Session<'_>) -> 
             relation(name, &fields, vec![row])
         }
         (Some("information_schema"), "tables") => {
-            let row = |table: &String| vec![text(&session.database), text("public"), text(table), text("BASE TABLE")];
+            let row = |table: &String| {
+                vec![text(&session.database), text("public"), text(table), text("BASE TABLE")]
+            };
             let fields = names(&["table_catalog", "table_schema", "table_name", "table_type"]);
             relation(name, &fields, database.tables.keys().map(row).collect())
         }
         (Some("information_schema"), "columns") => {
-            let columns =
-                database.tables.iter().flat_map(|(table, own)| own.columns.iter().map(move |column| (table, column)));
+            let columns = database
+                .tables
+                .iter()
+                .flat_map(|(table, own)| own.columns.iter().map(move |column| (table, column)));
             let row = |(table, column): (&String, &super::catalog::Column)| {
                 vec![text("public"), text(table), text(&column.name), text(&column.kind.name())]
             };

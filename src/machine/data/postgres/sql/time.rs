@@ -1,4 +1,5 @@
-//! Parses and formats dates and timestamps as PostgreSQL does, in UTC. **Not modelled.** Years before 1 and after 9999.
+//! Parses and formats dates and timestamps as PostgreSQL does, in UTC. **Not modelled.** Years
+//! before 1 and after 9999.
 
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime, Time};
@@ -60,15 +61,19 @@ fn parse_date(text: &str) -> Result<Date, ParseError> {
 /// `10:00`, `10:00:00.5`
 fn parse_time(text: &str) -> Result<Time, ParseError> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
-    let parts =
-        whole.split(':').map(str::parse::<i8>).collect::<Result<Vec<_>, _>>().map_err(|_| ParseError::Syntax)?;
+    let parts = whole
+        .split(':')
+        .map(str::parse::<i8>)
+        .collect::<Result<Vec<_>, _>>()
+        .map_err(|_| ParseError::Syntax)?;
     let (hour, minute, second) = match parts.as_slice() {
         [hour, minute] => (*hour, *minute, 0),
         [hour, minute, second] => (*hour, *minute, *second),
         _ => return Err(ParseError::Syntax),
     };
     let nanos = if rest.is_empty() { Ok(0) } else { format!("{rest:0<9.9}").parse::<i32>() };
-    Time::new(hour, minute, second, nanos.map_err(|_| ParseError::Syntax)?).map_err(|_| ParseError::Range(false))
+    Time::new(hour, minute, second, nanos.map_err(|_| ParseError::Syntax)?)
+        .map_err(|_| ParseError::Range(false))
 }
 
 /// `+02`, `-03:30`, `Z`, `UTC` in seconds.
@@ -87,7 +92,8 @@ fn parse_offset(text: &str) -> Result<i32, ParseError> {
 fn parse_timestamp(text: &str, has_zone: bool) -> Result<i64, ParseError> {
     let (day, rest) = text.split_once([' ', 'T']).unwrap_or((text, ""));
     let rest = rest.trim();
-    let end = rest.find(|c: char| !c.is_ascii_digit() && !matches!(c, ':' | '.')).unwrap_or(rest.len());
+    let end =
+        rest.find(|c: char| !c.is_ascii_digit() && !matches!(c, ':' | '.')).unwrap_or(rest.len());
     let (hours, zone_text) = rest.split_at(end);
     let hours = if hours.is_empty() { Time::midnight() } else { parse_time(hours)? };
     // Types without a time zone ignore the offset.
@@ -107,17 +113,25 @@ pub(crate) fn parse(kind: SqlType, text: &str) -> Result<Value, SqlError> {
     if SPECIAL_VALUES.contains(&trimmed.to_lowercase().as_str()) {
         return Err(SqlError::not_modelled(&format!("the {name} '{trimmed}'")));
     }
-    let micros = parse_timestamp(trimmed, kind == SqlType::Timestamptz).map_err(|cause| match cause {
-        ParseError::Syntax => SqlError::new(format!("invalid input syntax for type {name}: \"{text}\"")),
-        ParseError::Range(is_month) => {
-            let error = SqlError::new(format!("date/time field value out of range: \"{text}\""));
-            match is_month {
-                true => error.with_hint("Perhaps you need a different \"DateStyle\" setting."),
-                false => error,
+    let micros =
+        parse_timestamp(trimmed, kind == SqlType::Timestamptz).map_err(|cause| match cause {
+            ParseError::Syntax => {
+                SqlError::new(format!("invalid input syntax for type {name}: \"{text}\""))
             }
-        }
-    })?;
-    if kind == SqlType::Date { checked_date(Some(timestamp_to_date(micros))) } else { checked_timestamp(Some(micros)) }
+            ParseError::Range(is_month) => {
+                let error =
+                    SqlError::new(format!("date/time field value out of range: \"{text}\""));
+                match is_month {
+                    true => error.with_hint("Perhaps you need a different \"DateStyle\" setting."),
+                    false => error,
+                }
+            }
+        })?;
+    if kind == SqlType::Date {
+        checked_date(Some(timestamp_to_date(micros)))
+    } else {
+        checked_timestamp(Some(micros))
+    }
 }
 
 pub(crate) fn format_date(days: i64) -> String {
@@ -147,7 +161,8 @@ pub(crate) fn date_to_timestamp(days: i64) -> i64 {
 pub(crate) fn add_interval(micros: i64, interval: Interval) -> Result<Value, SqlError> {
     let moved = || {
         let date = Offset::UTC.to_datetime(Timestamp::from_microsecond(micros).ok()?);
-        let calendar = jiff::Span::new().try_months(interval.months).ok()?.try_days(interval.days).ok()?;
+        let calendar =
+            jiff::Span::new().try_months(interval.months).ok()?.try_days(interval.days).ok()?;
         let date = date.checked_add(calendar).ok()?;
         Offset::UTC.to_timestamp(date).ok()?.as_microsecond().checked_add(interval.micros)
     };

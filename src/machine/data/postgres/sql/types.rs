@@ -43,23 +43,37 @@ impl SqlType {
             DataType::SmallInt(_) | DataType::Int2(_) => Self::Small,
             DataType::Int(_) | DataType::Integer(_) | DataType::Int4(_) => Self::Integer,
             DataType::BigInt(_) | DataType::Int8(_) => Self::Big,
-            DataType::Numeric(info) | DataType::Decimal(info) | DataType::Dec(info) => Self::Numeric(precision(info)?),
-            DataType::Real | DataType::Float4 => Self::Real,
-            DataType::Float(_) | DataType::Float8 | DataType::DoublePrecision | DataType::Double(_) => Self::Double,
-            DataType::Text => Self::Text,
-            DataType::Varchar(own) | DataType::CharacterVarying(own) | DataType::CharVarying(own) => {
-                Self::Varchar(length("varchar", own)?)
+            DataType::Numeric(info) | DataType::Decimal(info) | DataType::Dec(info) => {
+                Self::Numeric(precision(info)?)
             }
-            DataType::Char(own) | DataType::Character(own) => Self::Char(length("char", own)?.unwrap_or(1)),
+            DataType::Real | DataType::Float4 => Self::Real,
+            DataType::Float(_)
+            | DataType::Float8
+            | DataType::DoublePrecision
+            | DataType::Double(_) => Self::Double,
+            DataType::Text => Self::Text,
+            DataType::Varchar(own)
+            | DataType::CharacterVarying(own)
+            | DataType::CharVarying(own) => Self::Varchar(length("varchar", own)?),
+            DataType::Char(own) | DataType::Character(own) => {
+                Self::Char(length("char", own)?.unwrap_or(1))
+            }
             DataType::Date => Self::Date,
-            DataType::Timestamp(_, TimezoneInfo::WithTimeZone | TimezoneInfo::Tz) => Self::Timestamptz,
+            DataType::Timestamp(_, TimezoneInfo::WithTimeZone | TimezoneInfo::Tz) => {
+                Self::Timestamptz
+            }
             DataType::Timestamp(..) => Self::Timestamp,
             DataType::Interval { .. } => Self::Interval,
             DataType::Uuid => Self::Uuid,
             DataType::JSON => Self::Json,
             DataType::JSONB => Self::Jsonb,
             DataType::Regclass => Self::Text,
-            other => return Err(SqlError::not_modelled(&format!("the type {}", other.to_string().to_lowercase()))),
+            other => {
+                return Err(SqlError::not_modelled(&format!(
+                    "the type {}",
+                    other.to_string().to_lowercase()
+                )));
+            }
         })
     }
 
@@ -150,24 +164,29 @@ impl SqlType {
 
     /// Fails if the number is `None` or out of this type's range.
     pub(crate) fn checked_integer(self, number: Option<i64>) -> Result<Value, SqlError> {
-        let fits = |number: &i64| self.bounds().is_none_or(|(low, high)| (low..=high).contains(number));
-        number.filter(fits).map(Value::Integer).ok_or_else(|| SqlError::new(format!("{} out of range", self.name())))
+        let fits =
+            |number: &i64| self.bounds().is_none_or(|(low, high)| (low..=high).contains(number));
+        number
+            .filter(fits)
+            .map(Value::Integer)
+            .ok_or_else(|| SqlError::new(format!("{} out of range", self.name())))
     }
     /// The type to which both convert implicitly, if any. `Unknown` takes the other type.
     pub(crate) fn common_type(self, other: Self) -> Option<Self> {
         Some(match (self, other) {
             (Self::Unknown, known) | (known, Self::Unknown) => known,
             (one, other) if one == other => one,
-            (Self::Timestamptz, Self::Date | Self::Timestamp) | (Self::Date | Self::Timestamp, Self::Timestamptz) => {
-                Self::Timestamptz
-            }
+            (Self::Timestamptz, Self::Date | Self::Timestamp)
+            | (Self::Date | Self::Timestamp, Self::Timestamptz) => Self::Timestamptz,
             (Self::Timestamp, Self::Date) | (Self::Date, Self::Timestamp) => Self::Timestamp,
             (one, other) if one.is_text() && other.is_text() => Self::Text,
             (Self::Real, other) | (other, Self::Real) if other.is_number() => Self::Double,
-            (one, other) => match if one.numeric_rank()? >= other.numeric_rank()? { one } else { other } {
-                Self::Numeric(_) => Self::Numeric(None),
-                kind => kind,
-            },
+            (one, other) => {
+                match if one.numeric_rank()? >= other.numeric_rank()? { one } else { other } {
+                    Self::Numeric(_) => Self::Numeric(None),
+                    kind => kind,
+                }
+            }
         })
     }
 }
@@ -192,9 +211,12 @@ fn precision(info: &ExactNumberInfo) -> Result<Option<(u32, u32)>, SqlError> {
         ExactNumberInfo::PrecisionAndScale(precision, scale) => (*precision, *scale),
     };
     if !(1..=PRECISION_MAX).contains(&precision) {
-        return Err(SqlError::new(format!("NUMERIC precision {precision} must be between 1 and {PRECISION_MAX}")));
+        return Err(SqlError::new(format!(
+            "NUMERIC precision {precision} must be between 1 and {PRECISION_MAX}"
+        )));
     }
     let known = u32::try_from(scale).ok().filter(|scale| u64::from(*scale) <= PRECISION_MAX);
-    let scale = known.ok_or_else(|| SqlError::not_modelled(&format!("the numeric scale {scale}")))?;
+    let scale =
+        known.ok_or_else(|| SqlError::not_modelled(&format!("the numeric scale {scale}")))?;
     Ok(u32::try_from(precision).ok().map(|precision| (precision, scale)))
 }

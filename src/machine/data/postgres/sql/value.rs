@@ -31,7 +31,8 @@ impl SqlType {
             let name = if let Self::Numeric(_) = self { "numeric".to_owned() } else { self.name() };
             SqlError::new(format!("invalid input syntax for type {name}: \"{text}\""))
         };
-        let out_of_range = || SqlError::new(format!("\"{text}\" is out of range for type {}", self.name()));
+        let out_of_range =
+            || SqlError::new(format!("\"{text}\" is out of range for type {}", self.name()));
         let trimmed = text.trim();
         Ok(match self {
             Self::Boolean => match trimmed.to_lowercase().as_str() {
@@ -40,9 +41,9 @@ impl SqlType {
                 _ => return Err(invalid()),
             },
             Self::Small | Self::Integer | Self::Big => match trimmed.parse::<i128>() {
-                Ok(number) => {
-                    self.checked_integer(i64::try_from(number).ok()).map_err(|_| integer_range_error(self, text))?
-                }
+                Ok(number) => self
+                    .checked_integer(i64::try_from(number).ok())
+                    .map_err(|_| integer_range_error(self, text))?,
                 Err(error) => match error.kind() {
                     std::num::IntErrorKind::PosOverflow | std::num::IntErrorKind::NegOverflow => {
                         return Err(integer_range_error(self, text));
@@ -50,23 +51,31 @@ impl SqlType {
                     _ => return Err(invalid()),
                 },
             },
-            Self::Numeric(_) => {
-                self.apply_modifier(Value::Decimal(Decimal::parse(trimmed).ok_or_else(invalid)??), false)?
-            }
+            Self::Numeric(_) => self.apply_modifier(
+                Value::Decimal(Decimal::parse(trimmed).ok_or_else(invalid)??),
+                false,
+            )?,
             Self::Real | Self::Double => {
                 let number: f64 = trimmed.parse().map_err(|_| invalid())?;
-                let is_huge = number.is_infinite() && trimmed.bytes().any(|byte| byte.is_ascii_digit());
+                let is_huge =
+                    number.is_infinite() && trimmed.bytes().any(|byte| byte.is_ascii_digit());
                 if is_huge { Err(out_of_range()) } else { self.checked_float(number) }?
             }
             Self::Date | Self::Timestamp | Self::Timestamptz => time::parse(self, text)?,
             Self::Interval => Value::Interval(Interval::parse(text)?),
             Self::Uuid => Value::Text(normalize_uuid(trimmed).ok_or_else(invalid)?.into()),
             Self::Json | Self::Jsonb => {
-                let parsed: serde_json::Value =
-                    serde_json::from_str(text).map_err(|_| SqlError::new("invalid input syntax for type json"))?;
-                if self == Self::Json { Value::Text(text.into()) } else { Value::Text(format_jsonb(&parsed).into()) }
+                let parsed: serde_json::Value = serde_json::from_str(text)
+                    .map_err(|_| SqlError::new("invalid input syntax for type json"))?;
+                if self == Self::Json {
+                    Value::Text(text.into())
+                } else {
+                    Value::Text(format_jsonb(&parsed).into())
+                }
             }
-            Self::Varchar(_) | Self::Char(_) => self.apply_modifier(Value::Text(text.into()), false)?,
+            Self::Varchar(_) | Self::Char(_) => {
+                self.apply_modifier(Value::Text(text.into()), false)?
+            }
             Self::Text | Self::Name | Self::Unknown | Self::Void => Value::Text(text.into()),
         })
     }
@@ -80,7 +89,8 @@ impl SqlType {
         }
     }
 
-    /// Rounds, pads and checks a value against the type's length or precision. A cast truncates text instead of failing.
+    /// Rounds, pads and checks a value against the type's length or precision. A cast truncates
+    /// text instead of failing.
     pub(crate) fn apply_modifier(self, value: Value, is_cast: bool) -> Result<Value, SqlError> {
         Ok(match (self, value) {
             (Self::Numeric(Some((precision, scale))), Value::Decimal(number)) => {
@@ -98,7 +108,10 @@ impl SqlType {
             (Self::Varchar(Some(length)) | Self::Char(length), Value::Text(text)) => {
                 let count = text.chars().count();
                 let length = length as usize;
-                if count > length && !is_cast && text.chars().skip(length).any(|letter| letter != ' ') {
+                if count > length
+                    && !is_cast
+                    && text.chars().skip(length).any(|letter| letter != ' ')
+                {
                     return Err(SqlError::new(format!("value too long for type {}", self.name())));
                 }
                 check_length(if let Self::Char(_) = self { length } else { text.len() })?;
@@ -122,7 +135,9 @@ fn normalize_uuid(text: &str) -> Option<String> {
     let text = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')).unwrap_or(text);
     let digits = text.replace('-', "").to_lowercase();
     let is_fine = digits.len() == 32 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
-    is_fine.then(|| [&digits[..8], &digits[8..12], &digits[12..16], &digits[16..20], &digits[20..]].join("-"))
+    is_fine.then(|| {
+        [&digits[..8], &digits[8..12], &digits[12..16], &digits[16..20], &digits[20..]].join("-")
+    })
 }
 
 /// JSON as `jsonb` writes it: a space after each comma and colon.
@@ -199,7 +214,9 @@ impl Value {
             Self::Float(number) => format_float(*number, kind),
             Self::Text(text) => text.to_string(),
             Self::Date(days) => time::format_date(*days),
-            Self::Timestamp(micros) if kind == SqlType::Timestamptz => time::format_timestamp(*micros) + "+00",
+            Self::Timestamp(micros) if kind == SqlType::Timestamptz => {
+                time::format_timestamp(*micros) + "+00"
+            }
             Self::Timestamp(micros) => time::format_timestamp(*micros),
             Self::Interval(interval) => interval.to_string(),
         })
@@ -273,8 +290,12 @@ impl Value {
             (Self::Timestamp(stamp), Self::Date(day)) => stamp.cmp(&time::date_to_timestamp(*day)),
             (Self::Timestamp(one), Self::Timestamp(two)) => one.cmp(two),
             (Self::Interval(one), Self::Interval(two)) => one.sql_cmp(two),
-            (one, two) if one.type_rank() != two.type_rank() => one.type_rank().cmp(&two.type_rank()),
-            (Self::Float(_), _) | (_, Self::Float(_)) => (self.to_float() + 0.0).total_cmp(&(other.to_float() + 0.0)),
+            (one, two) if one.type_rank() != two.type_rank() => {
+                one.type_rank().cmp(&two.type_rank())
+            }
+            (Self::Float(_), _) | (_, Self::Float(_)) => {
+                (self.to_float() + 0.0).total_cmp(&(other.to_float() + 0.0))
+            }
             _ => self.to_decimal().cmp(&other.to_decimal()),
         }
     }

@@ -1,4 +1,5 @@
-//! The clients of the API in agnhost: `inclusterclient` and `test-service-account-issuer-discovery`.
+//! The clients of the API in agnhost: `inclusterclient` and
+//! `test-service-account-issuer-discovery`.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -30,10 +31,13 @@ impl Client {
     fn get(&mut self, url: String, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
         let rest = url.trim_start_matches("https://");
         let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-        let with_port = authority.split_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
+        let with_port =
+            authority.split_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
         let (host, port) = with_port.unwrap_or((authority, 443));
-        let headers = vec![("Authorization".to_owned(), format!("Bearer {}", read_token(TOKEN_FILE, ctx)?))];
-        let request = HttpRequest { headers, tls: Some(host.into()), ..HttpRequest::get(port, path) };
+        let headers =
+            vec![("Authorization".to_owned(), format!("Bearer {}", read_token(TOKEN_FILE, ctx)?))];
+        let request =
+            HttpRequest { headers, tls: Some(host.into()), ..HttpRequest::get(port, path) };
         self.0.start(host, request, CLIENT_TIMEOUT, url.clone(), ctx);
         Ok(())
     }
@@ -44,10 +48,15 @@ impl Client {
             (_, Ok(response)) if response.status == 200 => {
                 Ok(serde_json::from_slice(&response.body).unwrap_or_default())
             }
-            (_, Ok(it)) => {
-                Err(format!("{} {}: {}", it.status, reason_phrase(it.status), String::from_utf8_lossy(&it.body)))
+            (_, Ok(it)) => Err(format!(
+                "{} {}: {}",
+                it.status,
+                reason_phrase(it.status),
+                String::from_utf8_lossy(&it.body)
+            )),
+            (url, Err(failure)) => {
+                Err(format!("Get {url:?}: {}", failure.error_message().to_lowercase()))
             }
-            (url, Err(failure)) => Err(format!("Get {url:?}: {}", failure.error_message().to_lowercase())),
         })
     }
 }
@@ -60,10 +69,14 @@ struct InClusterClient {
     due: SimTime,
 }
 
-pub(super) fn start_in_cluster_client(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start_in_cluster_client(
+    flags: Flags<'_>,
+    ctx: &mut ServerContext<'_, '_>,
+) -> Started {
     ctx.eprintln("started");
     read_token(TOKEN_FILE, ctx)?;
-    let interval = SimDuration::from_secs(flags.number::<u32>("poll-interval").unwrap_or(30).max(1).into());
+    let interval =
+        SimDuration::from_secs(flags.number::<u32>("poll-interval").unwrap_or(30).max(1).into());
     Ok(Box::new(InClusterClient { client: Client::default(), interval, due: ctx.now() + interval }))
 }
 
@@ -72,7 +85,10 @@ impl Builtin for InClusterClient {
         if self.due <= ctx.now() {
             self.due = ctx.now() + self.interval;
             let hash = Sha256::digest(format!("salt|Bearer {}", read_token(TOKEN_FILE, ctx)?));
-            ctx.eprintln(&format!("calling /healthz\nauthz_header={}", URL_SAFE_NO_PAD.encode(hash)));
+            ctx.eprintln(&format!(
+                "calling /healthz\nauthz_header={}",
+                URL_SAFE_NO_PAD.encode(hash)
+            ));
             let host = ctx.env().get("KUBERNETES_SERVICE_HOST").cloned().unwrap_or_default();
             self.client.get(format!("https://{host}/healthz"), ctx)?;
         }
@@ -113,7 +129,9 @@ impl Builtin for IssuerDiscovery {
         while let Some(response) = self.client.next_response(ctx) {
             let document = response.map_err(|error| fail(&error, ctx))?;
             if std::mem::replace(&mut self.awaits_keys, true) {
-                return Err(self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx));
+                return Err(
+                    self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx)
+                );
             }
             ctx.eprintln(&format!("OK: Constructed OIDC provider for issuer {}", self.issuer));
             self.client.get(document["jwks_uri"].as_str().unwrap_or_default().to_owned(), ctx)?;
@@ -130,7 +148,10 @@ impl IssuerDiscovery {
         };
         let audiences = &self.claims["aud"];
         if !audiences.as_array().is_some_and(|all| all.iter().any(|one| *one == self.audience)) {
-            return fail(&format!("oidc: expected audience {:?} got {audiences}", self.audience), ctx);
+            return fail(
+                &format!("oidc: expected audience {:?} got {audiences}", self.audience),
+                ctx,
+            );
         }
         if self.claims["exp"].as_i64() < Some(ctx.unix_millis() / 1_000) {
             return fail("oidc: token is expired", ctx);

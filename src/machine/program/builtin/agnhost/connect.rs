@@ -12,17 +12,23 @@ use crate::program::builtin::{Builtin, Next, Started, fail, not_modelled};
 struct Connect(Connection);
 
 pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
-    let target = flags.0.iter().filter(|arg| !arg.starts_with('-')).find_map(|arg| arg.rsplit_once(':'));
+    let target =
+        flags.0.iter().filter(|arg| !arg.starts_with('-')).find_map(|arg| arg.rsplit_once(':'));
     let Some((server, Ok(port))) = target.map(|(server, port)| (server, port.parse())) else {
         return Err(fail("Error: accepts 1 arg(s), received 0", ctx));
     };
     let request = match flags.text("protocol").unwrap_or("tcp") {
         "tcp" => None,
-        "udp" => Some(HttpRequest::with_protocol(port, UDP, flags.text("udp-data").unwrap_or("hostname").into())),
+        "udp" => Some(HttpRequest::with_protocol(
+            port,
+            UDP,
+            flags.text("udp-data").unwrap_or("hostname").into(),
+        )),
         other => return Err(not_modelled(&format!("the protocol {other} is not modelled."), ctx)),
     };
     let mut connection = Connection::new(server, port, RAW_TCP);
-    connection.timeout = flags.text("timeout").and_then(parse_duration).unwrap_or(connection.timeout);
+    connection.timeout =
+        flags.text("timeout").and_then(parse_duration).unwrap_or(connection.timeout);
     connection.send_request(request, ctx.host, ctx.kernel);
     Ok(Box::new(Connect(connection)))
 }

@@ -1,4 +1,5 @@
-//! Verification of JSON Web Tokens that are signed with ECDSA on the curve P-256. Source: RFC 7518, 3.4; SEC 1, 4.1.4.
+//! Verification of JSON Web Tokens that are signed with ECDSA on the curve P-256. Source: RFC 7518,
+//! 3.4; SEC 1, 4.1.4.
 //!
 //! For simulated programs only: no access to podlab depends on it.
 
@@ -22,9 +23,14 @@ type Point = Option<(BigUint, BigUint)>;
 
 /// Whether the JSON Web Key has signed the token; `None` if one of them is malformed.
 pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
-    let [prime, order, x, y] = CURVE.map(|hex| BigUint::parse_bytes(hex, 16).expect("the constants are hexadecimal"));
-    let decode = |text: &str, length| URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() == length);
-    let coordinate = |name: &str| Some(BigUint::from_bytes_be(&decode(key[name].as_str()?, NUMBER_BYTES)?) % &prime);
+    let [prime, order, x, y] =
+        CURVE.map(|hex| BigUint::parse_bytes(hex, 16).expect("the constants are hexadecimal"));
+    let decode = |text: &str, length| {
+        URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() == length)
+    };
+    let coordinate = |name: &str| {
+        Some(BigUint::from_bytes_be(&decode(key[name].as_str()?, NUMBER_BYTES)?) % &prime)
+    };
     let (text, signature) = token.rsplit_once('.')?;
     let signature = decode(signature, 2 * NUMBER_BYTES)?;
     let r = BigUint::from_bytes_be(&signature[..NUMBER_BYTES]);
@@ -44,9 +50,14 @@ pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
 }
 
 fn add(one: &Point, other: &Point, prime: &BigUint) -> Point {
-    let (Some((x1, y1)), Some((x2, y2))) = (one, other) else { return one.as_ref().or(other.as_ref()).cloned() };
-    let (rise, run) =
-        if one == other { ((x1 * x1 + prime - 1_u32) * 3_u32, y1 * 2_u32) } else { (y2 + prime - y1, x2 + prime - x1) };
+    let (Some((x1, y1)), Some((x2, y2))) = (one, other) else {
+        return one.as_ref().or(other.as_ref()).cloned();
+    };
+    let (rise, run) = if one == other {
+        ((x1 * x1 + prime - 1_u32) * 3_u32, y1 * 2_u32)
+    } else {
+        (y2 + prime - y1, x2 + prime - x1)
+    };
     let slope = rise * run.modinv(prime)? % prime;
     let x = (&slope * &slope + prime * 2_u32 - x1 - x2) % prime;
     let y = (slope * (x1 + prime - &x) + prime - y1) % prime;

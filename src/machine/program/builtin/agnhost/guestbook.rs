@@ -45,25 +45,53 @@ impl Guestbook {
         }
     }
 
-    fn call(&mut self, server: &str, target: &str, purpose: Purpose, ctx: &mut ServerContext<'_, '_>) {
-        self.calls.start(server, HttpRequest::get(self.backend_port, target), CLIENT_TIMEOUT, purpose, ctx);
+    fn call(
+        &mut self,
+        server: &str,
+        target: &str,
+        purpose: Purpose,
+        ctx: &mut ServerContext<'_, '_>,
+    ) {
+        self.calls.start(
+            server,
+            HttpRequest::get(self.backend_port, target),
+            CLIENT_TIMEOUT,
+            purpose,
+            ctx,
+        );
     }
 
     /// Passes a write on to one replica; after the last, the client gets its response.
-    fn replicate(&mut self, socket: SocketId, target: &Arc<str>, replica: usize, ctx: &mut ServerContext<'_, '_>) {
+    fn replicate(
+        &mut self,
+        socket: SocketId,
+        target: &Arc<str>,
+        replica: usize,
+        ctx: &mut ServerContext<'_, '_>,
+    ) {
         match self.replicas.get(replica).cloned() {
-            Some(server) => {
-                self.call(&server, target, Purpose::Replicate { socket, target: Arc::clone(target), replica }, ctx)
-            }
-            None => {
-                ctx.kernel.respond(socket, HttpResponse::text(200, json!({"message": "Updated"}).to_string()), LATENCY)
-            }
+            Some(server) => self.call(
+                &server,
+                target,
+                Purpose::Replicate { socket, target: Arc::clone(target), replica },
+                ctx,
+            ),
+            None => ctx.kernel.respond(
+                socket,
+                HttpResponse::text(200, json!({"message": "Updated"}).to_string()),
+                LATENCY,
+            ),
         }
     }
 }
 
 impl Builtin for Guestbook {
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         ctx.eprintln(&format!("GET {}", request.path));
         let (path, query) = split_target(&request.path);
         let (key, command) = (parameter(request, "key"), parameter(request, "cmd").to_lowercase());
@@ -73,18 +101,30 @@ impl Builtin for Guestbook {
                 return json_reply(&json!({"data": self.store}));
             }
             ("/get", _) if key.is_empty() => return json_reply(&json!({"data": self.store})),
-            ("/get", _) => return json_reply(&json!({"data": self.store.get(&key).map_or("", String::as_str)})),
-            ("/set", _) | ("/guestbook", "set") if key.is_empty() => return reply(400, "cannot set with empty key.\n"),
+            ("/get", _) => {
+                return json_reply(
+                    &json!({"data": self.store.get(&key).map_or("", String::as_str)}),
+                );
+            }
+            ("/set", _) | ("/guestbook", "set") if key.is_empty() => {
+                return reply(400, "cannot set with empty key.\n");
+            }
             ("/set", _) => {
                 self.store.insert(key, parameter(request, "value"));
                 self.replicate(socket, &request.path, 0, ctx);
             }
-            ("/guestbook", "set") => {
-                self.call("agnhost-primary", &format!("/set?{query}"), Purpose::Forward(socket), ctx)
-            }
-            ("/guestbook", "get") => {
-                self.call("agnhost-replica", &format!("/get?{query}"), Purpose::Forward(socket), ctx)
-            }
+            ("/guestbook", "set") => self.call(
+                "agnhost-primary",
+                &format!("/set?{query}"),
+                Purpose::Forward(socket),
+                ctx,
+            ),
+            ("/guestbook", "get") => self.call(
+                "agnhost-replica",
+                &format!("/get?{query}"),
+                Purpose::Forward(socket),
+                ctx,
+            ),
             ("/guestbook", _) => return reply(400, format!("unsupported cmd: '{command}'\n")),
             _ => return not_found(),
         }
@@ -97,24 +137,33 @@ impl Builtin for Guestbook {
                 return Err(fail("Timed out while registering to primary.", ctx));
             }
             let own = ctx.kernel.sandbox.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
-            self.call(&self.primary.clone(), &format!("/register?host={own}"), Purpose::Register, ctx);
+            self.call(
+                &self.primary.clone(),
+                &format!("/register?host={own}"),
+                Purpose::Register,
+                ctx,
+            );
         }
         while let Some(done) = self.calls.next_done(ctx) {
             match done {
                 (Purpose::Register, Ok(response)) => {
                     let store = serde_json::from_slice(&response.body)
                         .and_then(|body: Value| serde_json::from_value(body["data"].clone()));
-                    self.store = store
-                        .map_err(|error| fail(&format!("Error while unmarshaling primary's response: {error}"), ctx))?;
+                    self.store = store.map_err(|error| {
+                        fail(&format!("Error while unmarshaling primary's response: {error}"), ctx)
+                    })?;
                     ctx.eprintln(&format!("Registered to node: {}", self.primary));
                 }
                 (Purpose::Register, Err(_)) => self.register_at = Some(ctx.now() + RETRY),
-                (Purpose::Forward(socket), Ok(response)) => ctx.kernel.respond(socket, response, LATENCY),
+                (Purpose::Forward(socket), Ok(response)) => {
+                    ctx.kernel.respond(socket, response, LATENCY)
+                }
                 (Purpose::Replicate { socket, target, replica }, Ok(_)) => {
                     self.replicate(socket, &target, replica + 1, ctx)
                 }
                 (Purpose::Forward(socket) | Purpose::Replicate { socket, .. }, Err(failure)) => {
-                    let message = format!("encountered error: {}\n", failure.error_message().to_lowercase());
+                    let message =
+                        format!("encountered error: {}\n", failure.error_message().to_lowercase());
                     ctx.kernel.respond(socket, HttpResponse::text(417, message), LATENCY);
                 }
             }

@@ -22,7 +22,8 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     if total == 0 {
         return Err(fail("Invalid total number of lines: 0", ctx));
     }
-    let duration = flags.text("run-duration").and_then(parse_duration).unwrap_or(SimDuration::from_secs(5));
+    let duration =
+        flags.text("run-duration").and_then(parse_duration).unwrap_or(SimDuration::from_secs(5));
     Ok(Box::new(LogsGenerator {
         written: 0,
         total,
@@ -39,12 +40,19 @@ impl Builtin for LogsGenerator {
             }
             let number = self.written;
             // Multiplicative hashing stands in for the random choices.
-            let [method, namespace, pod, status] = number.wrapping_mul(0x9e37_79b9).to_be_bytes().map(usize::from);
-            let (method, namespace) =
-                (["GET", "POST", "PUT"][method % 3], ["kube-system", "default", "ns"][namespace % 3]);
+            let [method, namespace, pod, status] =
+                number.wrapping_mul(0x9e37_79b9).to_be_bytes().map(usize::from);
+            let (method, namespace) = (
+                ["GET", "POST", "PUT"][method % 3],
+                ["kube-system", "default", "ns"][namespace % 3],
+            );
             let time = format_time(ctx.unix_millis(), "%m%d %H:%M:%S%.6f");
-            let request = format!("{method} /api/v1/namespaces/{namespace}/pods/p{pod:02x} {}", 200 + status);
-            ctx.eprintln(&format!("I{time} {:>7} logs_generator.go:76] {number} {request}", ctx.pid()));
+            let request =
+                format!("{method} /api/v1/namespaces/{namespace}/pods/p{pod:02x} {}", 200 + status);
+            ctx.eprintln(&format!(
+                "I{time} {:>7} logs_generator.go:76] {number} {request}",
+                ctx.pid()
+            ));
             (self.written, self.due) = (number + 1, ctx.now() + self.pause);
         }
         Ok(Some(self.due))

@@ -51,13 +51,19 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
         "nettest" => return Ok(Box::new(servers::Nettest::default())),
         "porter" => return servers::start_porter(flags, ctx),
         "serve-hostname" => return servers::start_serve_hostname(flags, ctx),
-        "test-service-account-issuer-discovery" => return api_clients::start_issuer_discovery(flags, ctx),
+        "test-service-account-issuer-discovery" => {
+            return api_clients::start_issuer_discovery(flags, ctx);
+        }
         "webhook" => return Ok(Box::new(webhook::Webhook::new(flags))),
         "entrypoint-tester" => format!("[{}]", argv.join(" ")),
         "dns-suffix" => dns.searches.join(","),
-        "dns-server-list" => dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(","),
+        "dns-server-list" => {
+            dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+        }
         "etc-hosts" => {
-            let hosts = ctx.read("/etc/hosts").map_err(|error| fail(&open_error("/etc/hosts", error), ctx))?;
+            let hosts = ctx
+                .read("/etc/hosts")
+                .map_err(|error| fail(&open_error("/etc/hosts", error), ctx))?;
             String::from_utf8_lossy(&hosts).into_owned()
         }
         name if NOT_MODELLED.contains(&name) => {
@@ -65,7 +71,9 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
         }
         name => {
             return Err(fail(
-                &format!("Error: unknown command \"{name}\" for \"app\"\nRun 'app --help' for usage."),
+                &format!(
+                    "Error: unknown command \"{name}\" for \"app\"\nRun 'app --help' for usage."
+                ),
                 ctx,
             ));
         }
@@ -111,17 +119,24 @@ fn dial_error(server: &str, port: u16, failure: &Received) -> String {
     match failure {
         Received::UnknownHost => format!("dial tcp: lookup {server}: no such host"),
         Received::TimedOut => format!("dial tcp {server}:{port}: i/o timeout"),
-        _ => format!("dial tcp {server}:{port}: connect: {}", failure.error_message().to_lowercase()),
+        _ => {
+            format!("dial tcp {server}:{port}: connect: {}", failure.error_message().to_lowercase())
+        }
     }
 }
 
 fn json_reply(value: &serde_json::Value) -> Reply {
-    Some((HttpResponse::text(200, value.to_string()).with_header("Content-Type", "application/json"), LATENCY))
+    Some((
+        HttpResponse::text(200, value.to_string()).with_header("Content-Type", "application/json"),
+        LATENCY,
+    ))
 }
 
 /// Makes a port speak TLS if the file holds a certificate.
 fn load_certificate(port: u16, file: &str, ctx: &mut ServerContext<'_, '_>) {
-    if let Some(certificate) = ctx.read(file).ok().and_then(|pem| Certificate::parse_chain(&pem).into_iter().next()) {
+    if let Some(certificate) =
+        ctx.read(file).ok().and_then(|pem| Certificate::parse_chain(&pem).into_iter().next())
+    {
         ctx.kernel.sandbox.certificates.insert(port, certificate.into());
     }
 }

@@ -26,7 +26,8 @@ struct ReadLoop {
 pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
     let mut results = Vec::from_iter(flags.text("fs_type").map(|path| file_system(path, ctx)));
     for mode in [0o644, 0o666, 0o660, 0o777] {
-        results.extend(flags.text(&format!("new_file_0{mode:o}")).map(|path| create(path, mode, ctx)));
+        results
+            .extend(flags.text(&format!("new_file_0{mode:o}")).map(|path| create(path, mode, ctx)));
     }
     for flag in ["file_mode", "file_perm", "file_owner"] {
         results.extend(flags.text(flag).map(|path| metadata(flag, path, ctx)));
@@ -39,7 +40,8 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     Ok(Box::new(ReadLoop {
         path: flags.text("file_content_in_loop").ok_or(i32::from(earlier_step_failed))?.to_owned(),
         due: ctx.now(),
-        until: ctx.now() + SimDuration::from_secs(flags.number::<u32>("retry_time").unwrap_or(180).into()),
+        until: ctx.now()
+            + SimDuration::from_secs(flags.number::<u32>("retry_time").unwrap_or(180).into()),
         stops_on_new_content: flags.switch("break_on_expected_content").unwrap_or(true),
         earlier_step_failed,
         last_read_failed: false,
@@ -53,7 +55,12 @@ fn file_system(path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, St
         Ok("ext4") => "61267",
         Ok("overlay") => "2035054128",
         Ok(name) => name,
-        Err(error) => return Err(format!("error from statfs({path:?}): {}", error.to_string().to_lowercase())),
+        Err(error) => {
+            return Err(format!(
+                "error from statfs({path:?}): {}",
+                error.to_string().to_lowercase()
+            ));
+        }
     };
     Ok(format!("mount type of {path:?}: {kind}"))
 }
@@ -66,7 +73,8 @@ fn create(path: &str, mode: u16, ctx: &mut ServerContext<'_, '_>) -> Result<Stri
         view.write(&full, None, NEW_CONTENT.as_bytes())?;
         if is_new { view.set_meta(&full, |meta| meta.mode = mode) } else { Ok(()) }
     });
-    written.map_err(|error| format!("error writing new file {path:?}: {}", open_error(path, error)))?;
+    written
+        .map_err(|error| format!("error writing new file {path:?}: {}", open_error(path, error)))?;
     content(path, ctx)
 }
 
@@ -77,8 +85,9 @@ fn metadata(flag: &str, path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<S
         NodeRef::Directory(folder) => Ok((folder.meta, "d")),
         NodeRef::Link(_) => Err(Errno::NotFound),
     });
-    let (Meta { mode, owner, group, .. }, kind) = found
-        .map_err(|error| format!("error from Stat({path:?}): stat {path}: {}", error.to_string().to_lowercase()))?;
+    let (Meta { mode, owner, group, .. }, kind) = found.map_err(|error| {
+        format!("error from Stat({path:?}): stat {path}: {}", error.to_string().to_lowercase())
+    })?;
     Ok(match flag {
         "file_mode" => format!("mode of file {path:?}: {}", format_mode(kind, mode)),
         "file_perm" => format!("perms of file {path:?}: {}", format_mode("", mode & 0o777)),
@@ -88,16 +97,18 @@ fn metadata(flag: &str, path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<S
 
 /// Go's `FileMode.String`, which puts setuid, setgid and sticky in front.
 fn format_mode(kind: &str, mode: u16) -> String {
-    let mut bits =
-        "ugtrwxrwxrwx".chars().zip((0..12).rev()).map(|(letter, bit)| (mode >> bit & 1 == 1).then_some(letter));
+    let mut bits = "ugtrwxrwxrwx"
+        .chars()
+        .zip((0..12).rev())
+        .map(|(letter, bit)| (mode >> bit & 1 == 1).then_some(letter));
     let front: String = kind.chars().chain(bits.by_ref().take(3).flatten()).collect();
     format!("{front:-<1}{}", bits.map(|letter| letter.unwrap_or('-')).collect::<String>())
 }
 
 fn content(path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
-    let bytes = ctx
-        .read(path)
-        .map_err(|error| format!("error reading file content for {path:?}: {}", open_error(path, error)))?;
+    let bytes = ctx.read(path).map_err(|error| {
+        format!("error reading file content for {path:?}: {}", open_error(path, error))
+    })?;
     Ok(format_content(path, &bytes))
 }
 
@@ -117,11 +128,17 @@ impl Builtin for ReadLoop {
         self.last_read_failed = read.is_err();
         ctx.println(&match &read {
             Ok(bytes) => format_content(path, bytes),
-            Err(error) => format!("Error reading file {path}: {}, retrying", open_error(path, *error)),
+            Err(error) => {
+                format!("Error reading file {path}: {}, retrying", open_error(path, *error))
+            }
         });
         match read.ok().filter(|_| self.stops_on_new_content) {
-            Some(bytes) if *bytes == NEW_CONTENT.as_bytes() => return Err(i32::from(self.earlier_step_failed)),
-            Some(_) => ctx.println(&format!("Unexpected content. Expected: {NEW_CONTENT}. Retrying")),
+            Some(bytes) if *bytes == NEW_CONTENT.as_bytes() => {
+                return Err(i32::from(self.earlier_step_failed));
+            }
+            Some(_) => {
+                ctx.println(&format!("Unexpected content. Expected: {NEW_CONTENT}. Retrying"))
+            }
             None => {}
         }
         self.due = ctx.now() + PERIOD;

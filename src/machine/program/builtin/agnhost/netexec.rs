@@ -1,4 +1,5 @@
-//! `agnhost netexec`: an HTTP and UDP server that tells about itself, calls other servers and runs commands.
+//! `agnhost netexec`: an HTTP and UDP server that tells about itself, calls other servers and runs
+//! commands.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -67,7 +68,12 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
 }
 
 impl Builtin for Netexec {
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         if *request.method == *UDP {
             return serve_udp(socket, request, ctx);
         }
@@ -82,7 +88,10 @@ impl Builtin for Netexec {
             "/echo" => reply(value("code").parse().unwrap_or(200), value("msg")),
             "/header" if value("key").is_empty() => reply(
                 200,
-                json!(BTreeMap::from_iter(request.headers.iter().map(|(name, value)| (name, [value])))).to_string(),
+                json!(BTreeMap::from_iter(
+                    request.headers.iter().map(|(name, value)| (name, [value]))
+                ))
+                .to_string(),
             ),
             "/header" => reply(200, request.header(&value("key")).unwrap_or_default()),
             "/readyz" if self.is_terminating => reply(503, "shutting down"),
@@ -100,7 +109,9 @@ impl Builtin for Netexec {
             "/dial" => self.start_dial(socket, request, ctx),
             "/shell" => self.start_shell(
                 socket,
-                Some(value("shellCommand")).filter(|it| !it.is_empty()).unwrap_or_else(|| value("cmd")),
+                Some(value("shellCommand"))
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or_else(|| value("cmd")),
                 ctx,
             ),
             "/upload" => reply(501, "podlab does not model /upload\n"),
@@ -117,7 +128,10 @@ impl Builtin for Netexec {
                 Ok(response) => ("responses", String::from_utf8_lossy(&response.body).into_owned()),
                 Err(failure) if *dial.request.method == *UDP => (
                     "errors",
-                    format!("reading from udp connection failed. err:'{}'", failure.error_message().to_lowercase()),
+                    format!(
+                        "reading from udp connection failed. err:'{}'",
+                        failure.error_message().to_lowercase()
+                    ),
                 ),
                 Err(failure) => ("errors", dial_error(&dial.server, dial.request.port, &failure)),
             };
@@ -126,7 +140,10 @@ impl Builtin for Netexec {
         }
         self.shells.retain_mut(|shell| shell.poll(ctx));
         let next_poll = (!self.shells.is_empty()).then(|| ctx.now() + SHELL_PERIOD);
-        Ok([self.exit.map(|(at, _)| at), self.dials.deadline, next_poll].into_iter().flatten().min())
+        Ok([self.exit.map(|(at, _)| at), self.dials.deadline, next_poll]
+            .into_iter()
+            .flatten()
+            .min())
     }
 
     fn on_signal(&mut self, signal: Signal) {
@@ -135,19 +152,35 @@ impl Builtin for Netexec {
 }
 
 impl Netexec {
-    fn start_dial(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn start_dial(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let [server, port, message, protocol, tries] =
             ["host", "port", "request", "protocol", "tries"].map(|name| parameter(request, name));
-        let tries = if tries.is_empty() { Some(1) } else { tries.parse().ok().filter(|tries| *tries <= TRIES_MAX) };
+        let tries = if tries.is_empty() {
+            Some(1)
+        } else {
+            tries.parse().ok().filter(|tries| *tries <= TRIES_MAX)
+        };
         let Some(tries_left) = tries else { return reply(400, "tries parameter is invalid.\n") };
-        let Ok(port) = port.parse() else { return reply(400, "host and/or port param are invalid.\n") };
+        let Ok(port) = port.parse() else {
+            return reply(400, "host and/or port param are invalid.\n");
+        };
         let request = match protocol.to_lowercase().as_str() {
-            _ if message.is_empty() => return reply(400, "request parameter not specified. <nil>\n"),
+            _ if message.is_empty() => {
+                return reply(400, "request parameter not specified. <nil>\n");
+            }
             "" | "http" => HttpRequest::get(port, &format!("/{message}")),
             "udp" => HttpRequest::with_protocol(port, UDP, message.into()),
             _ => return reply(400, format!("unsupported protocol. {protocol}\n")),
         };
-        self.continue_dial(Dial { socket, server, request, tries_left, results: BTreeMap::new() }, ctx);
+        self.continue_dial(
+            Dial { socket, server, request, tries_left, results: BTreeMap::new() },
+            ctx,
+        );
         None
     }
 
@@ -160,11 +193,20 @@ impl Netexec {
                 Dial { tries_left, ..dial },
                 ctx,
             ),
-            None => ctx.kernel.respond(dial.socket, HttpResponse::text(200, json!(dial.results).to_string()), LATENCY),
+            None => ctx.kernel.respond(
+                dial.socket,
+                HttpResponse::text(200, json!(dial.results).to_string()),
+                LATENCY,
+            ),
         }
     }
 
-    fn start_shell(&mut self, socket: SocketId, command: String, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn start_shell(
+        &mut self,
+        socket: SocketId,
+        command: String,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let (pipe, writing) = ctx.kernel.pipe();
         ctx.kernel.retain(writing);
         let descriptor = ctx.kernel.install_descriptor(ctx.host, pipe)?;
@@ -176,7 +218,11 @@ impl Netexec {
             }
             Err(error) => {
                 ctx.kernel.close(ctx.host, descriptor);
-                reply(200, json!({"error": format!("fork/exec /bin/sh: {error}").to_lowercase()}).to_string())
+                reply(
+                    200,
+                    json!({"error": format!("fork/exec /bin/sh: {error}").to_lowercase()})
+                        .to_string(),
+                )
             }
         }
     }

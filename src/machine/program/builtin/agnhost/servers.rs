@@ -21,7 +21,9 @@ pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) ->
     let (env, mut bodies) = (ctx.env(), BTreeMap::new());
     for (name, body) in env.iter() {
         let secure = name.strip_prefix("SERVE_TLS_PORT_");
-        let Some(Ok(port)) = secure.or(name.strip_prefix("SERVE_PORT_")).map(str::parse) else { continue };
+        let Some(Ok(port)) = secure.or(name.strip_prefix("SERVE_PORT_")).map(str::parse) else {
+            continue;
+        };
         if ctx.listen(port).is_err() {
             ctx.eprintln(&format!(
                 "server on port \"{port}\" failed: listen tcp 0.0.0.0:{port}: bind: address already in use"
@@ -37,14 +39,23 @@ pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) ->
 }
 
 impl Builtin for Porter {
-    fn serve(&mut self, _socket: SocketId, request: &HttpRequest, _ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        _ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let body = self.bodies.get(&request.port)?;
         if self.is_json {
             return json_reply(&json!({"Method": *request.method, "Body": body}));
         }
-        // Go guesses the type from the content, and the API server's proxy rewrites links only in HTML.
-        let kind =
-            if body.trim_start().starts_with('<') { "text/html; charset=utf-8" } else { "text/plain; charset=utf-8" };
+        // Go guesses the type from the content, and the API server's proxy rewrites links only in
+        // HTML.
+        let kind = if body.trim_start().starts_with('<') {
+            "text/html; charset=utf-8"
+        } else {
+            "text/plain; charset=utf-8"
+        };
         Some((HttpResponse::text(200, body).with_header("Content-Type", kind), LATENCY))
     }
 }
@@ -61,14 +72,20 @@ pub(super) fn start_serve_hostname(flags: Flags<'_>, ctx: &mut ServerContext<'_,
         ctx.listen_udp(port);
     }
     if is_raw || flags.switch("http").unwrap_or(true) {
-        ctx.listen(port).map_err(|_| fail(&format!("listen tcp :{port}: bind: address already in use"), ctx))?;
+        ctx.listen(port)
+            .map_err(|_| fail(&format!("listen tcp :{port}: bind: address already in use"), ctx))?;
     }
     ctx.eprintln(&format!("Serving on port {port}."));
     Ok(Box::new(ServeHostname { is_raw }))
 }
 
 impl Builtin for ServeHostname {
-    fn serve(&mut self, _socket: SocketId, _request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        _request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         reply(200, ctx.hostname())
     }
 
@@ -84,7 +101,12 @@ pub(super) struct Nettest {
 }
 
 impl Builtin for Nettest {
-    fn serve(&mut self, _socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         match split_target(&request.path).0 {
             "/write" => {
                 let post: Value = serde_json::from_slice(&request.body).unwrap_or_default();
@@ -93,8 +115,10 @@ impl Builtin for Nettest {
                 }
                 json_reply(&json!({"Hostname": ctx.hostname()}))
             }
-            "/read" => json_reply(&json!({"Hostname": ctx.hostname(), "Sent": null, "Received": self.received,
-                "Errors": null, "Log": ["podlab does not model contacting peers"], "StillContactingPeers": true})),
+            "/read" => json_reply(
+                &json!({"Hostname": ctx.hostname(), "Sent": null, "Received": self.received,
+                "Errors": null, "Log": ["podlab does not model contacting peers"], "StillContactingPeers": true}),
+            ),
             "/status" => reply(200, "running"),
             _ => not_found(),
         }

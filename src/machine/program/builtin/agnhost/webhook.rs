@@ -47,22 +47,38 @@ impl Webhook {
                 if names(object, "initContainers").any(|own| own == name) {
                     allow()
                 } else {
-                    add("/spec/initContainers", json!([{"name": name, "image": "webhook-added-image"}]))
+                    add(
+                        "/spec/initContainers",
+                        json!([{"name": name, "image": "webhook-added-image"}]),
+                    )
                 }
             }
             "/mutating-pods-sidecar" => match &self.sidecar_image {
                 None => deny("message", "No image specified by the sidecar-image parameter"),
-                Some(_) if names(object, "containers").any(|name| name == "webhook-added-sidecar") => allow(),
-                Some(image) => add("/spec/containers/-", json!({"name": "webhook-added-sidecar", "image": image})),
+                Some(_)
+                    if names(object, "containers").any(|name| name == "webhook-added-sidecar") =>
+                {
+                    allow()
+                }
+                Some(image) => add(
+                    "/spec/containers/-",
+                    json!({"name": "webhook-added-sidecar", "image": image}),
+                ),
             },
             "/configmaps" => check_data(request, "configmap", "key and value"),
             "/custom-resource" => check_data(request, "custom resource", "data"),
             "/mutating-configmaps" | "/mutating-custom-resource" => match &object["data"] {
-                data if data["mutation-stage-1"] == "yes" => add("/data/mutation-stage-2", json!("yes")),
-                data if data["mutation-start"] == "yes" => add("/data/mutation-stage-1", json!("yes")),
+                data if data["mutation-stage-1"] == "yes" => {
+                    add("/data/mutation-stage-2", json!("yes"))
+                }
+                data if data["mutation-start"] == "yes" => {
+                    add("/data/mutation-stage-1", json!("yes"))
+                }
                 _ => allow(),
             },
-            "/crd" if labels[MARKER] == DISALLOW => deny("message", "the crd contains unwanted label"),
+            "/crd" if labels[MARKER] == DISALLOW => {
+                deny("message", "the crd contains unwanted label")
+            }
             "/crd" | "/pods/attach" | "/mutating-pods" => allow(),
             _ => return None,
         })
@@ -70,7 +86,12 @@ impl Webhook {
 }
 
 impl Builtin for Webhook {
-    fn serve(&mut self, _socket: SocketId, request: &HttpRequest, _ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        _ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let path = split_target(&request.path).0;
         if path == "/readyz" {
             return reply(200, "ok");
@@ -85,27 +106,43 @@ impl Builtin for Webhook {
             return None;
         }
         verdict["uid"] = request["uid"].clone();
-        let (response, latency) =
-            json_reply(&json!({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": verdict}))?;
-        Some((response, if path == "/always-allow-delay-5s" { SimDuration::from_secs(5) } else { latency }))
+        let (response, latency) = json_reply(
+            &json!({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": verdict}),
+        )?;
+        Some((
+            response,
+            if path == "/always-allow-delay-5s" { SimDuration::from_secs(5) } else { latency },
+        ))
     }
 }
 
 fn names<'a>(pod: &'a Value, list: &str) -> impl Iterator<Item = &'a str> {
-    pod["spec"][list].as_array().into_iter().flatten().filter_map(|container| container["name"].as_str())
+    pod["spec"][list]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(|container| container["name"].as_str())
 }
 
 fn check_pod(pod: &Value) -> Value {
-    let label = (pod["metadata"]["labels"][MARKER] == DISALLOW).then_some("the pod contains unwanted label;");
+    let label = (pod["metadata"]["labels"][MARKER] == DISALLOW)
+        .then_some("the pod contains unwanted label;");
     let containers = names(pod, "containers").filter(|name| name.contains(DISALLOW));
-    let faults: Vec<_> =
-        label.into_iter().chain(containers.map(|_| "the pod contains unwanted container name;")).collect();
+    let faults: Vec<_> = label
+        .into_iter()
+        .chain(containers.map(|_| "the pod contains unwanted container name;"))
+        .collect();
     if faults.is_empty() { allow() } else { deny("message", &faults.join(" ")) }
 }
 
 fn check_data(request: &Value, kind: &str, unwanted: &str) -> Value {
-    if request["operation"] == "DELETE" && request["oldObject"]["data"][MARKER] == "webhook-nondeletable" {
-        deny("reason", &format!("the {kind} cannot be deleted because it contains unwanted key and value"))
+    if request["operation"] == "DELETE"
+        && request["oldObject"]["data"][MARKER] == "webhook-nondeletable"
+    {
+        deny(
+            "reason",
+            &format!("the {kind} cannot be deleted because it contains unwanted key and value"),
+        )
     } else if request["object"]["data"][MARKER] == DISALLOW {
         deny("reason", &format!("the {kind} contains unwanted {unwanted}"))
     } else {

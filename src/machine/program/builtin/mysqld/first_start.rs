@@ -1,4 +1,5 @@
-//! What the entrypoint does with an empty data directory. Later starts ignore its variables and scripts.
+//! What the entrypoint does with an empty data directory. Later starts ignore its variables and
+//! scripts.
 
 use sha2::{Digest, Sha256};
 
@@ -12,22 +13,37 @@ use crate::data::mysql::protocol::ClientSession;
 
 const SCRIPTS: &str = "/docker-entrypoint-initdb.d";
 
-pub(super) fn initialize(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result<Store, String> {
+pub(super) fn initialize(
+    settings: &Settings,
+    ctx: &mut ServerContext<'_, '_>,
+) -> Result<Store, String> {
     let (password, folder) = (root_password(settings, ctx)?, settings.text("datadir"));
     if variable("USER", ctx).is_some_and(|user| user == "root") {
         return Err("[ERROR] [Entrypoint]: MYSQL_USER=\"root\", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user".into());
     }
     note("Initializing database files", ctx);
-    let ignored =
-        if settings.text("version").starts_with("5.7") { settings.text("ignore_db_dir") } else { "lost+found" };
+    let ignored = if settings.text("version").starts_with("5.7") {
+        settings.text("ignore_db_dir")
+    } else {
+        "lost+found"
+    };
     if !settings.is_mariadb()
-        && ctx.list(folder).unwrap_or_default().iter().any(|name| !name.starts_with('.') && **name != *ignored)
+        && ctx
+            .list(folder)
+            .unwrap_or_default()
+            .iter()
+            .any(|name| !name.starts_with('.') && **name != *ignored)
     {
-        return Err("[ERROR] --initialize specified but the data directory has files in it. Aborting.".into());
+        return Err(
+            "[ERROR] --initialize specified but the data directory has files in it. Aborting."
+                .into(),
+        );
     }
-    let store = Store::create(folder, Catalog::new(&password), ctx)
-        .map_err(|error| format!("mysqld: Can't create/write to file '{folder}is_writable' ({error})"))?;
-    let mut server = Mysqld { settings: settings.clone(), store, replica: None, listen_at: None, exit_at: None };
+    let store = Store::create(folder, Catalog::new(&password), ctx).map_err(|error| {
+        format!("mysqld: Can't create/write to file '{folder}is_writable' ({error})")
+    })?;
+    let mut server =
+        Mysqld { settings: settings.clone(), store, replica: None, listen_at: None, exit_at: None };
     let database = variable("DATABASE", ctx).unwrap_or_default();
     if !database.is_empty() {
         note(&format!("Creating database {database}"), ctx);
@@ -36,13 +52,21 @@ pub(super) fn initialize(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -
     if let Some((user, password)) = variable("USER", ctx).zip(variable("PASSWORD", ctx)) {
         note(&format!("Creating user {user}"), ctx);
         let (user, password) = (quote(&user), quote(&password));
-        server.run_script(&format!("GRANT ALL ON `{database}`.* TO {user} IDENTIFIED BY {password}"), "", ctx)?;
+        server.run_script(
+            &format!("GRANT ALL ON `{database}`.* TO {user} IDENTIFIED BY {password}"),
+            "",
+            ctx,
+        )?;
     }
     for name in ctx.list(SCRIPTS).unwrap_or_default().iter().filter(|name| !name.starts_with('.')) {
         let file = format!("{SCRIPTS}/{name}");
         if name.ends_with(".sql") {
             note(&format!("/usr/local/bin/docker-entrypoint.sh: running {file}"), ctx);
-            server.run_script(&ctx.read_text(&file).map_err(|error| format!("{file}: {error}"))?, &database, ctx)?;
+            server.run_script(
+                &ctx.read_text(&file).map_err(|error| format!("{file}: {error}"))?,
+                &database,
+                ctx,
+            )?;
         } else {
             ctx.note_not_modelled(&format!("{file} is not run: only files that end in .sql are."));
         }
@@ -52,8 +76,17 @@ pub(super) fn initialize(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -
 }
 
 impl Mysqld {
-    fn run_script(&mut self, script: &str, database: &str, ctx: &mut ServerContext<'_, '_>) -> Result<(), String> {
-        let mut session = ClientSession { user: "root".into(), database: database.into(), ..ClientSession::default() };
+    fn run_script(
+        &mut self,
+        script: &str,
+        database: &str,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), String> {
+        let mut session = ClientSession {
+            user: "root".into(),
+            database: database.into(),
+            ..ClientSession::default()
+        };
         let (statements, last) = split(script);
         for statement in statements.into_iter().chain(last) {
             self.query(&statement.sql, &mut session, "localhost", ctx)
@@ -90,11 +123,13 @@ fn root_password(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result
 fn variable(name: &str, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
     let env = ctx.env();
     let get = |suffix: &str| {
-        ["MARIADB", "MYSQL"]
-            .iter()
-            .find_map(|prefix| env.get(&format!("{prefix}_{name}{suffix}")).filter(|it| !it.is_empty()))
+        ["MARIADB", "MYSQL"].iter().find_map(|prefix| {
+            env.get(&format!("{prefix}_{name}{suffix}")).filter(|it| !it.is_empty())
+        })
     };
-    get("").cloned().or_else(|| Some(ctx.read_text(get("_FILE")?).ok()?.trim_end_matches('\n').to_owned()))
+    get("")
+        .cloned()
+        .or_else(|| Some(ctx.read_text(get("_FILE")?).ok()?.trim_end_matches('\n').to_owned()))
 }
 
 fn note(text: &str, ctx: &mut ServerContext<'_, '_>) {

@@ -1,4 +1,5 @@
-//! The server of MySQL and MariaDB, with the first start that the entrypoint of their images performs.
+//! The server of MySQL and MariaDB, with the first start that the entrypoint of their images
+//! performs.
 
 mod first_start;
 mod query;
@@ -44,9 +45,18 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
         Err(_) => (first_start::initialize(&settings, ctx), FIRST_STARTUP),
     };
     let store = store.map_err(|message| fail(&message, ctx))?;
-    log(&format!("[System] [Server] mysqld (mysqld {version}) starting as process {}", ctx.pid()), ctx);
+    log(
+        &format!("[System] [Server] mysqld (mysqld {version}) starting as process {}", ctx.pid()),
+        ctx,
+    );
     let replica = Replica::load(&store, ctx);
-    Ok(Box::new(Mysqld { settings, store, replica, listen_at: Some(ctx.now() + startup), exit_at: None }))
+    Ok(Box::new(Mysqld {
+        settings,
+        store,
+        replica,
+        listen_at: Some(ctx.now() + startup),
+        exit_at: None,
+    }))
 }
 
 fn log(text: &str, ctx: &mut ServerContext<'_, '_>) {
@@ -59,7 +69,10 @@ impl Builtin for Mysqld {
             let port = self.settings.text("port").parse().unwrap_or(PORT);
             let is_local = ["127.0.0.1", "localhost"].contains(&self.settings.text("bind_address"));
             ctx.set_listeners(&[(port, is_local)]).map_err(|(_, error)| {
-                fail(&format!("[ERROR] [Server] Can't start server: Bind on TCP/IP port: {error}"), ctx)
+                fail(
+                    &format!("[ERROR] [Server] Can't start server: Bind on TCP/IP port: {error}"),
+                    ctx,
+                )
             })?;
             log(
                 &format!(
@@ -72,16 +85,24 @@ impl Builtin for Mysqld {
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
             return Err(0);
         }
-        Ok(self
-            .listen_at
-            .or(self.exit_at)
-            .or_else(|| self.replica.as_mut()?.step(&mut self.store, self.settings.text("server_id"), ctx)))
+        Ok(self.listen_at.or(self.exit_at).or_else(|| {
+            self.replica.as_mut()?.step(&mut self.store, self.settings.text("server_id"), ctx)
+        }))
     }
 
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
-        let Ok((mut session, command)) = serde_json::from_slice(&request.body) else { return reset(socket, ctx) };
-        let host =
-            request.from.filter(|ip| !ip.is_loopback()).map_or_else(|| "localhost".to_owned(), |ip| ip.to_string());
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
+        let Ok((mut session, command)) = serde_json::from_slice(&request.body) else {
+            return reset(socket, ctx);
+        };
+        let host = request
+            .from
+            .filter(|ip| !ip.is_loopback())
+            .map_or_else(|| "localhost".to_owned(), |ip| ip.to_string());
         match self.answer(&mut session, command, &host, ctx) {
             Ok(Answer::Events(events)) if events.is_empty() => hold_back(),
             result => reply(200, to_json(&result.map(|answer| (session, answer)))),
@@ -128,7 +149,9 @@ impl Mysqld {
                 }
                 let events = self.store.events_after(position, ctx).map(Answer::Events);
                 events.ok_or_else(|| {
-                    replica::unreadable_log("Client requested source to start replication from position > file size")
+                    replica::unreadable_log(
+                        "Client requested source to start replication from position > file size",
+                    )
                 })
             }
         }

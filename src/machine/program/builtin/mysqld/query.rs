@@ -27,9 +27,9 @@ impl Mysqld {
                 session.database.clone_from(&all[1].value);
                 return Ok(Answer::Text("Database changed".into()));
             }
-            ["begin", ..] | ["start", "transaction", ..] => {
-                self.store.apply(&session.transaction.replace(Vec::new()).unwrap_or_default(), ctx)?
-            }
+            ["begin", ..] | ["start", "transaction", ..] => self
+                .store
+                .apply(&session.transaction.replace(Vec::new()).unwrap_or_default(), ctx)?,
             ["commit"] => self.store.apply(&session.transaction.take().unwrap_or_default(), ctx)?,
             ["rollback"] => session.transaction = None,
             ["change" | "start" | "stop" | "reset" | "shutdown", ..] | ["set", "global", ..] => {
@@ -41,10 +41,17 @@ impl Mysqld {
             }
             ["set" | "flush" | "lock" | "unlock", ..] => {}
             ["show", "variables", ref rest @ ..] | ["show", _, "variables", ref rest @ ..] => {
-                return self.show_variables(if rest.is_empty() { "%" } else { &all[all.len() - 1].value });
+                return self.show_variables(if rest.is_empty() {
+                    "%"
+                } else {
+                    &all[all.len() - 1].value
+                });
             }
             ["show", "master", "status"] | ["show", "binary", "log", "status"] => {
-                let row = self.settings.is_on("log_bin").then(|| [BINLOG.to_owned(), self.store.position.to_string()]);
+                let row = self
+                    .settings
+                    .is_on("log_bin")
+                    .then(|| [BINLOG.to_owned(), self.store.position.to_string()]);
                 return Ok(Answer::table(["File", "Position"], row));
             }
             ["show", word @ ("slave" | "replica"), "status"] => {
@@ -82,7 +89,12 @@ impl Mysqld {
         })
     }
 
-    fn read(&self, typed: &str, event: &Event, session: &ClientSession) -> Result<Answer, MysqlError> {
+    fn read(
+        &self,
+        typed: &str,
+        event: &Event,
+        session: &ClientSession,
+    ) -> Result<Answer, MysqlError> {
         let mut answer = self
             .store
             .preview(session.transaction.as_deref().unwrap_or_default())?
@@ -90,7 +102,10 @@ impl Mysqld {
         if let Answer::Rows(set) = &mut answer
             && tokens(typed).next().is_some_and(|first| first.keyword == "select")
         {
-            set.columns.iter_mut().zip(translate::column_titles(typed)).for_each(|(column, title)| column.0 = title);
+            set.columns
+                .iter_mut()
+                .zip(translate::column_titles(typed))
+                .for_each(|(column, title)| column.0 = title);
         }
         Ok(answer)
     }
@@ -102,18 +117,23 @@ impl Mysqld {
         session: &mut ClientSession,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Answer, MysqlError> {
-        let is_administrator = self.store.catalog.accounts.require_administrator(Some(&session.user), "SUPER").is_ok();
+        let is_administrator =
+            self.store.catalog.accounts.require_administrator(Some(&session.user), "SUPER").is_ok();
         let option = if is_administrator { "super_read_only" } else { "read_only" };
         if self.settings.is_on(option) {
             let option = option.replace('_', "-");
             return Err(MysqlError::general(
                 1290,
-                format!("The MySQL server is running with the --{option} option so it cannot execute this statement"),
+                format!(
+                    "The MySQL server is running with the --{option} option so it cannot execute this statement"
+                ),
             ));
         }
         let mut events = session.transaction.clone().unwrap_or_default();
         if events.len() >= TRANSACTION_MAX {
-            return Err(MysqlError::not_modelled(&format!("more than {TRANSACTION_MAX} writes in a transaction")));
+            return Err(MysqlError::not_modelled(&format!(
+                "more than {TRANSACTION_MAX} writes in a transaction"
+            )));
         }
         let mut changed = self.store.preview(&events)?;
         let answer = changed.execute(&event, Some(&session.user))?;
@@ -127,10 +147,17 @@ impl Mysqld {
         Ok(answer)
     }
 
-    fn administer(&mut self, sql: &str, all: &[Token], ctx: &mut ServerContext<'_, '_>) -> Result<(), MysqlError> {
+    fn administer(
+        &mut self,
+        sql: &str,
+        all: &[Token],
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), MysqlError> {
         match keywords(all)[..] {
             ["shutdown"] => self.exit_at = Some(ctx.now() + STARTUP),
-            ["set", "global", name, "=", _] => self.settings.set(&format!("{name}={}", all[4].value)),
+            ["set", "global", name, "=", _] => {
+                self.settings.set(&format!("{name}={}", all[4].value))
+            }
             ["change", "master", "to", ref options @ ..]
             | ["change", "replication", "source", "to", ref options @ ..] => {
                 let mut replica = self.replica.clone().unwrap_or_default();
@@ -138,8 +165,7 @@ impl Mysqld {
                 self.replica.insert(replica).save(&self.store, ctx)?;
             }
             ["start", "slave" | "replica"] => {
-                let text =
-                    "The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO";
+                let text = "The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO";
                 self.replica.as_mut().ok_or_else(|| MysqlError::general(1200, text))?.start();
             }
             ["stop", "slave" | "replica"] => self.replica.iter_mut().for_each(Replica::stop),
@@ -153,9 +179,15 @@ impl Mysqld {
     }
 
     fn show_variables(&self, like: &str) -> Result<Answer, MysqlError> {
-        let pattern = format!("^{}$", regex::escape(&like.to_lowercase()).replace('%', ".*").replace('_', "."));
+        let pattern = format!(
+            "^{}$",
+            regex::escape(&like.to_lowercase()).replace('%', ".*").replace('_', ".")
+        );
         let pattern = regex::Regex::new(&pattern).map_err(|_| MysqlError::syntax(like))?;
         let found = self.settings.0.iter().filter(|(name, _)| pattern.is_match(name));
-        Ok(Answer::table(["Variable_name", "Value"], found.map(|(name, value)| [name.clone(), value.clone()])))
+        Ok(Answer::table(
+            ["Variable_name", "Value"],
+            found.map(|(name, value)| [name.clone(), value.clone()]),
+        ))
     }
 }

@@ -1,4 +1,5 @@
-//! A MySQL replica: it fetches the events of its source and runs them, and remembers in a file how far it has come.
+//! A MySQL replica: it fetches the events of its source and runs them, and remembers in a file how
+//! far it has come.
 
 use std::collections::BTreeMap;
 
@@ -48,18 +49,25 @@ pub(super) fn unreadable_log(why: &str) -> MysqlError {
 impl Replica {
     pub(super) fn load(store: &Store, ctx: &mut ServerContext<'_, '_>) -> Option<Self> {
         let text = ctx.read_text(&store.path(FILE)).ok()?;
-        let options =
-            text.lines().filter_map(|line| line.split_once('=')).map(|(name, value)| (name.into(), value.into()));
+        let options = text
+            .lines()
+            .filter_map(|line| line.split_once('='))
+            .map(|(name, value)| (name.into(), value.into()));
         let mut replica = Self { options: options.collect(), ..Self::default() };
         replica.start();
         Some(replica)
     }
 
-    pub(super) fn save(&self, store: &Store, ctx: &mut ServerContext<'_, '_>) -> Result<(), MysqlError> {
-        let text: String = self.options.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
-        store
-            .write(FILE, text.into_bytes(), ctx)
-            .map_err(|error| MysqlError::general(1026, format!("Error writing file '{FILE}' ({error})")))
+    pub(super) fn save(
+        &self,
+        store: &Store,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), MysqlError> {
+        let text: String =
+            self.options.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
+        store.write(FILE, text.into_bytes(), ctx).map_err(|error| {
+            MysqlError::general(1026, format!("Error writing file '{FILE}' ({error})"))
+        })
     }
 
     fn option(&self, name: &str) -> &str {
@@ -86,14 +94,17 @@ impl Replica {
             let [name, _, value] = item else {
                 return Err(MysqlError::syntax(item.first().map_or("", |it| &it.value)));
             };
-            let (_, name) = name.keyword.split_once('_').ok_or_else(|| MysqlError::syntax(&name.value))?;
+            let (_, name) =
+                name.keyword.split_once('_').ok_or_else(|| MysqlError::syntax(&name.value))?;
             self.options.insert(name.to_owned(), value.value.clone());
         }
         Ok(())
     }
 
     pub(super) fn start(&mut self) {
-        let delay = SimDuration::from_secs(self.option("connect_retry").parse().unwrap_or(RETRY_SECONDS).max(1).into());
+        let delay = SimDuration::from_secs(
+            self.option("connect_retry").parse().unwrap_or(RETRY_SECONDS).max(1).into(),
+        );
         let poll = Some(LongPoll::new(self.option("host"), self.port(), PROTOCOL, delay));
         *self = Self { options: std::mem::take(&mut self.options), poll, ..Self::default() };
     }
@@ -120,7 +131,8 @@ impl Replica {
             } else {
                 Command::Ping
             };
-            let source = format!("source '{}@{}:{}'", session.user, self.option("host"), self.port());
+            let source =
+                format!("source '{}@{}:{}'", session.user, self.option("host"), self.port());
             let poll = self.poll.as_mut()?;
             let response = match poll.next(|| session.encode(&command), ctx) {
                 None => return Some(poll.wake_at),
@@ -141,7 +153,10 @@ impl Replica {
                 }
                 Err(error) => {
                     poll.reconnect_later(ctx.now());
-                    let is_fatal = self.poll.take_if(|_| [UNREADABLE_LOG, EQUAL_IDS].contains(&error.code)).is_some();
+                    let is_fatal = self
+                        .poll
+                        .take_if(|_| [UNREADABLE_LOG, EQUAL_IDS].contains(&error.code))
+                        .is_some();
                     self.io_error = if is_fatal {
                         error.message
                     } else {
@@ -185,7 +200,8 @@ impl Replica {
             "Last_IO_Error",
             "Last_SQL_Error",
         ];
-        let old_titles = titles.map(|title| title.replace("Source", "Master").replace("Replica", "Slave"));
+        let old_titles =
+            titles.map(|title| title.replace("Source", "Master").replace("Replica", "Slave"));
         let row = replica.map(|it| {
             let (io, sql, lag) = match (it.poll.is_some(), it.is_connected) {
                 (true, true) => ("Yes", "Yes", "0"),
@@ -206,6 +222,9 @@ impl Replica {
             ]
             .map(str::to_owned)
         });
-        Answer::table(if has_old_names { old_titles.each_ref().map(String::as_str) } else { titles }, row)
+        Answer::table(
+            if has_old_names { old_titles.each_ref().map(String::as_str) } else { titles },
+            row,
+        )
     }
 }

@@ -1,4 +1,5 @@
-//! The system variables of MySQL: defaults, option files and the command line. Unknown options are accepted.
+//! The system variables of MySQL: defaults, option files and the command line. Unknown options are
+//! accepted.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,8 @@ use crate::data::context::ServerContext;
 use crate::shell::glob::expand_path;
 
 /// What the images read or include.
-const FILES: [&str; 4] = ["/etc/my*.cnf", "/etc/mysql/my*.cnf", "/etc/mysql/conf.d/*.cnf", "/etc/mysql/*.conf.d/*.cnf"];
+const FILES: [&str; 4] =
+    ["/etc/my*.cnf", "/etc/mysql/my*.cnf", "/etc/mysql/conf.d/*.cnf", "/etc/mysql/*.conf.d/*.cnf"];
 /// Source: the reference of server system variables.
 const DEFAULTS: &str = "autocommit=ON bind_address=* character_set_server=utf8mb4 datadir=/var/lib/mysql/ gtid_mode=OFF \
     innodb_buffer_pool_size=134217728 max_allowed_packet=67108864 max_connections=151 port=3306 read_only=OFF server_id=1 \
@@ -19,13 +21,19 @@ impl Settings {
     pub(super) fn read(ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
         let (mut settings, env) = (Self(BTreeMap::new()), ctx.env());
         DEFAULTS.split(' ').for_each(|option| settings.set(option));
-        let version =
-            env.get("MARIADB_VERSION").map(|number| format!("{number}-MariaDB")).or(env.get("MYSQL_VERSION").cloned());
+        let version = env
+            .get("MARIADB_VERSION")
+            .map(|number| format!("{number}-MariaDB"))
+            .or(env.get("MYSQL_VERSION").cloned());
         settings.0.extend([
             ("version".to_owned(), version.unwrap_or_default()),
             ("hostname".to_owned(), ctx.hostname().to_owned()),
         ]);
-        settings.set(if settings.is_mariadb() || settings.is_version_5() { "skip-log-bin" } else { "log-bin" });
+        settings.set(if settings.is_mariadb() || settings.is_version_5() {
+            "skip-log-bin"
+        } else {
+            "log-bin"
+        });
         let view = ctx.view().map_err(|error| error.to_string())?;
         for file in FILES.map(|pattern| expand_path(&view, "/", pattern)).concat() {
             settings.read_file(&file, &ctx.read_text(&file).unwrap_or_default())?;
@@ -40,7 +48,9 @@ impl Settings {
 
     fn read_file(&mut self, file: &str, text: &str) -> Result<(), String> {
         let mut group = None;
-        for (line, number) in text.lines().filter_map(|line| line.split('#').next()).map(str::trim).zip(1..) {
+        for (line, number) in
+            text.lines().filter_map(|line| line.split('#').next()).map(str::trim).zip(1..)
+        {
             match (line.chars().next(), group) {
                 (None | Some(';' | '!'), _) => {}
                 (Some('['), _) => group = Some(line),

@@ -1,6 +1,8 @@
-//! The data directory: a snapshot, a folder for each database, and a log of all writes with an event on each line.
+//! The data directory: a snapshot, a folder for each database, and a log of all writes with an
+//! event on each line.
 //!
-//! The log serves both recovery and replication. A position in the binary log is an offset in this file.
+//! The log serves both recovery and replication. A position in the binary log is an offset in this
+//! file.
 
 use crate::data::context::ServerContext;
 use crate::data::mysql::MysqlError;
@@ -13,7 +15,8 @@ use crate::fs::Errno;
 pub(super) const BINLOG: &str = "binlog.000001";
 const LOG_FILE: &str = "ib_logfile0";
 const SNAPSHOT_FILE: &str = "ibdata1";
-/// podlab's own limits: the events that are read or recovered at once, and the bytes of the tables and of the log.
+/// podlab's own limits: the events that are read or recovered at once, and the bytes of the tables
+/// and of the log.
 const BATCH: usize = 64;
 const BYTES_MAX: u64 = 16 << 20;
 
@@ -26,8 +29,13 @@ pub(super) struct Store {
 }
 
 impl Store {
-    pub(super) fn create(folder: &str, catalog: Catalog, ctx: &mut ServerContext<'_, '_>) -> Result<Self, Errno> {
-        let store = Self { folder: folder.to_owned(), catalog, position: 0, events_since_snapshot: 0 };
+    pub(super) fn create(
+        folder: &str,
+        catalog: Catalog,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<Self, Errno> {
+        let store =
+            Self { folder: folder.to_owned(), catalog, position: 0, events_since_snapshot: 0 };
         ctx.make_directory(folder, 0o750)?;
         store.write(LOG_FILE, Vec::new(), ctx)?;
         store.write(SNAPSHOT_FILE, store.catalog.encode(0), ctx)?;
@@ -36,15 +44,23 @@ impl Store {
 
     pub(super) fn open(folder: &str, ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
         let damaged = |file| {
-            format!("[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written")
+            format!(
+                "[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written"
+            )
         };
-        let snapshot = ctx.read(&format!("{folder}/{SNAPSHOT_FILE}")).ok().and_then(|bytes| Catalog::decode(&bytes));
+        let snapshot = ctx
+            .read(&format!("{folder}/{SNAPSHOT_FILE}"))
+            .ok()
+            .and_then(|bytes| Catalog::decode(&bytes));
         let (catalog, position) = snapshot.ok_or_else(|| damaged(SNAPSHOT_FILE))?;
-        let mut store = Self { folder: folder.to_owned(), catalog, position, events_since_snapshot: 0 };
-        ctx.append(&store.path(LOG_FILE), b"")
-            .map_err(|_| "[ERROR] [InnoDB] The innodb_system data file 'ibdata1' must be writable")?;
+        let mut store =
+            Self { folder: folder.to_owned(), catalog, position, events_since_snapshot: 0 };
+        ctx.append(&store.path(LOG_FILE), b"").map_err(
+            |_| "[ERROR] [InnoDB] The innodb_system data file 'ibdata1' must be writable",
+        )?;
         loop {
-            let events = store.events_after(store.position, ctx).ok_or_else(|| damaged(LOG_FILE))?;
+            let events =
+                store.events_after(store.position, ctx).ok_or_else(|| damaged(LOG_FILE))?;
             if events.is_empty() {
                 return Ok(store);
             }
@@ -60,14 +76,24 @@ impl Store {
         format!("{}/{name}", self.folder)
     }
 
-    pub(super) fn write(&self, name: &str, bytes: Vec<u8>, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn write(
+        &self,
+        name: &str,
+        bytes: Vec<u8>,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), Errno> {
         ctx.replace_file(&self.path(name), &self.path("ibtmp1"), bytes)
     }
 
     /// `None` if no event begins at the position, and the log does not end there.
-    pub(super) fn events_after(&self, mut position: u64, ctx: &mut ServerContext<'_, '_>) -> Option<Vec<(Event, u64)>> {
+    pub(super) fn events_after(
+        &self,
+        mut position: u64,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<Vec<(Event, u64)>> {
         let log = ctx.read(&self.path(LOG_FILE)).ok()?;
-        let lines = log.get(usize::try_from(position).ok()?..)?.split_inclusive(|byte| *byte == b'\n');
+        let lines =
+            log.get(usize::try_from(position).ok()?..)?.split_inclusive(|byte| *byte == b'\n');
         let events = lines.take(BATCH).map(|line| {
             position += line.len() as u64;
             Some((serde_json::from_slice(line).ok()?, position))
@@ -81,7 +107,11 @@ impl Store {
         events.iter().try_for_each(|event| catalog.execute(event, None).map(drop)).map(|()| catalog)
     }
 
-    pub(super) fn apply(&mut self, events: &[Event], ctx: &mut ServerContext<'_, '_>) -> Result<(), MysqlError> {
+    pub(super) fn apply(
+        &mut self,
+        events: &[Event],
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), MysqlError> {
         if events.is_empty() { Ok(()) } else { self.commit(events, self.preview(events)?, ctx) }
     }
 
@@ -95,17 +125,23 @@ impl Store {
         if changed.size().max(self.position) > BYTES_MAX {
             return Err(MysqlError::not_modelled("more than 16 MiB of data or of binary log"));
         }
-        let failed = |error| MysqlError::general(1030, format!("Got error '{error}' from storage engine"));
+        let failed =
+            |error| MysqlError::general(1030, format!("Got error '{error}' from storage engine"));
         if self.events_since_snapshot >= BATCH {
             self.write(SNAPSHOT_FILE, self.catalog.encode(self.position), ctx).map_err(failed)?;
             self.events_since_snapshot = 0;
         }
-        for name in changed.database_names().filter(|name| self.catalog.database(name, None).is_err()) {
+        for name in
+            changed.database_names().filter(|name| self.catalog.database(name, None).is_err())
+        {
             ctx.make_directory(&self.path(name), 0o750).map_err(failed)?;
         }
-        let lines: Vec<u8> = events.iter().flat_map(|event| to_json(event).into_iter().chain(*b"\n")).collect();
+        let lines: Vec<u8> =
+            events.iter().flat_map(|event| to_json(event).into_iter().chain(*b"\n")).collect();
         ctx.append(&self.path(LOG_FILE), &lines).map_err(failed)?;
-        for name in self.catalog.database_names().filter(|name| changed.database(name, None).is_err()) {
+        for name in
+            self.catalog.database_names().filter(|name| changed.database(name, None).is_err())
+        {
             ctx.remove(&self.path(name));
         }
         self.catalog = changed;

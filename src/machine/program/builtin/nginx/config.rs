@@ -23,7 +23,8 @@ pub(super) struct Config {
     pub(super) main: Directive,
     /// By their text, and whether they ignore case.
     patterns: BTreeMap<(String, bool), Regex>,
-    /// The names that must resolve before the configuration is used, each with the error if it does not.
+    /// The names that must resolve before the configuration is used, each with the error if it does
+    /// not.
     pub(super) hosts: Vec<(String, String)>,
     pub(super) not_modelled: Vec<String>,
 }
@@ -42,7 +43,9 @@ impl Config {
 
     /// `None` if the operator is not one of `~`, or podlab cannot match the pattern.
     pub(super) fn pattern(&self, operator: &str, text: &str) -> Option<&Regex> {
-        operator.contains('~').then(|| self.patterns.get(&(text.to_owned(), operator.ends_with('*'))))?
+        operator
+            .contains('~')
+            .then(|| self.patterns.get(&(text.to_owned(), operator.ends_with('*'))))?
     }
 
     fn compile(&mut self, operator: &str, text: &str) -> Result<(), String> {
@@ -50,7 +53,9 @@ impl Config {
         match RegexBuilder::new(text).case_insensitive(ignores_case).build() {
             Ok(pattern) => _ = self.patterns.insert((text.to_owned(), ignores_case), pattern),
             Err(error) if error.to_string().ends_with("unclosed group") => {
-                return Err(format!("pcre2_compile() failed: missing closing parenthesis in \"{text}\""));
+                return Err(format!(
+                    "pcre2_compile() failed: missing closing parenthesis in \"{text}\""
+                ));
             }
             Err(_) => self.not_modelled.push(format!("the pattern {text}")),
         }
@@ -61,7 +66,8 @@ impl Config {
         const HTTP: &[&str] = &["http", "server", "location", "if"];
         for directive in parent.children() {
             let name = directive.name.as_str();
-            let is_in = |list: &str| list.split(' ').any(|word| name.split('_').next() == Some(word));
+            let is_in =
+                |list: &str| list.split(' ').any(|word| name.split('_').next() == Some(word));
             let (contexts, counts, has_block): (&[&str], _, _) = match name {
                 "http" | "events" => (&[""], 0..=0, true),
                 "user" | "worker_processes" | "pid" | "daemon" => (&[""], 1..=2, false),
@@ -111,8 +117,9 @@ impl Config {
         let first = directive.arg(0);
         match directive.name.as_str() {
             "listen" => {
-                listen_port(directive)
-                    .ok_or_else(|| format!("host not found in \"{first}\" of the \"listen\" directive"))?;
+                listen_port(directive).ok_or_else(|| {
+                    format!("host not found in \"{first}\" of the \"listen\" directive")
+                })?;
                 let known = [
                     "default_server",
                     "default",
@@ -124,8 +131,9 @@ impl Config {
                     "bind",
                     "proxy_protocol",
                 ];
-                if let Some(other) =
-                    directive.args[1..].iter().find(|arg| !arg.contains('=') && !known.contains(&arg.as_str()))
+                if let Some(other) = directive.args[1..]
+                    .iter()
+                    .find(|arg| !arg.contains('=') && !known.contains(&arg.as_str()))
                 {
                     return Err(format!("invalid parameter \"{other}\""));
                 }
@@ -143,21 +151,28 @@ impl Config {
                 }
             }
             "map" => {
-                for (operator, pattern) in directive.children().iter().filter_map(|entry| map_pattern(&entry.name)) {
+                for (operator, pattern) in
+                    directive.children().iter().filter_map(|entry| map_pattern(&entry.name))
+                {
                     self.compile(operator, pattern)?;
                 }
             }
-            "set" if !first.starts_with('$') => return Err(format!("invalid variable name \"{first}\"")),
+            "set" if !first.starts_with('$') => {
+                return Err(format!("invalid variable name \"{first}\""));
+            }
             "proxy_pass" if first.contains('$') => {}
             "proxy_pass" if !first.starts_with("http://") && !first.starts_with("https://") => {
                 return Err("invalid URL prefix".into());
             }
             "proxy_pass" | "server" if !first.is_empty() => {
-                let (host, ..) = split_url(first).map_err(|_| format!("invalid port in upstream \"{first}\""))?;
+                let (host, ..) = split_url(first)
+                    .map_err(|_| format!("invalid port in upstream \"{first}\""))?;
                 let is_member = directive.name == "server";
                 if is_member || upstream(main, &host).is_none() {
-                    let error = directive
-                        .error(&format!("host not found in upstream \"{}\"", if is_member { first } else { &host }));
+                    let error = directive.error(&format!(
+                        "host not found in upstream \"{}\"",
+                        if is_member { first } else { &host }
+                    ));
                     self.hosts.push((host, error));
                 }
             }
@@ -182,7 +197,7 @@ pub(super) fn ports(server: &Directive) -> impl Iterator<Item = u16> {
 
 /// Whether a server listens on `port` with a parameter such as `ssl`.
 pub(super) fn listens_with(server: &Directive, port: u16, parameter: &str) -> bool {
-    server
-        .all("listen")
-        .any(|listen| listen_port(listen) == Some(port) && listen.args.iter().any(|arg| arg == parameter))
+    server.all("listen").any(|listen| {
+        listen_port(listen) == Some(port) && listen.args.iter().any(|arg| arg == parameter)
+    })
 }

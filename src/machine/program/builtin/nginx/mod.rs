@@ -94,7 +94,8 @@ impl Builtin for Nginx {
             open_ports(&loaded.config, ctx).map_err(|message| report_failure(&message, ctx))?;
         }
         while let Some(((socket, request, state), result)) = self.calls.next_done(ctx) {
-            let response = self.finish_proxy(&request, state, result, ctx).unwrap_or_else(|| error_page(502));
+            let response =
+                self.finish_proxy(&request, state, result, ctx).unwrap_or_else(|| error_page(502));
             ctx.kernel.respond(socket, response, RESPONSE_TIME);
         }
         if self.is_stopping {
@@ -105,31 +106,47 @@ impl Builtin for Nginx {
         Ok([resolving_until, self.listen_at, self.calls.deadline].into_iter().flatten().min())
     }
 
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let Loaded { config, addresses } = self.active.as_ref()?;
         let mut route = Route::new(config, request)?;
         route.evaluate_maps(ctx);
         let url = match route.run(None, ctx) {
-            Action::Respond(response) => return Some((finish(&mut route, request, response, ctx), RESPONSE_TIME)),
+            Action::Respond(response) => {
+                return Some((finish(&mut route, request, response, ctx), RESPONSE_TIME));
+            }
             Action::Proxy(url) => url,
         };
         let Ok((name, port, target, is_secure)) = split_url(&url) else {
             return Some((error_page(500), RESPONSE_TIME));
         };
-        let members: Vec<_> = upstream(&config.main, &name).into_iter().flat_map(|group| group.all("server")).collect();
-        let member =
-            members.get(self.turn as usize % members.len().max(1)).and_then(|member| split_url(member.arg(0)).ok());
+        let members: Vec<_> = upstream(&config.main, &name)
+            .into_iter()
+            .flat_map(|group| group.all("server"))
+            .collect();
+        let member = members
+            .get(self.turn as usize % members.len().max(1))
+            .and_then(|member| split_url(member.arg(0)).ok());
         self.turn = self.turn.wrapping_add(1);
-        let (server, port) = member.map_or((name.clone(), port), |(server, port, ..)| (server, port));
+        let (server, port) =
+            member.map_or((name.clone(), port), |(server, port, ..)| (server, port));
         let tls = is_secure.then(|| name.as_str().into());
         let mut outgoing = HttpRequest { port, path: target.into(), tls, ..request.clone() };
-        let set = route.inherited("proxy_set_header").map(|header| (header.arg(0), route.expand(header.arg(1), ctx)));
+        let set = route
+            .inherited("proxy_set_header")
+            .map(|header| (header.arg(0), route.expand(header.arg(1), ctx)));
         for (header, value) in [("Host", name)].into_iter().chain(set) {
             outgoing.headers.retain(|(other, _)| !other.eq_ignore_ascii_case(header));
             outgoing.headers.push((header.to_owned(), value));
         }
-        let timeout =
-            route.inherited("proxy_read_timeout").find_map(|it| parse_duration(it.arg(0))).unwrap_or(PROXY_TIMEOUT);
+        let timeout = route
+            .inherited("proxy_read_timeout")
+            .find_map(|it| parse_duration(it.arg(0)))
+            .unwrap_or(PROXY_TIMEOUT);
         let server = addresses.target(&server);
         self.calls.start(&server, outgoing, timeout, (socket, request.clone(), route.state), ctx);
         None
@@ -145,7 +162,8 @@ impl Nginx {
     /// Returns the deadline of the name that is being resolved, if any.
     fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Option<SimTime>, String> {
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
-            self.loading = Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
+            self.loading =
+                Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
         }
         let Some(Loaded { config, addresses }) = &mut self.loading else { return Ok(None) };
         if let Some(until) = addresses.resolve(&config.hosts, ctx)? {
@@ -193,7 +211,14 @@ impl Nginx {
         let mut route = Route::new(&self.active.as_ref()?.config, request)?;
         route.resume(state);
         let response = result.unwrap_or_else(|failure| {
-            log("error", &format!("connect() failed ({}) while connecting to upstream", failure.error_message()), ctx);
+            log(
+                "error",
+                &format!(
+                    "connect() failed ({}) while connecting to upstream",
+                    failure.error_message()
+                ),
+                ctx,
+            );
             let status = if failure == Received::TimedOut { 504 } else { 502 };
             match route.run(Some(status), ctx) {
                 Action::Respond(page) => page,
@@ -211,13 +236,16 @@ fn finish(
     mut response: HttpResponse,
     ctx: &mut ServerContext<'_, '_>,
 ) -> HttpResponse {
-    let added = route.inherited("add_header").filter(|header| response.status < 400 || header.arg(2) == "always");
-    response.headers.extend(added.map(|header| (header.arg(0).to_owned(), route.expand(header.arg(1), ctx))));
+    let added = route
+        .inherited("add_header")
+        .filter(|header| response.status < 400 || header.arg(2) == "always");
+    response
+        .headers
+        .extend(added.map(|header| (header.arg(0).to_owned(), route.expand(header.arg(1), ctx))));
     let (from, path) = (route.expand("$remote_addr", ctx), split_target(&request.path).0);
-    let format = route
-        .inherited("access_log")
-        .next()
-        .and_then(|log| route.scopes[0].all("log_format").find(|format| format.arg(0) == log.arg(1)));
+    let format = route.inherited("access_log").next().and_then(|log| {
+        route.scopes[0].all("log_format").find(|format| format.arg(0) == log.arg(1))
+    });
     let line = match format {
         Some(format) => {
             route.state.variables.extend([
@@ -271,19 +299,24 @@ fn config_file(ctx: &ServerContext<'_, '_>) -> String {
 
 /// Leaves the work to a child, and returns the exit code.
 fn daemonize(ctx: &mut ServerContext<'_, '_>) -> i32 {
-    let globals = ["-g".to_owned(), format!("daemon off; {}", option("-g", ctx).unwrap_or_default())];
+    let globals =
+        ["-g".to_owned(), format!("daemon off; {}", option("-g", ctx).unwrap_or_default())];
     let (argv, env) = ([&ctx.argv()[..], &globals].concat(), ctx.env());
     i32::from(ctx.kernel.start_child(ctx.host, &argv, env, &[]).is_err())
 }
 
 fn read_config(ctx: &mut ServerContext<'_, '_>) -> Result<Config, String> {
     let (file, globals) = (config_file(ctx), option("-g", ctx).unwrap_or_default());
-    let (main, files) = syntax::read(&file, &globals, &ctx.view().map_err(|error| error.to_string())?)?;
+    let (main, files) =
+        syntax::read(&file, &globals, &ctx.view().map_err(|error| error.to_string())?)?;
     let config = Config::new(main)?;
     if ctx.argv().iter().any(|arg| arg == "-T") {
         for file in files {
             let text = ctx.read(&file).map_err(|error| system_error("open", &file, error))?;
-            ctx.println(&format!("# configuration file {file}:\n{}", String::from_utf8_lossy(&text)));
+            ctx.println(&format!(
+                "# configuration file {file}:\n{}",
+                String::from_utf8_lossy(&text)
+            ));
         }
     }
     Ok(config)
@@ -293,11 +326,15 @@ fn create_files(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), 
     if let Some(http) = config.main.get("http") {
         for (name, default) in TEMP_PATHS {
             let folder = http.get(name).map_or(default, |own| own.arg(0));
-            ctx.make_directory(folder, 0o700).map_err(|error| system_error("mkdir", folder, error))?;
+            ctx.make_directory(folder, 0o700)
+                .map_err(|error| system_error("mkdir", folder, error))?;
             if ctx.view().is_ok_and(|view| view.user == 0) {
                 let allowed = ctx.kernel.check_privileged_call(ctx.host, Syscall::Chown, "CHOWN");
                 allowed.map_err(|error| {
-                    format!("chown(\"{folder}\", {WORKER_UID}) failed ({}: {error})", error.number())
+                    format!(
+                        "chown(\"{folder}\", {WORKER_UID}) failed ({}: {error})",
+                        error.number()
+                    )
                 })?;
             }
         }
@@ -314,26 +351,38 @@ fn create_files(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), 
     // `/var/run` is a link to `/run`, so a volume on either serves both.
     let mounted = ["/run", "/var/run"].into_iter().find(|folder| ctx.is_mounted(folder));
     let name = file.trim_start_matches("/var").strip_prefix("/run/");
-    let place = mounted.zip(name).map_or_else(|| ctx.absolute_path(file), |(folder, name)| format!("{folder}/{name}"));
+    let place = mounted
+        .zip(name)
+        .map_or_else(|| ctx.absolute_path(file), |(folder, name)| format!("{folder}/{name}"));
     let text = format!("{}\n", ctx.pid());
-    let written =
-        ctx.view().and_then(|mut view| view.truncate(&place).and_then(|()| view.write(&place, None, text.as_bytes())));
+    let written = ctx.view().and_then(|mut view| {
+        view.truncate(&place).and_then(|()| view.write(&place, None, text.as_bytes()))
+    });
     written.map(drop).map_err(|error| system_error("open", file, error))
 }
 
 /// That of the first server on each port that speaks TLS.
-fn certificates(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<BTreeMap<u16, Certificate>, String> {
+fn certificates(
+    config: &Config,
+    ctx: &mut ServerContext<'_, '_>,
+) -> Result<BTreeMap<u16, Certificate>, String> {
     let mut found = BTreeMap::new();
     for server in config.servers() {
         for port in ports(server).filter(|port| listens_with(server, *port, "ssl")) {
-            let named = server.get("ssl_certificate").or_else(|| config.main.get("http")?.get("ssl_certificate"));
+            let named = server
+                .get("ssl_certificate")
+                .or_else(|| config.main.get("http")?.get("ssl_certificate"));
             let named = named.ok_or_else(|| {
-                server.error("no \"ssl_certificate\" is defined for the \"listen ... ssl\" directive")
+                server
+                    .error("no \"ssl_certificate\" is defined for the \"listen ... ssl\" directive")
             })?;
             let file = path::absolute("/etc/nginx", named.arg(0));
             let error = |call| format!("cannot load certificate \"{file}\": {call}() failed");
-            let chain = Certificate::parse_chain(&ctx.read(&file).map_err(|_| error("BIO_new_file"))?);
-            found.entry(port).or_insert(chain.into_iter().next().ok_or_else(|| error("PEM_read_bio_X509_AUX"))?);
+            let chain =
+                Certificate::parse_chain(&ctx.read(&file).map_err(|_| error("BIO_new_file"))?);
+            found
+                .entry(port)
+                .or_insert(chain.into_iter().next().ok_or_else(|| error("PEM_read_bio_X509_AUX"))?);
         }
     }
     Ok(found)
@@ -341,13 +390,17 @@ fn certificates(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<BTre
 
 fn open_ports(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), String> {
     let is_local = |server: &syntax::Directive, port| {
-        let mut listens = server.all("listen").filter(|it| listen_port(it) == Some(port)).peekable();
+        let mut listens =
+            server.all("listen").filter(|it| listen_port(it) == Some(port)).peekable();
         listens.peek().is_some() && listens.all(|it| is_loopback(it.arg(0)))
     };
-    let wanted: Vec<_> =
-        config.servers().flat_map(|server| ports(server).map(|port| (port, is_local(server, port)))).collect();
-    ctx.set_listeners(&wanted)
-        .map_err(|(port, error)| format!("bind() to 0.0.0.0:{port} failed ({}: {error})", error.number()))?;
+    let wanted: Vec<_> = config
+        .servers()
+        .flat_map(|server| ports(server).map(|port| (port, is_local(server, port))))
+        .collect();
+    ctx.set_listeners(&wanted).map_err(|(port, error)| {
+        format!("bind() to 0.0.0.0:{port} failed ({}: {error})", error.number())
+    })?;
     for (port, certificate) in certificates(config, ctx)? {
         ctx.kernel.sandbox.certificates.insert(port, certificate.into());
     }

@@ -1,4 +1,5 @@
-//! `rewrite`, `if`, `set`, `break`, `return` and `map`. Source: nginx.org/en/docs/http/ngx_http_rewrite_module.html.
+//! `rewrite`, `if`, `set`, `break`, `return` and `map`. Source:
+//! nginx.org/en/docs/http/ngx_http_rewrite_module.html.
 
 use super::route::{Detour, Route, error_page, last_arg};
 use super::syntax::Directive;
@@ -19,12 +20,22 @@ pub(super) fn condition(directive: &Directive) -> Result<Vec<&str>, String> {
     let mut words: Vec<&str> = directive.args.iter().map(String::as_str).collect();
     let invalid = |word: &str| format!("invalid condition \"{word}\"");
     let first = words.remove(0);
-    words.splice(..0, Some(first.strip_prefix('(').ok_or_else(|| invalid(first))?).filter(|rest| !rest.is_empty()));
+    words.splice(
+        ..0,
+        Some(first.strip_prefix('(').ok_or_else(|| invalid(first))?)
+            .filter(|rest| !rest.is_empty()),
+    );
     let last = words.pop().unwrap_or(first);
-    words.extend(Some(last.strip_suffix(')').ok_or_else(|| invalid(last))?).filter(|rest| !rest.is_empty()));
+    words.extend(
+        Some(last.strip_suffix(')').ok_or_else(|| invalid(last))?).filter(|rest| !rest.is_empty()),
+    );
     match words[..] {
-        [name] | [name, "=" | "!=" | "~" | "~*" | "!~" | "!~*", _] if name.starts_with('$') => Ok(words),
-        [name, other, _] if name.starts_with('$') => Err(format!("unexpected \"{other}\" in condition")),
+        [name] | [name, "=" | "!=" | "~" | "~*" | "!~" | "!~*", _] if name.starts_with('$') => {
+            Ok(words)
+        }
+        [name, other, _] if name.starts_with('$') => {
+            Err(format!("unexpected \"{other}\" in condition"))
+        }
         ["-f" | "-d" | "-e" | "!-f" | "!-d" | "!-e", _] => Ok(words),
         _ => Err(invalid(words.first().unwrap_or(&first))),
     }
@@ -37,7 +48,11 @@ pub(super) fn map_pattern(key: &str) -> Option<(&str, &str)> {
 
 impl<'a> Route<'a> {
     /// Returns whether the path has changed.
-    pub(super) fn run_block(&mut self, block: &'a Directive, ctx: &mut ServerContext<'_, '_>) -> Result<bool, Stop> {
+    pub(super) fn run_block(
+        &mut self,
+        block: &'a Directive,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<bool, Stop> {
         let mut has_changed = false;
         for directive in block.children() {
             match directive.name.as_str() {
@@ -66,15 +81,22 @@ impl<'a> Route<'a> {
             let exact = entries.clone().find(|entry| entry.name.eq_ignore_ascii_case(&key));
             let found = exact.or_else(|| {
                 entries.find(|entry| {
-                    map_pattern(&entry.name).is_some_and(|(operator, pattern)| self.capture(operator, pattern, &key))
+                    map_pattern(&entry.name)
+                        .is_some_and(|(operator, pattern)| self.capture(operator, pattern, &key))
                 })
             });
-            self.assign(map.arg(1), found.or(map.get("default")).map_or("", |entry| entry.arg(0)), ctx);
+            self.assign(
+                map.arg(1),
+                found.or(map.get("default")).map_or("", |entry| entry.arg(0)),
+                ctx,
+            );
         }
     }
 
     fn assign(&mut self, name: &str, value: &str, ctx: &ServerContext<'_, '_>) {
-        self.state.variables.insert(name.trim_start_matches('$').to_owned(), self.expand(value, ctx));
+        self.state
+            .variables
+            .insert(name.trim_start_matches('$').to_owned(), self.expand(value, ctx));
     }
 
     /// Whether the pattern matches; its groups then become variables.
@@ -96,11 +118,13 @@ impl<'a> Route<'a> {
                 (self.expand(name, ctx) == self.expand(value, ctx)) == (operator == "=")
             }
             [name, operator, pattern] => {
-                self.capture(operator, pattern, &self.expand(name, ctx)) != operator.starts_with('!')
+                self.capture(operator, pattern, &self.expand(name, ctx))
+                    != operator.starts_with('!')
             }
             [test, file] => {
                 let found = (test.trim_start_matches('!'), ctx.read(&self.expand(file, ctx)));
-                matches!(found, ("-f" | "-e", Ok(_)) | ("-d" | "-e", Err(Errno::IsDirectory))) != test.starts_with('!')
+                matches!(found, ("-f" | "-e", Ok(_)) | ("-d" | "-e", Err(Errno::IsDirectory)))
+                    != test.starts_with('!')
             }
             _ => unreachable!("a condition has one to three words"),
         }
@@ -112,10 +136,17 @@ impl<'a> Route<'a> {
         let kept = if directive.arg(1).ends_with('?') { "" } else { &self.state.query };
         self.state.query = format!("{query}&{kept}").trim_matches('&').to_owned();
         (self.state.uri, self.state.is_rewritten) = (path.to_owned(), true);
-        let redirect = |status| Err(Stop::Leave(self.redirect(status, &self.expand("$uri$is_args$args", ctx), ctx)));
+        let redirect = |status| {
+            Err(Stop::Leave(self.redirect(status, &self.expand("$uri$is_args$args", ctx), ctx)))
+        };
         match directive.arg(2) {
             "permanent" => redirect(301),
-            flag if flag == "redirect" || path.starts_with("http://") || path.starts_with("https://") => redirect(302),
+            flag if flag == "redirect"
+                || path.starts_with("http://")
+                || path.starts_with("https://") =>
+            {
+                redirect(302)
+            }
             "last" => Err(Stop::Last),
             "break" => Err(Stop::Break),
             _ => Ok(()),
@@ -126,7 +157,9 @@ impl<'a> Route<'a> {
         let text = self.expand(last_arg(directive), ctx);
         match directive.arg(0).parse().unwrap_or(302) {
             status @ (301..=303 | 307 | 308) => self.redirect(status, &text, ctx),
-            status if directive.args.len() == 2 => Detour::Respond(HttpResponse::text(status, text)),
+            status if directive.args.len() == 2 => {
+                Detour::Respond(HttpResponse::text(status, text))
+            }
             status @ ..400 => Detour::Respond(HttpResponse::text(status, "")),
             status => Detour::Error(status),
         }
@@ -136,10 +169,17 @@ impl<'a> Route<'a> {
     fn redirect(&self, status: u16, target: &str, ctx: &ServerContext<'_, '_>) -> Detour {
         let is_off = |name| self.inherited(name).any(|it| it.arg(0) == "off");
         let origin = match self.request.port {
-            _ if !target.starts_with('/') || is_off("absolute_redirect") || self.request.header("host").is_none() => "",
+            _ if !target.starts_with('/')
+                || is_off("absolute_redirect")
+                || self.request.header("host").is_none() =>
+            {
+                ""
+            }
             port if port == 80 || port == 443 || is_off("port_in_redirect") => "$scheme://$host",
             _ => "$scheme://$host:$server_port",
         };
-        Detour::Respond(error_page(status).with_header("Location", &(self.expand(origin, ctx) + target)))
+        Detour::Respond(
+            error_page(status).with_header("Location", &(self.expand(origin, ctx) + target)),
+        )
     }
 }

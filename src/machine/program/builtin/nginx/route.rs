@@ -1,4 +1,5 @@
-//! How nginx answers a request: the choice of server and location, then `return`, `try_files`, `proxy_pass` or a file.
+//! How nginx answers a request: the choice of server and location, then `return`, `try_files`,
+//! `proxy_pass` or a file.
 //!
 //! Source: nginx.org/en/docs/http/request_processing.html.
 
@@ -16,7 +17,8 @@ use crate::http::{decode_path, reason_phrase, split_target};
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
 const REDIRECTS_MAX: usize = 10;
-/// No variable is added to a longer text, which ends `set $a $a$a`. Source: `large_client_header_buffers`.
+/// No variable is added to a longer text, which ends `set $a $a$a`. Source:
+/// `large_client_header_buffers`.
 const EXPANSION_MAX: usize = 32 << 10;
 
 pub(super) enum Action {
@@ -54,15 +56,20 @@ pub(super) struct Route<'a> {
 
 impl<'a> Route<'a> {
     pub(super) fn new(config: &'a Config, request: &'a HttpRequest) -> Option<Self> {
-        let mut servers = config.servers().filter(|server| ports(server).any(|port| port == request.port));
+        let mut servers =
+            config.servers().filter(|server| ports(server).any(|port| port == request.port));
         let host = host_name(request);
         let named = |is_match: &dyn Fn(&str) -> bool| {
-            servers.clone().find(|server| server.all("server_name").flat_map(|it| &it.args).any(|name| is_match(name)))
+            servers.clone().find(|server| {
+                server.all("server_name").flat_map(|it| &it.args).any(|name| is_match(name))
+            })
         };
-        let server = named(&|name| name.eq_ignore_ascii_case(host))
-            .or_else(|| named(&|name| name.strip_prefix('*').is_some_and(|end| host.ends_with(end))));
-        let server =
-            server.or_else(|| servers.clone().find(|server| listens_with(server, request.port, "default_server")));
+        let server = named(&|name| name.eq_ignore_ascii_case(host)).or_else(|| {
+            named(&|name| name.strip_prefix('*').is_some_and(|end| host.ends_with(end)))
+        });
+        let server = server.or_else(|| {
+            servers.clone().find(|server| listens_with(server, request.port, "default_server"))
+        });
         let scopes = vec![config.main.get("http")?, server.or_else(|| servers.next())?];
         let state = State { query: split_target(&request.path).1.to_owned(), ..State::default() };
         let mut route = Self { config, request, state, scopes, skips_server: false };
@@ -76,7 +83,10 @@ impl<'a> Route<'a> {
     }
 
     /// The directives of the innermost scope that has any of this name.
-    pub(super) fn inherited(&self, name: &'static str) -> impl Iterator<Item = &'a Directive> + use<'a> {
+    pub(super) fn inherited(
+        &self,
+        name: &'static str,
+    ) -> impl Iterator<Item = &'a Directive> + use<'a> {
         self.scopes
             .iter()
             .copied()
@@ -91,7 +101,9 @@ impl<'a> Route<'a> {
         let mut scope = self.scopes[1];
         if target.starts_with('@') {
             self.skips_server = true;
-            return self.scopes.extend(scope.all("location").find(|location| location.arg(0) == target));
+            return self
+                .scopes
+                .extend(scope.all("location").find(|location| location.arg(0) == target));
         }
         self.state.uri = path::absolute("/", target);
         if target.ends_with('/') && self.state.uri != "/" {
@@ -108,21 +120,33 @@ impl<'a> Route<'a> {
 
     fn location_in(&self, scope: &'a Directive) -> Option<&'a Directive> {
         let all = || scope.all("location");
-        let prefixes =
-            all().filter(|it| (it.args.len() == 1 || it.arg(0) == "^~") && self.state.uri.starts_with(last_arg(it)));
+        let prefixes = all().filter(|it| {
+            (it.args.len() == 1 || it.arg(0) == "^~") && self.state.uri.starts_with(last_arg(it))
+        });
         let longest = prefixes.max_by_key(|it| last_arg(it).len());
         let by_pattern = || {
-            all().find(|it| self.config.pattern(it.arg(0), it.arg(1)).is_some_and(|it| it.is_match(&self.state.uri)))
+            all().find(|it| {
+                self.config
+                    .pattern(it.arg(0), it.arg(1))
+                    .is_some_and(|it| it.is_match(&self.state.uri))
+            })
         };
         let exact = all().find(|it| it.arg(0) == "=" && it.arg(1) == self.state.uri);
         exact.or(longest.filter(|it| it.arg(0) == "^~")).or_else(by_pattern).or(longest)
     }
 
     /// `failure` is the status of an attempt to proxy that has failed.
-    pub(super) fn run(&mut self, mut failure: Option<u16>, ctx: &mut ServerContext<'_, '_>) -> Action {
+    pub(super) fn run(
+        &mut self,
+        mut failure: Option<u16>,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Action {
         let (mut is_error_page, mut kept_status) = (false, None);
         for _ in 0..=REDIRECTS_MAX {
-            match failure.take().map_or_else(|| self.handle(ctx), |status| Err(Detour::Error(status))) {
+            match failure
+                .take()
+                .map_or_else(|| self.handle(ctx), |status| Err(Detour::Error(status)))
+            {
                 Ok(Action::Respond(response)) | Err(Detour::Respond(response)) => {
                     return Action::Respond(HttpResponse {
                         status: kept_status.unwrap_or(response.status),
@@ -148,13 +172,17 @@ impl<'a> Route<'a> {
         }
         super::log(
             "error",
-            &format!("rewrite or internal redirection cycle while processing \"{}\"", self.state.uri),
+            &format!(
+                "rewrite or internal redirection cycle while processing \"{}\"",
+                self.state.uri
+            ),
             ctx,
         );
         Action::Respond(error_page(500))
     }
 
-    /// Runs the directives of the server, unless only the location is to be found anew, and then those of the location.
+    /// Runs the directives of the server, unless only the location is to be found anew, and then
+    /// those of the location.
     fn rewrite_phase(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), Detour> {
         if !std::mem::take(&mut self.skips_server) {
             if let Err(Stop::Leave(detour)) = self.run_block(self.scopes[1], ctx) {
@@ -175,9 +203,12 @@ impl<'a> Route<'a> {
 
     fn handle(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Action, Detour> {
         self.rewrite_phase(ctx)?;
-        let location = self.scopes.iter().rfind(|scope| scope.name != "if").expect("there is a server");
+        let location =
+            self.scopes.iter().rfind(|scope| scope.name != "if").expect("there is a server");
         let mut uri = self.state.uri.clone();
-        if let Some((fallback, candidates)) = location.get("try_files").and_then(|it| it.args.split_last()) {
+        if let Some((fallback, candidates)) =
+            location.get("try_files").and_then(|it| it.args.split_last())
+        {
             let found = candidates.iter().find_map(|candidate| {
                 let uri = self.expand(candidate.trim_end_matches('/'), ctx);
                 let wanted = candidate.ends_with('/').then_some(Errno::IsDirectory);
@@ -188,17 +219,25 @@ impl<'a> Route<'a> {
                 None => Detour::Redirect(self.expand(fallback, ctx)),
             })?;
         }
-        let Some(pass) = self.scopes[self.scopes.len() - 1].get("proxy_pass").or(location.get("proxy_pass")) else {
+        let Some(pass) =
+            self.scopes[self.scopes.len() - 1].get("proxy_pass").or(location.get("proxy_pass"))
+        else {
             return self.serve_file(&uri, ctx).map(Action::Respond);
         };
         let url = self.expand(pass.arg(0), ctx);
-        let target = &self.expand(if self.state.is_rewritten { "$uri$is_args$args" } else { "$request_uri" }, ctx);
-        // A path in the URL replaces the part that matched the location, or with variables all of the target.
+        let target = &self.expand(
+            if self.state.is_rewritten { "$uri$is_args$args" } else { "$request_uri" },
+            ctx,
+        );
+        // A path in the URL replaces the part that matched the location, or with variables all of
+        // the target.
         let rest = match url.matches('/').count() {
             ..3 => target.as_str(),
             _ if pass.arg(0).contains('$') => "",
             _ if self.state.is_rewritten && self.state.uri != self.state.entered => {
-                return Ok(Action::Proxy(url.split('/').take(3).collect::<Vec<_>>().join("/") + target));
+                return Ok(Action::Proxy(
+                    url.split('/').take(3).collect::<Vec<_>>().join("/") + target,
+                ));
             }
             _ => target.strip_prefix(last_arg(location)).unwrap_or_default(),
         };
@@ -206,32 +245,40 @@ impl<'a> Route<'a> {
     }
 
     fn file_of(&self, uri: &str) -> String {
-        let alias = self
-            .scopes
-            .iter()
-            .rev()
-            .find_map(|scope| Some((scope.get("alias")?.arg(0), uri.strip_prefix(last_arg(scope))?)));
-        let (root, rest) =
-            alias.unwrap_or_else(|| (self.inherited("root").next().map_or("html", |root| root.arg(0)), uri));
+        let alias = self.scopes.iter().rev().find_map(|scope| {
+            Some((scope.get("alias")?.arg(0), uri.strip_prefix(last_arg(scope))?))
+        });
+        let (root, rest) = alias.unwrap_or_else(|| {
+            (self.inherited("root").next().map_or("html", |root| root.arg(0)), uri)
+        });
         path::absolute("/etc/nginx", &format!("{root}{rest}"))
     }
 
-    fn serve_file(&self, uri: &str, ctx: &mut ServerContext<'_, '_>) -> Result<HttpResponse, Detour> {
+    fn serve_file(
+        &self,
+        uri: &str,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<HttpResponse, Detour> {
         let file = self.file_of(uri);
         match ctx.read(&file) {
             Ok(_) if !matches!(&*self.request.method, "GET" | "HEAD") => Err(Detour::Error(405)),
             Ok(bytes) => Ok(HttpResponse::text(200, &*bytes)),
             Err(Errno::IsDirectory) if uri.ends_with('/') => {
                 let default = self.inherited("index").next().is_none().then_some("index.html");
-                let mut names =
-                    self.inherited("index").flat_map(|index| &index.args).map(String::as_str).chain(default);
+                let mut names = self
+                    .inherited("index")
+                    .flat_map(|index| &index.args)
+                    .map(String::as_str)
+                    .chain(default);
                 if let Some(name) = names.find(|name| ctx.read(&format!("{file}/{name}")).is_ok()) {
                     return Err(Detour::Redirect(format!("{uri}{name}")));
                 }
                 super::log("error", &format!("directory index of \"{file}/\" is forbidden"), ctx);
                 Err(Detour::Error(403))
             }
-            Err(Errno::IsDirectory) => Ok(error_page(301).with_header("Location", &format!("{uri}/"))),
+            Err(Errno::IsDirectory) => {
+                Ok(error_page(301).with_header("Location", &format!("{uri}/")))
+            }
             Err(Errno::Denied) => Err(Detour::Error(403)),
             Err(_) => Err(Detour::Error(404)),
         }
@@ -242,10 +289,15 @@ impl<'a> Route<'a> {
         let mut pieces = text.split('$');
         let start = pieces.next().unwrap_or_default().to_owned();
         pieces.fold(start, |expanded, piece| {
+            let end = piece
+                .find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
+                .unwrap_or(piece.len());
             let end =
-                piece.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').unwrap_or(piece.len());
-            let end = if piece.starts_with(|letter: char| letter.is_ascii_digit()) { 1 } else { end };
-            let (name, rest) = piece.strip_prefix('{').and_then(|it| it.split_once('}')).unwrap_or(piece.split_at(end));
+                if piece.starts_with(|letter: char| letter.is_ascii_digit()) { 1 } else { end };
+            let (name, rest) = piece
+                .strip_prefix('{')
+                .and_then(|it| it.split_once('}'))
+                .unwrap_or(piece.split_at(end));
             if expanded.len() > EXPANSION_MAX {
                 expanded + rest
             } else {
@@ -279,9 +331,13 @@ impl<'a> Route<'a> {
             "server_name" => self.scopes[1].get("server_name").map_or("", |it| it.arg(0)).into(),
             "time_local" => format_time(ctx.unix_millis(), "%d/%b/%Y:%H:%M:%S +0000"),
             _ => match name.split_once('_') {
-                Some(("http", header)) => request.header(&header.replace('_', "-")).unwrap_or_default().into(),
+                Some(("http", header)) => {
+                    request.header(&header.replace('_', "-")).unwrap_or_default().into()
+                }
                 Some(("arg", name)) => named_value(&self.state.query, '&', name),
-                Some(("cookie", name)) => named_value(request.header("cookie").unwrap_or_default(), ';', name),
+                Some(("cookie", name)) => {
+                    named_value(request.header("cookie").unwrap_or_default(), ';', name)
+                }
                 _ => String::new(),
             },
         }

@@ -1,4 +1,5 @@
-//! The syntax of nginx's configuration: directives, blocks and `include`. Messages are those of `ngx_conf_file.c`.
+//! The syntax of nginx's configuration: directives, blocks and `include`. Messages are those of
+//! `ngx_conf_file.c`.
 
 use std::sync::Arc;
 
@@ -49,10 +50,21 @@ pub(super) fn system_error(call: &str, path: &str, error: Errno) -> String {
 }
 
 /// The main context, with the directives of `-g` first, and the paths of all files that were read.
-pub(super) fn read(file: &str, globals: &str, view: &View<'_>) -> Result<(Directive, Vec<String>), String> {
-    let mut reader =
-        Reader { view, folder: file.rsplit_once('/').map_or("/", |(folder, _)| folder), files: Vec::new() };
-    let mut all = reader.block(&mut Lexer { rest: globals, file: "command line".into(), line: 1 }, false, 0)?;
+pub(super) fn read(
+    file: &str,
+    globals: &str,
+    view: &View<'_>,
+) -> Result<(Directive, Vec<String>), String> {
+    let mut reader = Reader {
+        view,
+        folder: file.rsplit_once('/').map_or("/", |(folder, _)| folder),
+        files: Vec::new(),
+    };
+    let mut all = reader.block(
+        &mut Lexer { rest: globals, file: "command line".into(), line: 1 },
+        false,
+        0,
+    )?;
     all.extend(reader.file(file, None, 0)?);
     Ok((Directive { block: Some(all), ..Directive::default() }, reader.files))
 }
@@ -64,16 +76,30 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn file(&mut self, file: &str, include: Option<&Directive>, depth: usize) -> Result<Vec<Directive>, String> {
+    fn file(
+        &mut self,
+        file: &str,
+        include: Option<&Directive>,
+        depth: usize,
+    ) -> Result<Vec<Directive>, String> {
         let bytes = self.view.read(file).map_err(|error| {
             let message = system_error("open", file, error);
             include.map(|include| include.error(&message)).unwrap_or(message)
         })?;
         self.files.push(file.to_owned());
-        self.block(&mut Lexer { rest: &String::from_utf8_lossy(&bytes), file: file.into(), line: 1 }, false, depth)
+        self.block(
+            &mut Lexer { rest: &String::from_utf8_lossy(&bytes), file: file.into(), line: 1 },
+            false,
+            depth,
+        )
     }
 
-    fn block(&mut self, lexer: &mut Lexer<'_>, is_nested: bool, depth: usize) -> Result<Vec<Directive>, String> {
+    fn block(
+        &mut self,
+        lexer: &mut Lexer<'_>,
+        is_nested: bool,
+        depth: usize,
+    ) -> Result<Vec<Directive>, String> {
         let mut all = Vec::new();
         loop {
             let (name, args) = (lexer.word(), std::iter::from_fn(|| lexer.word()).collect());
@@ -91,13 +117,19 @@ impl Reader<'_> {
                 }
                 (false, None) if !is_nested => return Ok(all),
                 (false, Some('}')) if is_nested => return Ok(all),
-                (false, None) => return Err(directive.error("unexpected end of file, expecting \"}\"")),
-                (true, None) => return Err(directive.error("unexpected end of file, expecting \";\" or \"}\"")),
+                (false, None) => {
+                    return Err(directive.error("unexpected end of file, expecting \"}\""));
+                }
+                (true, None) => {
+                    return Err(directive.error("unexpected end of file, expecting \";\" or \"}\""));
+                }
                 (true, Some(';')) if directive.name == "include" => {
                     let pattern = path::absolute(self.folder, directive.arg(0));
-                    for file in
-                        if pattern.contains('*') { expand_path(self.view, "/", &pattern) } else { vec![pattern] }
-                    {
+                    for file in if pattern.contains('*') {
+                        expand_path(self.view, "/", &pattern)
+                    } else {
+                        vec![pattern]
+                    } {
                         all.extend(self.file(&file, Some(&directive), depth + 1)?);
                     }
                 }
@@ -143,7 +175,11 @@ impl Lexer<'_> {
         };
         let mut word = String::new();
         while let Some(letter) = self.peek() {
-            if quote.is_none() && (letter.is_whitespace() || letter == ';' || letter == '{' && !word.ends_with('$')) {
+            if quote.is_none()
+                && (letter.is_whitespace()
+                    || letter == ';'
+                    || letter == '{' && !word.ends_with('$'))
+            {
                 break;
             }
             if self.take() == quote {

@@ -1,4 +1,5 @@
-//! The worker processes of nginx. They can be seen and killed, but the master answers the requests and holds the memory.
+//! The worker processes of nginx. They can be seen and killed, but the master answers the requests
+//! and holds the memory.
 
 use std::sync::Arc;
 
@@ -25,24 +26,37 @@ pub(super) struct Workers {
 impl Workers {
     pub(super) fn restart(&mut self, config: &Config, ctx: &mut ServerContext<'_, '_>) {
         let setting = |name, default| config.main.get(name).map_or(default, |it| it.arg(0));
-        let master = ctx.kernel.sandbox.processes.get_mut(&ctx.host).expect("the master is running");
+        let master =
+            ctx.kernel.sandbox.processes.get_mut(&ctx.host).expect("the master is running");
         if master.argv[0] != "nginx:" {
-            master.argv =
-                ["nginx:", "master process"].map(str::to_owned).iter().chain(&*master.argv).cloned().collect();
+            master.argv = ["nginx:", "master process"]
+                .map(str::to_owned)
+                .iter()
+                .chain(&*master.argv)
+                .cloned()
+                .collect();
         }
-        let names = master.container.map(|container| user_names(container, ctx.kernel)).unwrap_or_default();
-        self.user = names.iter().find(|(_, name)| *name == setting("user", "nginx")).map_or(NOBODY, |(id, _)| *id);
+        let names =
+            master.container.map(|container| user_names(container, ctx.kernel)).unwrap_or_default();
+        self.user = names
+            .iter()
+            .find(|(_, name)| *name == setting("user", "nginx"))
+            .map_or(NOBODY, |(id, _)| *id);
         self.stop(ctx);
         log("notice", "start worker processes", ctx);
-        let count = setting("worker_processes", "1").parse().unwrap_or(ctx.kernel.shared.processors.min(AUTO_MAX));
+        let count = setting("worker_processes", "1")
+            .parse()
+            .unwrap_or(ctx.kernel.shared.processors.min(AUTO_MAX));
         self.start(count.min(COUNT_MAX), ctx);
     }
 
     fn start(&mut self, count: u64, ctx: &mut ServerContext<'_, '_>) {
         let title: Arc<[String]> = ["nginx:", "worker process"].map(str::to_owned).into();
         for _ in 0..count {
-            let Some(worker) =
-                ctx.kernel.fork(ctx.host, Body::Idle).and_then(|host| ctx.kernel.sandbox.processes.get_mut(&host))
+            let Some(worker) = ctx
+                .kernel
+                .fork(ctx.host, Body::Idle)
+                .and_then(|host| ctx.kernel.sandbox.processes.get_mut(&host))
             else {
                 return log(
                     "alert",
@@ -62,7 +76,9 @@ impl Workers {
 
     pub(super) fn replace_dead(&mut self, ctx: &mut ServerContext<'_, '_>) {
         for (host, status) in ctx.kernel.reap_children(ctx.host) {
-            let Some(at) = self.running.iter().position(|(worker, _)| *worker == host) else { continue };
+            let Some(at) = self.running.iter().position(|(worker, _)| *worker == host) else {
+                continue;
+            };
             let (level, how) = if status == ExitStatus::Signal(Signal::Kill) {
                 ("alert", "on signal 9")
             } else {

@@ -1,4 +1,5 @@
-//! Turns the statements of a short script into instructions. `None` always means that something is not modelled.
+//! Turns the statements of a short script into instructions. `None` always means that something is
+//! not modelled.
 
 use std::collections::VecDeque;
 
@@ -25,13 +26,16 @@ struct Compiler<'a> {
     /// With their indentation.
     lines: VecDeque<(usize, Tokens<'a>)>,
     code: Vec<Instruction>,
-    /// Node's one timer: its delay and callback, which run after the script, and whether it repeats.
+    /// Node's one timer: its delay and callback, which run after the script, and whether it
+    /// repeats.
     timer: Option<(Vec<Instruction>, bool)>,
 }
 
 pub(super) fn compile(source: &str, language: BuiltinKind) -> Option<Vec<Instruction>> {
-    let lines = source.lines().map(|line| Some((line.len() - line.trim_start().len(), Tokens::new(line)?)));
-    let mut lines = lines.collect::<Option<VecDeque<_>>>().filter(|lines| lines.len() <= LINES_MAX)?;
+    let lines =
+        source.lines().map(|line| Some((line.len() - line.trim_start().len(), Tokens::new(line)?)));
+    let mut lines =
+        lines.collect::<Option<VecDeque<_>>>().filter(|lines| lines.len() <= LINES_MAX)?;
     lines.retain(|(_, tokens)| tokens.peek().is_some());
     let mut compiler = Compiler { language, lines, code: Vec::new(), timer: None };
     compiler.block(0)?;
@@ -77,10 +81,15 @@ impl Compiler<'_> {
         self.suite(indent, tokens)?;
         let skip = self.reserve();
         self.code[test] = Instruction::JumpUnless(condition, self.code.len());
-        if self.lines.front().is_some_and(|(own, next)| *own == indent && matches!(next.peek(), Some("elif" | "else")))
-        {
+        if self.lines.front().is_some_and(|(own, next)| {
+            *own == indent && matches!(next.peek(), Some("elif" | "else"))
+        }) {
             let (_, mut next) = self.lines.pop_front()?;
-            if next.take()? == "elif" { self.conditional(indent, &mut next) } else { self.suite(indent, &mut next) }?;
+            if next.take()? == "elif" {
+                self.conditional(indent, &mut next)
+            } else {
+                self.suite(indent, &mut next)
+            }?;
         }
         self.code[skip] = Instruction::Jump(self.code.len());
         Some(())
@@ -93,10 +102,21 @@ impl Compiler<'_> {
         // No variable of a script has a space in its name.
         let [counter, end] = ["counter", "end"].map(|role| format!("{role} {}", self.code.len()));
         self.code.push(Instruction::Assign(end.clone(), bounds.pop()?));
-        self.code.push(Instruction::Assign(counter.clone(), bounds.pop().unwrap_or(Expression::number(0))));
+        self.code.push(Instruction::Assign(
+            counter.clone(),
+            bounds.pop().unwrap_or(Expression::number(0)),
+        ));
         let current = Expression::Variable(counter.clone());
-        let advance = [Instruction::Assign(name.into(), current.clone()), increase(&counter, Expression::number(1))];
-        self.repeat(Expression::binary(current, "<", Expression::Variable(end)), advance, indent, tokens)
+        let advance = [
+            Instruction::Assign(name.into(), current.clone()),
+            increase(&counter, Expression::number(1)),
+        ];
+        self.repeat(
+            Expression::binary(current, "<", Expression::Variable(end)),
+            advance,
+            indent,
+            tokens,
+        )
     }
 
     fn repeat(
@@ -132,18 +152,24 @@ impl Compiler<'_> {
                 return Expression::parse_arguments(tokens)?.iter().all(is_known).then_some(());
             }
             (Node, "const" | "let" | "var") => return self.statement(tokens),
-            (Node, name @ ("setTimeout" | "setInterval")) => return self.set_timer(name == "setInterval", tokens),
+            (Node, name @ ("setTimeout" | "setInterval")) => {
+                return self.set_timer(name == "setInterval", tokens);
+            }
             (Python, "print") | (Node, "console.log") | (Ruby, "puts") => {
                 Instruction::Print(Expression::parse_arguments(tokens)?)
             }
             (Python, "time.sleep") | (Ruby, "sleep") => {
                 Instruction::Sleep(Expression::parse_arguments(tokens)?.pop()?, "s")
             }
-            (Python, "sys.exit" | "exit" | "os._exit") | (Node, "process.exit") | (Ruby, "exit") => {
-                Instruction::Exit(Expression::parse_arguments(tokens)?.pop().unwrap_or(Expression::number(0)))
-            }
+            (Python, "sys.exit" | "exit" | "os._exit")
+            | (Node, "process.exit")
+            | (Ruby, "exit") => Instruction::Exit(
+                Expression::parse_arguments(tokens)?.pop().unwrap_or(Expression::number(0)),
+            ),
             (_, name) if name.contains('.') => return None,
-            (_, name) if tokens.eat("=") => Instruction::Assign(name.into(), Expression::parse(tokens)?),
+            (_, name) if tokens.eat("=") => {
+                Instruction::Assign(name.into(), Expression::parse(tokens)?)
+            }
             (_, name) if tokens.eat("+=") => increase(name, Expression::parse(tokens)?),
             _ => return None,
         };
@@ -154,13 +180,21 @@ impl Compiler<'_> {
     fn set_timer(&mut self, repeats: bool, tokens: &mut Tokens<'_>) -> Option<()> {
         tokens.expect(&["(", "(", ")", "=>"])?;
         let start = self.reserve();
-        if tokens.eat("{") { self.statements(tokens).filter(|()| tokens.eat("}")) } else { self.statement(tokens) }?;
+        if tokens.eat("{") {
+            self.statements(tokens).filter(|()| tokens.eat("}"))
+        } else {
+            self.statement(tokens)
+        }?;
         tokens.expect(&[","])?;
-        self.code[start] = Instruction::Sleep(Expression::parse(tokens).filter(|_| tokens.eat(")"))?, "ms");
+        self.code[start] =
+            Instruction::Sleep(Expression::parse(tokens).filter(|_| tokens.eat(")"))?, "ms");
         self.timer.replace((self.code.split_off(start), repeats)).is_none().then_some(())
     }
 }
 
 fn increase(name: &str, amount: Expression) -> Instruction {
-    Instruction::Assign(name.into(), Expression::binary(Expression::Variable(name.into()), "+", amount))
+    Instruction::Assign(
+        name.into(),
+        Expression::binary(Expression::Variable(name.into()), "+", amount),
+    )
 }

@@ -1,4 +1,5 @@
-//! Expressions of short scripts. `None` always means that something is not modelled, exceptions included.
+//! Expressions of short scripts. `None` always means that something is not modelled, exceptions
+//! included.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +8,8 @@ use crate::kernel::container::Environment;
 use crate::program::builtin::BuiltinKind;
 
 /// Loosest first.
-const OPERATORS: [&[&str]; 3] = [&["==", "!=", "<", "<=", ">", ">="], &["+", "-"], &["*", "%", "//"]];
+const OPERATORS: [&[&str]; 3] =
+    [&["==", "!=", "<", "<=", ">", ">="], &["+", "-"], &["*", "%", "//"]];
 /// The longest string; podlab's own limit.
 const TEXT_MAX: usize = 4_096;
 
@@ -37,7 +39,9 @@ impl Datum {
             (Self::Nothing, BuiltinKind::Python) => "None".into(),
             (Self::Nothing, BuiltinKind::Node) => "undefined".into(),
             (Self::Nothing, _) => String::new(),
-            (Self::Boolean(value), BuiltinKind::Python) => if *value { "True" } else { "False" }.into(),
+            (Self::Boolean(value), BuiltinKind::Python) => {
+                if *value { "True" } else { "False" }.into()
+            }
             (Self::Boolean(value), _) => value.to_string(),
             (Self::Number(number), _) => number.to_string(),
             (Self::Text(text) | Self::Fraction(text), _) => text.clone(),
@@ -45,7 +49,8 @@ impl Datum {
     }
 
     pub(super) fn is_true(&self) -> bool {
-        ![Self::Nothing, Self::Boolean(false), Self::Number(0), Self::Text(String::new())].contains(self)
+        ![Self::Nothing, Self::Boolean(false), Self::Number(0), Self::Text(String::new())]
+            .contains(self)
     }
 }
 
@@ -94,20 +99,27 @@ impl Expression {
             "-" => Self::binary(Self::number(0), "-", Self::parse_operand(tokens)?),
             "True" | "true" => Self::Literal(Datum::Boolean(true)),
             "False" | "false" => Self::Literal(Datum::Boolean(false)),
-            "os.environ" | "ENV" if tokens.eat("[") => getenv(Self::parse(tokens).filter(|_| tokens.eat("]"))?),
+            "os.environ" | "ENV" if tokens.eat("[") => {
+                getenv(Self::parse(tokens).filter(|_| tokens.eat("]"))?)
+            }
             quoted if quoted.starts_with(['"', '\'']) => {
                 let text = quoted[1..quoted.len() - 1].replace("\\n", "\n").replace("\\t", "\t");
-                (!text.contains('\\') && !text.contains("#{")).then_some(Self::Literal(Datum::Text(text)))?
+                (!text.contains('\\') && !text.contains("#{"))
+                    .then_some(Self::Literal(Datum::Text(text)))?
             }
-            digits if digits.starts_with(|first: char| first.is_ascii_digit()) => match digits.parse() {
-                Ok(number) => Self::number(number),
-                Err(_) => digits
-                    .replacen('.', "", 1)
-                    .parse::<u64>()
-                    .ok()
-                    .map(|_| Self::Literal(Datum::Fraction(digits.into())))?,
-            },
-            name if tokens.peek() == Some("(") => Self::Call(name.into(), Self::parse_arguments(tokens)?),
+            digits if digits.starts_with(|first: char| first.is_ascii_digit()) => {
+                match digits.parse() {
+                    Ok(number) => Self::number(number),
+                    Err(_) => digits
+                        .replacen('.', "", 1)
+                        .parse::<u64>()
+                        .ok()
+                        .map(|_| Self::Literal(Datum::Fraction(digits.into())))?,
+                }
+            }
+            name if tokens.peek() == Some("(") => {
+                Self::Call(name.into(), Self::parse_arguments(tokens)?)
+            }
             name => match name.strip_prefix("process.env.") {
                 Some(name) => getenv(Self::Literal(Datum::Text(name.into()))),
                 None => Self::Variable(name.into()),
@@ -115,24 +127,38 @@ impl Expression {
         })
     }
 
-    pub(super) fn evaluate(&self, variables: &Variables, env: &Environment, language: BuiltinKind) -> Option<Datum> {
+    pub(super) fn evaluate(
+        &self,
+        variables: &Variables,
+        env: &Environment,
+        language: BuiltinKind,
+    ) -> Option<Datum> {
         use Datum::{Boolean, Number, Text};
         let (name, arguments) = match self {
             Self::Literal(datum) => return Some(datum.clone()),
             Self::Variable(name) => return variables.get(name).cloned(),
             Self::Call(name, arguments) => (name.as_str(), arguments),
         };
-        let arguments: Vec<_> =
-            arguments.iter().map(|it| it.evaluate(variables, env, language)).collect::<Option<_>>()?;
+        let arguments: Vec<_> = arguments
+            .iter()
+            .map(|it| it.evaluate(variables, env, language))
+            .collect::<Option<_>>()?;
         Some(match (name, arguments.as_slice()) {
-            ("os.getenv" | "os.environ.get", [Text(name), default @ ..]) => {
-                env.get(name).cloned().map(Text).or(default.first().cloned()).unwrap_or(Datum::Nothing)
+            ("os.getenv" | "os.environ.get", [Text(name), default @ ..]) => env
+                .get(name)
+                .cloned()
+                .map(Text)
+                .or(default.first().cloned())
+                .unwrap_or(Datum::Nothing),
+            ("int" | "parseInt" | "Number" | "Integer", [datum]) => {
+                Number(datum.show(language).trim().parse().ok()?)
             }
-            ("int" | "parseInt" | "Number" | "Integer", [datum]) => Number(datum.show(language).trim().parse().ok()?),
             ("str" | "String", [datum]) => Text(datum.show(language)),
             ("==", [left, right]) => Boolean(left == right),
             ("!=", [left, right]) => Boolean(left != right),
-            ("+", [Text(left), Text(right)]) if left.len() + right.len() <= TEXT_MAX => Text(format!("{left}{right}")),
+            ("+", [Text(left), Text(right)]) if left.len() + right.len() <= TEXT_MAX => {
+                Text(format!("{left}{right}"))
+            }
             (operator, [Number(left), Number(right)]) => match operator {
                 "+" => Number(left.checked_add(*right)?),
                 "-" => Number(left.checked_sub(*right)?),

@@ -1,5 +1,6 @@
-//! `python -c`, `node -e` and `ruby -e`, as far as examples of Jobs use them: printing, sleeping, exit codes, variables of the
-//! environment, whole numbers and strings, and in Python `if`, `while` and `for … in range`. Any other script says so and fails.
+//! `python -c`, `node -e` and `ruby -e`, as far as examples of Jobs use them: printing, sleeping,
+//! exit codes, variables of the environment, whole numbers and strings, and in Python `if`, `while`
+//! and `for … in range`. Any other script says so and fails.
 
 mod compile;
 mod expression;
@@ -15,7 +16,8 @@ use crate::data::context::ServerContext;
 use crate::image::spec::parse_duration;
 use podlab_engine::{SimDuration, SimTime};
 
-/// A script that never sleeps runs this many instructions in each [`SLICE`]; podlab's own limit, so that time passes.
+/// A script that never sleeps runs this many instructions in each [`SLICE`]; podlab's own limit, so
+/// that time passes.
 const SLICE_INSTRUCTIONS: usize = 1_000;
 const SLICE: SimDuration = SimDuration::from_millis(100);
 
@@ -31,8 +33,9 @@ struct Script {
 pub(super) fn start(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> Started {
     let argv = ctx.argv();
     let source = argv.iter().skip_while(|arg| *arg != "-c" && *arg != "-e").nth(1);
-    let instructions =
-        source.and_then(|source| compile::compile(source, language)).ok_or_else(|| unsupported(language, ctx))?;
+    let instructions = source
+        .and_then(|source| compile::compile(source, language))
+        .ok_or_else(|| unsupported(language, ctx))?;
     Ok(Box::new(Script {
         language,
         instructions: instructions.into(),
@@ -69,12 +72,19 @@ impl Builtin for Script {
 
 impl Script {
     /// `None` if a value cannot be computed; `Err` holds the exit code.
-    fn execute(&mut self, instruction: &Instruction, ctx: &mut ServerContext<'_, '_>) -> Option<Result<(), i32>> {
+    fn execute(
+        &mut self,
+        instruction: &Instruction,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<Result<(), i32>> {
         let (env, language) = (ctx.env(), self.language);
-        let value = |expression: &expression::Expression| expression.evaluate(&self.variables, &env, language);
+        let value = |expression: &expression::Expression| {
+            expression.evaluate(&self.variables, &env, language)
+        };
         match instruction {
             Instruction::Print(arguments) => {
-                let texts: Option<Vec<_>> = arguments.iter().map(|it| Some(value(it)?.show(language))).collect();
+                let texts: Option<Vec<_>> =
+                    arguments.iter().map(|it| Some(value(it)?.show(language))).collect();
                 ctx.println(&texts?.join(if language == BuiltinKind::Ruby { "\n" } else { " " }));
             }
             Instruction::Sleep(amount, unit) => {

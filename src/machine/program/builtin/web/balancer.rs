@@ -1,4 +1,5 @@
-//! The choice of a server from a pool, by weighted round robin, and the health checks that it rests on.
+//! The choice of a server from a pool, by weighted round robin, and the health checks that it rests
+//! on.
 
 use std::collections::BTreeMap;
 
@@ -37,10 +38,14 @@ impl Balancer {
         pools: &[(String, u32)],
         settings: &'s Settings,
     ) -> Option<(&'s Pool, &'s Member)> {
-        let name = &pools[self.next_turn(format!("{pools:?}"), pools.iter().map(|(_, weight)| *weight).collect())?].0;
+        let name = &pools[self
+            .next_turn(format!("{pools:?}"), pools.iter().map(|(_, weight)| *weight).collect())?]
+        .0;
         let pool = settings.pools.get(name)?;
         let is_up = |member: &Member| {
-            self.health.get(&format!("{name}/{}", member.name)).is_none_or(|it| it.is_up != Some(false))
+            self.health
+                .get(&format!("{name}/{}", member.name))
+                .is_none_or(|it| it.is_up != Some(false))
         };
         let needs_backup = pool.members.iter().all(|member| member.is_backup || !is_up(member));
         let weights = pool
@@ -55,7 +60,8 @@ impl Balancer {
         let credits = self.credits.entry(choice).or_default();
         credits.resize(weights.len(), 0);
         credits.iter_mut().zip(&weights).for_each(|(credit, weight)| *credit += i64::from(*weight));
-        let chosen = (0..weights.len()).rev().filter(|at| weights[*at] > 0).max_by_key(|at| credits[*at])?;
+        let chosen =
+            (0..weights.len()).rev().filter(|at| weights[*at] > 0).max_by_key(|at| credits[*at])?;
         credits[chosen] -= weights.into_iter().map(i64::from).sum::<i64>();
         Some(chosen)
     }
@@ -67,13 +73,16 @@ impl Balancer {
         ctx: &mut ServerContext<'_, '_>,
     ) -> (Option<SimTime>, Vec<String>) {
         let mut changes = Vec::new();
-        for (pool, member) in
-            settings.pools.iter().flat_map(|(name, pool)| pool.members.iter().map(move |it| (name, it)))
+        for (pool, member) in settings
+            .pools
+            .iter()
+            .flat_map(|(name, pool)| pool.members.iter().map(move |it| (name, it)))
         {
             let Some(check) = &member.check else { continue };
             let name = format!("{pool}/{}", member.name);
             let health = self.health.entry(name.clone()).or_default();
-            if let Some(result) = health.probe(&self.addresses.target(&member.host), member.port, check, ctx)
+            if let Some(result) =
+                health.probe(&self.addresses.target(&member.host), member.port, check, ctx)
                 && health.record(result.is_ok(), check)
             {
                 changes.push(format!(
@@ -98,14 +107,20 @@ impl Health {
         if self.connection.is_none() && self.wake_at <= ctx.now() {
             let connection = self.connection.insert(Connection::new(server, port, RAW_TCP));
             connection.timeout = interval;
-            connection.send_request(check.path.as_ref().map(|path| HttpRequest::get(port, path)), ctx.host, ctx.kernel);
+            connection.send_request(
+                check.path.as_ref().map(|path| HttpRequest::get(port, path)),
+                ctx.host,
+                ctx.kernel,
+            );
         }
         let result = match self.connection.as_mut()?.receive_response(ctx.host, ctx.kernel) {
             Ok(Ok(Some(response))) if response.status >= 400 => {
                 Err(format!("Layer7 wrong status, code: {}", response.status))
             }
             Ok(Ok(_)) => Ok(()),
-            Ok(Err(failure)) => Err(format!("Layer4 connection problem, info: \"{}\"", failure.error_message())),
+            Ok(Err(failure)) => {
+                Err(format!("Layer4 connection problem, info: \"{}\"", failure.error_message()))
+            }
             Err(Step::Wait(_, Some(until))) => {
                 self.wake_at = until;
                 return None;
@@ -118,8 +133,11 @@ impl Health {
 
     /// Returns whether the member was taken out or brought back.
     fn record(&mut self, has_passed: bool, check: &Check) -> bool {
-        self.contrary_results = if self.is_up == Some(has_passed) { 0 } else { self.contrary_results + 1 };
-        if self.is_up.is_some() && self.contrary_results < if has_passed { check.rise } else { check.fall } {
+        self.contrary_results =
+            if self.is_up == Some(has_passed) { 0 } else { self.contrary_results + 1 };
+        if self.is_up.is_some()
+            && self.contrary_results < if has_passed { check.rise } else { check.fall }
+        {
             return false;
         }
         self.contrary_results = 0;

@@ -31,7 +31,12 @@ pub(super) fn set_header(headers: &mut Vec<(String, String)>, name: &str, value:
 
 impl Exchange {
     pub(super) fn new(request: &HttpRequest) -> Self {
-        Self { request: request.clone(), response_headers: Vec::new(), root: ".".into(), groups: Vec::new() }
+        Self {
+            request: request.clone(),
+            response_headers: Vec::new(),
+            root: ".".into(),
+            groups: Vec::new(),
+        }
     }
 
     pub(super) fn holds(&mut self, condition: &Condition, ctx: &mut ServerContext<'_, '_>) -> bool {
@@ -39,7 +44,10 @@ impl Exchange {
             Condition::Matches(value, pattern) => {
                 let text = self.value(value, ctx);
                 let Some(groups) = pattern.captures(&text) else { return false };
-                self.groups = groups.iter().map(|group| group.map_or("", |it| it.as_str()).to_owned()).collect();
+                self.groups = groups
+                    .iter()
+                    .map(|group| group.map_or("", |it| it.as_str()).to_owned())
+                    .collect();
                 true
             }
             Condition::FileExists(path) => ctx.read(&self.file(&self.expand(path, ctx))).is_ok(),
@@ -51,7 +59,11 @@ impl Exchange {
     }
 
     /// `None` if the request is not answered yet.
-    pub(super) fn run<'s>(&mut self, action: &'s Action, ctx: &mut ServerContext<'_, '_>) -> Option<Verdict<'s>> {
+    pub(super) fn run<'s>(
+        &mut self,
+        action: &'s Action,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<Verdict<'s>> {
         match action {
             Action::Rewrite(text) => self.rewrite(&self.expand(text, ctx)),
             Action::Root(folder) => self.root.clone_from(folder),
@@ -59,14 +71,19 @@ impl Exchange {
                 let value = self.expand(text, ctx);
                 set_header(&mut self.request.headers, name, &value);
             }
-            Action::ResponseHeader(name, text) => self.response_headers.push((name.clone(), self.expand(text, ctx))),
+            Action::ResponseHeader(name, text) => {
+                self.response_headers.push((name.clone(), self.expand(text, ctx)))
+            }
             Action::Each(rules) => {
-                return rules
-                    .iter()
-                    .find_map(|Rule(when, action)| self.holds(when, ctx).then(|| self.run(action, ctx))?);
+                return rules.iter().find_map(|Rule(when, action)| {
+                    self.holds(when, ctx).then(|| self.run(action, ctx))?
+                });
             }
             Action::First(rules) => {
-                return rules.iter().find(|rule| self.holds(&rule.0, ctx)).and_then(|rule| self.run(&rule.1, ctx));
+                return rules
+                    .iter()
+                    .find(|rule| self.holds(&rule.0, ctx))
+                    .and_then(|rule| self.run(&rule.1, ctx));
             }
             Action::Respond(status, text) => {
                 return Some(Verdict::Respond(HttpResponse::text(*status, self.expand(text, ctx))));
@@ -76,7 +93,10 @@ impl Exchange {
                 return Some(Verdict::Respond(redirect(*status, &self.expand(text, ctx))));
             }
             Action::Files { indexes, unlisted } => {
-                return Some(self.serve_file(indexes, *unlisted, ctx).map_or_else(Verdict::Error, Verdict::Respond));
+                return Some(
+                    self.serve_file(indexes, *unlisted, ctx)
+                        .map_or_else(Verdict::Error, Verdict::Respond),
+                );
             }
             Action::Proxy(pools) => return Some(Verdict::Proxy(pools)),
             Action::Exit => return Some(Verdict::Exit),
@@ -86,9 +106,14 @@ impl Exchange {
 
     /// The query stays unless `target` has one.
     fn rewrite(&mut self, target: &str) {
-        let query =
-            self.request.path.find('?').filter(|_| !target.contains('?')).map_or("", |at| &self.request.path[at..]);
-        self.request.path = format!("/{:.FIELD_MAX$}{query}", target.strip_prefix('/').unwrap_or(target)).into();
+        let query = self
+            .request
+            .path
+            .find('?')
+            .filter(|_| !target.contains('?'))
+            .map_or("", |at| &self.request.path[at..]);
+        self.request.path =
+            format!("/{:.FIELD_MAX$}{query}", target.strip_prefix('/').unwrap_or(target)).into();
     }
 
     fn file(&self, target: &str) -> String {
@@ -102,16 +127,22 @@ impl Exchange {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<HttpResponse, u16> {
         let (path, file) = (split_target(&self.request.path).0, self.file(&self.request.path));
-        let index =
-            indexes.iter().filter(|_| path.ends_with('/')).find_map(|name| ctx.read(&format!("{file}/{name}")).ok());
+        let index = indexes
+            .iter()
+            .filter(|_| path.ends_with('/'))
+            .find_map(|name| ctx.read(&format!("{file}/{name}")).ok());
         match (index.map_or_else(|| ctx.read(&file), Ok), unlisted) {
             (Ok(bytes), _) => Ok(HttpResponse::text(200, &*bytes)),
-            (Err(Errno::IsDirectory), _) if !path.ends_with('/') => Ok(redirect(301, &format!("{path}/"))),
+            (Err(Errno::IsDirectory), _) if !path.ends_with('/') => {
+                Ok(redirect(301, &format!("{path}/")))
+            }
             (Err(Errno::IsDirectory), Some(status)) => Err(status),
             (Err(Errno::IsDirectory), None) => {
                 let names = ctx.list(&file).map_err(|_| 403u16)?;
-                let links: String =
-                    names.iter().map(|name| format!("<li><a href=\"{name}\"> {name}</a></li>\n")).collect();
+                let links: String = names
+                    .iter()
+                    .map(|name| format!("<li><a href=\"{name}\"> {name}</a></li>\n"))
+                    .collect();
                 Ok(HttpResponse::text(200, format!("<h1>Index of {path}</h1>\n<ul>{links}</ul>\n")))
             }
             (Err(Errno::Denied), _) => Err(403),
@@ -131,9 +162,11 @@ impl Exchange {
             Value::Target => request.path.to_string(),
             Value::Query => split_target(&request.path).1.to_owned(),
             Value::Method => request.method.to_string(),
-            Value::Host => {
-                request.header("host").and_then(|host| host.split(':').next()).unwrap_or_default().to_lowercase()
-            }
+            Value::Host => request
+                .header("host")
+                .and_then(|host| host.split(':').next())
+                .unwrap_or_default()
+                .to_lowercase(),
             Value::Header(name) => request.header(name).unwrap_or_default().to_owned(),
             Value::Client => request.from.map(|ip| ip.to_string()).unwrap_or_default(),
             Value::Hostname => ctx.hostname().to_owned(),

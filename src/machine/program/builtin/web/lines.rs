@@ -29,8 +29,10 @@ impl Line {
 }
 
 pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
-    let (mut lines, mut words, mut word, mut quote) = (Vec::new(), Vec::new(), None::<String>, None);
-    let (mut letters, mut number) = (text.chars().filter(|letter| *letter != '\r').chain(['\n']).peekable(), 1);
+    let (mut lines, mut words, mut word, mut quote) =
+        (Vec::new(), Vec::new(), None::<String>, None);
+    let (mut letters, mut number) =
+        (text.chars().filter(|letter| *letter != '\r').chain(['\n']).peekable(), 1);
     while let Some(letter) = letters.next() {
         match letter {
             '\\' => match letters.next_if(|next| matches!(next, '"' | ' ' | '\n')) {
@@ -38,13 +40,22 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
                 escaped => word.get_or_insert_default().push(escaped.unwrap_or(letter)),
             },
             _ if quote == Some(letter) => quote = None,
-            _ if word.is_none() && quotes.contains(&letter) => (word, quote) = (Some(String::new()), Some(letter)),
+            _ if word.is_none() && quotes.contains(&letter) => {
+                (word, quote) = (Some(String::new()), Some(letter))
+            }
             '#' if word.is_none() => while letters.next_if(|next| *next != '\n').is_some() {},
-            _ if letter.is_whitespace() && (quote.is_none() || letters.peek().is_none()) => words.extend(word.take()),
+            _ if letter.is_whitespace() && (quote.is_none() || letters.peek().is_none()) => {
+                words.extend(word.take())
+            }
             _ => word.get_or_insert_default().push(letter),
         }
         if letter == '\n' && word.is_none() && !words.is_empty() {
-            lines.push(Line { file: file.to_owned(), number, words: std::mem::take(&mut words), block: Vec::new() });
+            lines.push(Line {
+                file: file.to_owned(),
+                number,
+                words: std::mem::take(&mut words),
+                block: Vec::new(),
+            });
         }
         number += usize::from(letter == '\n');
     }

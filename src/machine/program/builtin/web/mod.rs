@@ -1,6 +1,8 @@
-//! httpd, HAProxy, Caddy and Envoy: one server, with a [`Dialect`] for the configuration and the texts of each.
+//! httpd, HAProxy, Caddy and Envoy: one server, with a [`Dialect`] for the configuration and the
+//! texts of each.
 //!
-//! **Not modelled.** TLS, retries, balancing other than round robin, formats of the access log, and child processes.
+//! **Not modelled.** TLS, retries, balancing other than round robin, formats of the access log, and
+//! child processes.
 
 mod balancer;
 pub(super) mod caddy;
@@ -77,7 +79,10 @@ fn start(dialect: &'static dyn Dialect) -> Started {
 
 /// `--name=value` counts as two.
 fn arguments(argv: &[String]) -> Vec<&str> {
-    argv[1..].iter().flat_map(|arg| arg.splitn(if arg.starts_with("--") { 2 } else { 1 }, '=')).collect()
+    argv[1..]
+        .iter()
+        .flat_map(|arg| arg.splitn(if arg.starts_with("--") { 2 } else { 1 }, '='))
+        .collect()
 }
 
 impl Builtin for WebServer {
@@ -100,21 +105,40 @@ impl Builtin for WebServer {
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
             return Err(0);
         }
-        let (next_check, changes) =
-            self.active.as_mut().map(|(settings, balancer)| balancer.run_checks(settings, ctx)).unwrap_or_default();
+        let (next_check, changes) = self
+            .active
+            .as_mut()
+            .map(|(settings, balancer)| balancer.run_checks(settings, ctx))
+            .unwrap_or_default();
         changes.iter().for_each(|line| ctx.eprintln(line));
-        Ok([resolving_until, next_check, self.calls.deadline, self.exit_at].into_iter().flatten().min())
+        Ok([resolving_until, next_check, self.calls.deadline, self.exit_at]
+            .into_iter()
+            .flatten()
+            .min())
     }
 
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         let ((settings, balancer), mut exchange) = (self.active.as_mut()?, Exchange::new(request));
-        let site = settings.sites.iter().find(|site| site.port == request.port && exchange.holds(&site.rule.0, ctx));
+        let site = settings
+            .sites
+            .iter()
+            .find(|site| site.port == request.port && exchange.holds(&site.rule.0, ctx));
         let is_tcp = site.is_some_and(|site| site.is_tcp);
         if !is_tcp && !http::is_http(request) {
             return Some((http::bad_request(), LATENCY));
         }
         let verdict = site.and_then(|site| exchange.run(&site.rule.1, ctx));
-        let client = Client { socket, request: request.clone(), is_tcp, response_headers: exchange.response_headers };
+        let client = Client {
+            socket,
+            request: request.clone(),
+            is_tcp,
+            response_headers: exchange.response_headers,
+        };
         let result = match verdict {
             // Only Caddy leaves requests unanswered, and this is what it sends.
             None => Ok(HttpResponse::text(200, "")),
@@ -127,7 +151,13 @@ impl Builtin for WebServer {
             Some(Verdict::Proxy(pools)) => match balancer.choose(pools, settings) {
                 Some((pool, member)) => {
                     let outgoing = HttpRequest { port: member.port, ..exchange.request };
-                    self.calls.start(&balancer.addresses.target(&member.host), outgoing, pool.timeout, client, ctx);
+                    self.calls.start(
+                        &balancer.addresses.target(&member.host),
+                        outgoing,
+                        pool.timeout,
+                        client,
+                        ctx,
+                    );
                     return None;
                 }
                 None => Err(None),
@@ -149,9 +179,14 @@ impl WebServer {
     /// Returns the deadline of the name that is being resolved, if any.
     fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Option<SimTime>, String> {
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
-            self.loading = Some((self.dialect.read(&arguments(&ctx.argv()), ctx)?.into(), Balancer::default()));
+            self.loading = Some((
+                self.dialect.read(&arguments(&ctx.argv()), ctx)?.into(),
+                Balancer::default(),
+            ));
         }
-        self.loading.as_mut().map_or(Ok(None), |(settings, balancer)| balancer.addresses.resolve(&settings.hosts, ctx))
+        self.loading.as_mut().map_or(Ok(None), |(settings, balancer)| {
+            balancer.addresses.resolve(&settings.hosts, ctx)
+        })
     }
 
     fn activate(&self, settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
@@ -159,11 +194,15 @@ impl WebServer {
             ctx.println(&message);
             return Err(0);
         }
-        let ports: Vec<_> = settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
+        let ports: Vec<_> =
+            settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
         ctx.set_listeners(&ports).map_err(|(port, _)| fail(&self.dialect.bind_error(port), ctx))?;
         if !settings.not_modelled.is_empty() {
             let names: Vec<&str> = settings.not_modelled.iter().map(String::as_str).collect();
-            ctx.note_not_modelled(&format!("these parts of the configuration have no effect: {}.", names.join(", ")));
+            ctx.note_not_modelled(&format!(
+                "these parts of the configuration have no effect: {}.",
+                names.join(", ")
+            ));
         }
         ctx.eprintln(self.dialect.ready_message());
         Ok(())
@@ -176,10 +215,15 @@ impl WebServer {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Reply {
         if client.is_tcp {
-            return result.map_or_else(|_| reset(client.socket, ctx), |response| Some((response, LATENCY)));
+            return result
+                .map_or_else(|_| reset(client.socket, ctx), |response| Some((response, LATENCY)));
         }
-        let mut response = result.unwrap_or_else(|failure| self.dialect.proxy_error(failure.as_ref()));
-        client.response_headers.iter().for_each(|(name, value)| set_header(&mut response.headers, name, value));
+        let mut response =
+            result.unwrap_or_else(|failure| self.dialect.proxy_error(failure.as_ref()));
+        client
+            .response_headers
+            .iter()
+            .for_each(|(name, value)| set_header(&mut response.headers, name, value));
         if self.active.as_ref().is_some_and(|(settings, _)| settings.logs_requests) {
             log_request(&client.request, response.status, ctx);
         }

@@ -1,4 +1,5 @@
-//! What the configurations of all these servers are read into: sites with rules, and pools of servers to pass requests to.
+//! What the configurations of all these servers are read into: sites with rules, and pools of
+//! servers to pass requests to.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,8 @@ use podlab_engine::SimDuration;
 pub(super) struct Settings {
     pub(super) sites: Vec<Site>,
     pub(super) pools: BTreeMap<String, Pool>,
-    /// The names that are resolved once, each with the error if it does not exist. Others are resolved for each request.
+    /// The names that are resolved once, each with the error if it does not exist. Others are
+    /// resolved for each request.
     pub(super) hosts: Vec<(String, String)>,
     pub(super) logs_requests: bool,
     /// Directives that would change responses; the user is told that they do not.
@@ -166,7 +168,14 @@ impl Action {
 
 impl Member {
     pub(super) fn new(host: &str, port: u16) -> Self {
-        Self { name: format!("{host}:{port}"), host: host.to_owned(), port, weight: 1, is_backup: false, check: None }
+        Self {
+            name: format!("{host}:{port}"),
+            host: host.to_owned(),
+            port,
+            weight: 1,
+            is_backup: false,
+            check: None,
+        }
     }
 }
 
@@ -180,7 +189,8 @@ impl Text {
         Self(vec![Value::Literal(text.to_owned()), Value::Group(1)])
     }
 
-    /// Placeholders stand between `open` and `close`, and the number of a group after `group`. Unknown ones stay as they are.
+    /// Placeholders stand between `open` and `close`, and the number of a group after `group`.
+    /// Unknown ones stay as they are.
     pub(super) fn parse(
         mut rest: &str,
         (open, close): (&str, char),
@@ -195,9 +205,14 @@ impl Text {
                 let (name, after) = inner.split_at(inner.find([close, first])?);
                 Some((value_of(name)?, after.strip_prefix(close)?))
             };
-            let numbered =
-                || Some((Value::Group(after.get(..1).filter(|_| Some(first) == group)?.parse().ok()?), &after[1..]));
-            let (value, after) = named().or_else(numbered).unwrap_or((Value::Literal(first.into()), after));
+            let numbered = || {
+                Some((
+                    Value::Group(after.get(..1).filter(|_| Some(first) == group)?.parse().ok()?),
+                    &after[1..],
+                ))
+            };
+            let (value, after) =
+                named().or_else(numbered).unwrap_or((Value::Literal(first.into()), after));
             match (values.last_mut(), value) {
                 (Some(Value::Literal(text)), Value::Literal(more)) => *text += &more,
                 (_, value) => values.push(value),

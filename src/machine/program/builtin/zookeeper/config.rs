@@ -32,28 +32,33 @@ impl Config {
             .collect();
         let data_dir = (*values.get("dataDir").ok_or("dataDir is not set")?).to_owned();
         let (mut members, mut client_port) = (BTreeMap::new(), values.get("clientPort").copied());
-        for (id, value) in
-            values.iter().filter_map(|(name, value)| Some((name.strip_prefix("server.")?.parse().ok()?, value)))
+        for (id, value) in values
+            .iter()
+            .filter_map(|(name, value)| Some((name.strip_prefix("server.")?.parse().ok()?, value)))
         {
             members.insert(
                 id,
-                Member::parse(value).ok_or_else(|| format!("{value} does not have the form host:port:port"))?,
+                Member::parse(value)
+                    .ok_or_else(|| format!("{value} does not have the form host:port:port"))?,
             );
-            client_port = client_port.or(value.split_once(';').and_then(|(_, address)| address.rsplit(':').next()));
+            client_port = client_port
+                .or(value.split_once(';').and_then(|(_, address)| address.rsplit(':').next()));
         }
         let id = if members.len() < 2 {
             members.clear();
             1
         } else {
-            let text =
-                ctx.read_text(&format!("{data_dir}/myid")).map_err(|_| format!("{data_dir}/myid file is missing"))?;
+            let text = ctx
+                .read_text(&format!("{data_dir}/myid"))
+                .map_err(|_| format!("{data_dir}/myid file is missing"))?;
             text.trim()
                 .parse()
                 .ok()
                 .filter(|id| members.contains_key(id))
                 .ok_or_else(|| format!("My id {} not in the peer list", text.trim()))?
         };
-        let client_port = client_port.and_then(|port| port.parse().ok()).ok_or("clientPort is not set")?;
+        let client_port =
+            client_port.and_then(|port| port.parse().ok()).ok_or("clientPort is not set")?;
         Ok(Self {
             id,
             client_port,

@@ -1,5 +1,6 @@
-//! A ZooKeeper server. Each member follows the state of all others. Among a majority, the one with the newest transaction and then
-//! the highest number leads; the others copy its tree. A write is answered once a majority has saved it.
+//! A ZooKeeper server. Each member follows the state of all others. Among a majority, the one with
+//! the newest transaction and then the highest number leads; the others copy its tree. A write is
+//! answered once a majority has saved it.
 
 mod config;
 
@@ -57,7 +58,8 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
         2
     })?;
     let tree = match ctx.read(&format!("{}/version-2/snapshot.0", config.data_dir)) {
-        Ok(bytes) => serde_json::from_slice(&bytes).map_err(|_| fail("Unable to load database on disk", ctx))?,
+        Ok(bytes) => serde_json::from_slice(&bytes)
+            .map_err(|_| fail("Unable to load database on disk", ctx))?,
         Err(_) => Tree::default(),
     };
     for port in config
@@ -71,7 +73,15 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
     }
     let others = config.members.iter().filter(|(id, _)| **id != config.id);
     let peers = others
-        .map(|(id, it)| (*id, Peer { poll: LongPoll::new(&it.host, it.election_port, PROTOCOL, TICK), seen: None }))
+        .map(|(id, it)| {
+            (
+                *id,
+                Peer {
+                    poll: LongPoll::new(&it.host, it.election_port, PROTOCOL, TICK),
+                    seen: None,
+                },
+            )
+        })
         .collect();
     let server = Zookeeper {
         config,
@@ -93,12 +103,14 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
 impl Builtin for Zookeeper {
     fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
         for (id, Peer { poll, seen }) in &mut self.peers {
-            while let Some(received) = poll.next(|| to_json(&(id, seen.as_ref().map(|(status, _)| status))), ctx) {
+            while let Some(received) =
+                poll.next(|| to_json(&(id, seen.as_ref().map(|(status, _)| status))), ctx)
+            {
                 *seen = match received {
                     Received::Bytes(bytes) if bytes.is_empty() && seen.is_some() => continue,
-                    Received::Bytes(bytes) => {
-                        serde_json::from_slice::<(_, Tree)>(&bytes).ok().map(|(status, tree)| (status, tree.into()))
-                    }
+                    Received::Bytes(bytes) => serde_json::from_slice::<(_, Tree)>(&bytes)
+                        .ok()
+                        .map(|(status, tree)| (status, tree.into())),
                     _ => None,
                 };
                 if seen.is_none() {
@@ -112,7 +124,12 @@ impl Builtin for Zookeeper {
         Ok(self.peers.values().map(|peer| peer.poll.wake_at).chain(self.forwarded.deadline).min())
     }
 
-    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Reply {
         if let Ok((id, known)) = serde_json::from_slice::<(u32, Option<Status>)>(&request.body)
             && id == self.config.id
         {
@@ -126,11 +143,15 @@ impl Builtin for Zookeeper {
             let is_served = command == "ruok" || self.leader.is_some();
             return reply(
                 200,
-                to_json(&serde_json::json!({"command": command, "error": (!is_served).then_some(NOT_SERVING)})),
+                to_json(
+                    &serde_json::json!({"command": command, "error": (!is_served).then_some(NOT_SERVING)}),
+                ),
             );
         }
         let Ok(words) = serde_json::from_slice::<Vec<String>>(&request.body) else {
-            return self.four_letter_word(request, ctx).map_or_else(|| reset(socket, ctx), |text| reply(200, text));
+            return self
+                .four_letter_word(request, ctx)
+                .map_or_else(|| reset(socket, ctx), |text| reply(200, text));
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match (self.leader, self.tree.read(&words)) {
@@ -174,7 +195,9 @@ impl Zookeeper {
 
     fn elect(&mut self) {
         // A leader stays as long as nobody has seen a later epoch.
-        let best = self.reachable().max_by_key(|(id, it)| (it.zxid >> 32, it.leader == Some(*id), it.zxid, *id));
+        let best = self
+            .reachable()
+            .max_by_key(|(id, it)| (it.zxid >> 32, it.leader == Some(*id), it.zxid, *id));
         self.leader = match best.filter(|_| self.config.is_majority(self.reachable().count())) {
             Some((id, status)) if status.leader == Some(id) => Some(id),
             Some((id, status)) if id == self.config.id => {
@@ -207,12 +230,17 @@ impl Zookeeper {
                 )
             });
         saved.map_err(|error| {
-            fail(&format!("java.io.IOException: Unable to create data directory {folder} ({error})"), ctx)
+            fail(
+                &format!("java.io.IOException: Unable to create data directory {folder} ({error})"),
+                ctx,
+            )
         })?;
         if !self.peers.is_empty() && before.is_none_or(|before| before.leader != self.leader) {
             self.log(
                 "QuorumPeer",
-                self.leader.map_or("LOOKING", |id| if id == self.config.id { "LEADING" } else { "FOLLOWING" }),
+                self.leader.map_or("LOOKING", |id| {
+                    if id == self.config.id { "LEADING" } else { "FOLLOWING" }
+                }),
                 ctx,
             );
         }
@@ -224,10 +252,11 @@ impl Zookeeper {
         for (socket, zxid, response) in std::mem::take(&mut self.proposals) {
             if self.leader != Some(self.config.id) {
                 reset(socket, ctx);
-            } else if self
-                .config
-                .is_majority(self.reachable().filter(|(_, it)| it.leader == self.leader && it.zxid >= zxid).count())
-            {
+            } else if self.config.is_majority(
+                self.reachable()
+                    .filter(|(_, it)| it.leader == self.leader && it.zxid >= zxid)
+                    .count(),
+            ) {
                 ctx.kernel.respond(socket, HttpResponse::text(200, to_json(&response)), LATENCY);
             } else {
                 self.proposals.push((socket, zxid, response));
@@ -241,25 +270,37 @@ impl Zookeeper {
         }
     }
 
-    fn four_letter_word(&self, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
+    fn four_letter_word(
+        &self,
+        request: &HttpRequest,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Option<String> {
         let word = std::str::from_utf8(request.body.get(..4)?).ok()?;
         let from = request.from.map(|ip| ip.to_string()).unwrap_or_default();
         self.log("NIOServerCnxnFactory", &format!("Accepted socket connection from /{from}"), ctx);
         self.log("NIOServerCnxn", &format!("Processing {word} command from /{from}"), ctx);
         self.log(
             "NIOServerCnxn",
-            &format!("Closed socket connection for client /{from} (no session established for client)"),
+            &format!(
+                "Closed socket connection for client /{from} (no session established for client)"
+            ),
             ctx,
         );
         let role = if self.leader == Some(self.config.id) { "leader" } else { "follower" };
-        let (mode, count) = (if self.peers.is_empty() { "standalone" } else { role }, self.tree.node_count());
+        let (mode, count) =
+            (if self.peers.is_empty() { "standalone" } else { role }, self.tree.node_count());
         Some(match word {
-            _ if word != "srvr" && self.config.allowed_words != "*" && !self.config.allowed_words.contains(word) => {
+            _ if word != "srvr"
+                && self.config.allowed_words != "*"
+                && !self.config.allowed_words.contains(word) =>
+            {
                 format!("{word} is not executed because it is not in the whitelist.\n")
             }
             "ruok" => "imok".to_owned(),
             _ if self.leader.is_none() => format!("{NOT_SERVING}\n"),
-            "srvr" | "stat" => format!("Zxid: {:#x}\nMode: {mode}\nNode count: {count}\n", self.tree.zxid),
+            "srvr" | "stat" => {
+                format!("Zxid: {:#x}\nMode: {mode}\nNode count: {count}\n", self.tree.zxid)
+            }
             "mntr" => format!("zk_server_state\t{mode}\nzk_znode_count\t{count}\n"),
             _ => "podlab models only ruok, srvr, stat and mntr\n".to_owned(),
         })

@@ -1,4 +1,5 @@
-//! Caddy's commands, and the blocks and sites of a Caddyfile. Messages were compared with Caddy 2.6.
+//! Caddy's commands, and the blocks and sites of a Caddyfile. Messages were compared with Caddy
+//! 2.6.
 
 mod directives;
 
@@ -25,15 +26,26 @@ impl Dialect for Caddy {
         let option = |name, default| after(args, &[name]).unwrap_or(default);
         let file = after(args, &["--config", "-c"]).unwrap_or("Caddyfile");
         let text = match args.first().copied() {
-            _ if file.ends_with(".json") => return Err("podlab reads only a Caddyfile, not JSON".into()),
+            _ if file.ends_with(".json") => {
+                return Err("podlab reads only a Caddyfile, not JSON".into());
+            }
             Some("run" | "validate") => ctx.read_text(file).map_err(|error| {
-                format!("Error: reading config file: open {file}: {}", error.to_string().to_lowercase())
+                format!(
+                    "Error: reading config file: open {file}: {}",
+                    error.to_string().to_lowercase()
+                )
             })?,
             Some("file-server") => {
                 let browse = if args.contains(&"--browse") { "browse" } else { "" };
-                format!("{}\nroot * {}\nfile_server {browse}", option("--listen", ":80"), option("--root", "."))
+                format!(
+                    "{}\nroot * {}\nfile_server {browse}",
+                    option("--listen", ":80"),
+                    option("--root", ".")
+                )
             }
-            Some("reverse-proxy") => format!("{}\nreverse_proxy {}", option("--from", "localhost"), option("--to", "")),
+            Some("reverse-proxy") => {
+                format!("{}\nreverse_proxy {}", option("--from", "localhost"), option("--to", ""))
+            }
             _ => {
                 return Err(
                     "podlab models of caddy only run, validate, reload, stop, file-server and reverse-proxy".into()
@@ -41,7 +53,9 @@ impl Dialect for Caddy {
             }
         };
         let lines = lines::read(file, &lines::substitute(&text, "{$", &ctx.env()), ['"', '`']);
-        nest(lines).and_then(parse).map_err(|text| format!("Error: adapting config using caddyfile: {text}"))
+        nest(lines)
+            .and_then(parse)
+            .map_err(|text| format!("Error: adapting config using caddyfile: {text}"))
     }
 
     fn check_message(&self, args: &[&str]) -> Option<String> {
@@ -90,7 +104,10 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
         }
         if line.name() == "}" {
             line = open.pop().ok_or_else(|| {
-                format!("{} - Error during parsing: Unexpected '}}' because no matching opening brace", line.place())
+                format!(
+                    "{} - Error during parsing: Unexpected '}}' because no matching opening brace",
+                    line.place()
+                )
             })?;
         }
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
@@ -100,8 +117,10 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
 
 fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
     // The block without a name holds the global options.
-    let (snippets, mut sites): (Vec<_>, Vec<_>) =
-        blocks.into_iter().filter(|it| !it.words.is_empty()).partition(|it| it.name().starts_with('('));
+    let (snippets, mut sites): (Vec<_>, Vec<_>) = blocks
+        .into_iter()
+        .filter(|it| !it.words.is_empty())
+        .partition(|it| it.name().starts_with('('));
     let mut settings = Settings::default();
     if sites.extract_if(.., |it| it.name() == "import").count() > 0 {
         settings.leave_out("import");
@@ -112,9 +131,13 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
     }
     for site in &sites {
         let action = Reader::new(&mut settings, &snippets).block(&site.block, true)?;
-        let is_loopback =
-            site.block.iter().any(|line| matches!(line.words()[..], ["bind", address] if is_loopback(address)));
-        for address in site.words.iter().flat_map(|word| word.split(',')).filter(|it| !it.is_empty()) {
+        let is_loopback = site
+            .block
+            .iter()
+            .any(|line| matches!(line.words()[..], ["bind", address] if is_loopback(address)));
+        for address in
+            site.words.iter().flat_map(|word| word.split(',')).filter(|it| !it.is_empty())
+        {
             let (scheme, place) = address
                 .trim_end_matches('/')
                 .split_once(":/")
@@ -122,14 +145,21 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
             let (host, port) = if address == "http://" {
                 ("", "80")
             } else {
-                place.split_once(':').unwrap_or((place, if scheme == "http" { "80" } else { "443" }))
+                place
+                    .split_once(':')
+                    .unwrap_or((place, if scheme == "http" { "80" } else { "443" }))
             };
             let port = port.parse().map_err(|_| format!("parsing key: invalid port '{port}'"))?;
             if scheme != "http" && port != 80 && !host.is_empty() {
                 settings.leave_out(&format!("HTTPS for {host}"));
             }
             let when = if host.is_empty() { ALWAYS } else { settings.glob(Value::Host, host) };
-            settings.sites.push(Site { port, is_loopback, is_tcp: false, rule: Rule(when, action.clone()) });
+            settings.sites.push(Site {
+                port,
+                is_loopback,
+                is_tcp: false,
+                rule: Rule(when, action.clone()),
+            });
         }
     }
     settings.sites.sort_by_key(|site| !matches!(site.rule.0, Condition::Matches(..)));

@@ -43,9 +43,16 @@ impl Dialect for Envoy {
             }
             _ => ctx.read_text(file).map_err(|_| format!("Invalid path: {file}")),
         };
-        let documents = text.and_then(|text| podlab_model::yaml::read(file, &text).map_err(|error| error.to_string()));
+        let documents = text.and_then(|text| {
+            podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())
+        });
         let settings = documents.and_then(|all| {
-            parse(&all.first().filter(|it| it.value.is_object()).ok_or("Unable to convert YAML as JSON")?.value)
+            parse(
+                &all.first()
+                    .filter(|it| it.value.is_object())
+                    .ok_or("Unable to convert YAML as JSON")?
+                    .value,
+            )
         });
         settings.map_err(|text| {
             format!("[critical][main] error initializing configuration '{file}': {text}\n[info][main] exiting")
@@ -53,7 +60,8 @@ impl Dialect for Envoy {
     }
 
     fn check_message(&self, args: &[&str]) -> Option<String> {
-        (after(args, &["--mode"]) == Some("validate")).then(|| format!("configuration '{}' OK", config_path(args)))
+        (after(args, &["--mode"]) == Some("validate"))
+            .then(|| format!("configuration '{}' OK", config_path(args)))
     }
 
     fn ready_message(&self) -> &'static str {
@@ -70,14 +78,18 @@ impl Dialect for Envoy {
 
     fn proxy_error(&self, failure: Option<&Received>) -> HttpResponse {
         let reason = match failure {
-            None | Some(Received::UnknownHost) => return HttpResponse::text(503, "no healthy upstream"),
+            None | Some(Received::UnknownHost) => {
+                return HttpResponse::text(503, "no healthy upstream");
+            }
             Some(Received::TimedOut) => return HttpResponse::text(504, "upstream request timeout"),
             Some(Received::Closed) => "connection termination",
             Some(_) => "remote connection failure",
         };
         HttpResponse::text(
             503,
-            format!("upstream connect error or disconnect/reset before headers. reset reason: {reason}"),
+            format!(
+                "upstream connect error or disconnect/reset before headers. reset reason: {reason}"
+            ),
         )
     }
 
@@ -115,8 +127,9 @@ fn note_other_fields(object: &Json, known: &str, settings: &mut Settings) {
 
 fn socket_address(owner: &Json) -> Result<(&str, u16), String> {
     let address = &owner["address"]["socket_address"];
-    let port = number(&address["port_value"])
-        .ok_or("Proto constraint validation failed (field: \"port_specifier\", reason: is required)")?;
+    let port = number(&address["port_value"]).ok_or(
+        "Proto constraint validation failed (field: \"port_specifier\", reason: is required)",
+    )?;
     Ok((string(&address["address"]), port))
 }
 
@@ -128,11 +141,17 @@ fn site(owner: &Json, is_tcp: bool, action: Action) -> Result<Site, String> {
 
 fn parse(bootstrap: &Json) -> Result<Settings, String> {
     let (mut settings, resources) = (Settings::default(), &bootstrap["static_resources"]);
-    note_other_fields(bootstrap, "admin node static_resources layered_runtime overload_manager", &mut settings);
+    note_other_fields(
+        bootstrap,
+        "admin node static_resources layered_runtime overload_manager",
+        &mut settings,
+    );
     note_other_fields(resources, "listeners clusters", &mut settings);
     for (index, cluster) in list(&resources["clusters"]).iter().enumerate() {
         if !cluster["hosts"].is_null() {
-            let reason = format!("INVALID_ARGUMENT:(static_resources.clusters[{index}]) hosts: Cannot find field.");
+            let reason = format!(
+                "INVALID_ARGUMENT:(static_resources.clusters[{index}]) hosts: Cannot find field."
+            );
             return Err(format!(
                 "Protobuf message (type envoy.config.bootstrap.v3.Bootstrap reason {reason}) has unknown fields"
             ));
@@ -162,7 +181,8 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
         fall: number(&check["unhealthy_threshold"]).unwrap_or(1),
         rise: number(&check["healthy_threshold"]).unwrap_or(1),
     });
-    let is_static = ["", "STATIC", "static"].contains(&string(&cluster["type"])) && cluster["cluster_type"].is_null();
+    let is_static = ["", "STATIC", "static"].contains(&string(&cluster["type"]))
+        && cluster["cluster_type"].is_null();
     let mut members = Vec::new();
     for group in list(&cluster["load_assignment"]["endpoints"]) {
         for entry in list(&group["lb_endpoints"]) {
@@ -172,9 +192,16 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
                     "malformed IP address: {host}. Consider setting resolver_name or setting cluster type to 'STRICT_DNS' or 'LOGICAL_DNS'"
                 ));
             }
-            let (weight, is_backup) =
-                (number(&entry["load_balancing_weight"]).unwrap_or(1), number(&group["priority"]) > Some(0u32));
-            members.push(Member { weight, is_backup, check: check.clone(), ..Member::new(host, port) });
+            let (weight, is_backup) = (
+                number(&entry["load_balancing_weight"]).unwrap_or(1),
+                number(&group["priority"]) > Some(0u32),
+            );
+            members.push(Member {
+                weight,
+                is_backup,
+                check: check.clone(),
+                ..Member::new(host, port)
+            });
         }
     }
     Ok(Pool { members, timeout: TIMEOUT })
@@ -183,9 +210,12 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
 fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, String> {
     let (address, port) = socket_address(listener)?;
     let chain = list(&listener["filter_chains"]).first().or(listener.get("default_filter_chain"));
-    let chain = chain.ok_or_else(|| format!("error adding listener '{address}:{port}': no filter chains specified"))?;
+    let chain = chain.ok_or_else(|| {
+        format!("error adding listener '{address}:{port}': no filter chains specified")
+    })?;
     note_other_fields(chain, "name filters", settings);
-    let config = list(&chain["filters"]).last().map_or(&Json::Null, |filter| &filter["typed_config"]);
+    let config =
+        list(&chain["filters"]).last().map_or(&Json::Null, |filter| &filter["typed_config"]);
     note_other_fields(
         config,
         "@type stat_prefix codec_type access_log route_config http_filters cluster weighted_clusters",
@@ -203,13 +233,21 @@ fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, Strin
 fn admin(settings: &mut Settings) -> Action {
     let page = |text: &str| Action::Respond(200, Text::literal(text));
     let is_post = settings.glob(Value::Method, "POST");
-    let posted = |action| Action::First(vec![Rule(is_post.clone(), action), Rule(ALWAYS, Action::Error(405))]);
+    let posted = |action| {
+        Action::First(vec![Rule(is_post.clone(), action), Rule(ALWAYS, Action::Error(405))])
+    };
     let pages = [
         ("/ready", page("LIVE\n")),
         ("/server_info", page("{\"state\":\"LIVE\"}\n")),
         ("/drain_listeners", posted(page("OK\n"))),
         ("/quitquitquit", posted(Action::Exit)),
-        ("*", Action::Respond(404, Text::literal("podlab models only /ready, /server_info and /quitquitquit\n"))),
+        (
+            "*",
+            Action::Respond(
+                404,
+                Text::literal("podlab models only /ready, /server_info and /quitquitquit\n"),
+            ),
+        ),
     ];
     Action::First(pages.map(|(path, action)| Rule(settings.glob(Value::Path, path), action)).into())
 }

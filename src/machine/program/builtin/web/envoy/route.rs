@@ -15,17 +15,25 @@ const LONG_TIMEOUT: SimDuration = SimDuration::from_secs(3_600);
 pub(super) fn read(config: &Json, settings: &mut Settings) -> Result<Action, String> {
     let mut hosts = Vec::new();
     for host in list(&config["virtual_hosts"]) {
-        note_other_fields(host, "name domains routes request_headers_to_add response_headers_to_add", settings);
-        let routes = list(&host["routes"])
-            .iter()
-            .map(|it| Ok(Rule(condition(&it["match"], settings)?, Action::all([headers(it), action(it, settings)?]))));
-        let action = Action::all([headers(host), Action::First(routes.collect::<Result<_, String>>()?)]);
+        note_other_fields(
+            host,
+            "name domains routes request_headers_to_add response_headers_to_add",
+            settings,
+        );
+        let routes = list(&host["routes"]).iter().map(|it| {
+            Ok(Rule(
+                condition(&it["match"], settings)?,
+                Action::all([headers(it), action(it, settings)?]),
+            ))
+        });
+        let action =
+            Action::all([headers(host), Action::First(routes.collect::<Result<_, String>>()?)]);
         hosts.extend(list(&host["domains"]).iter().map(|domain| (string(domain), action.clone())));
     }
     hosts.sort_by_key(|(domain, _)| (domain.contains('*'), Reverse(domain.len())));
-    let rules = hosts
-        .into_iter()
-        .map(|(domain, action)| Rule(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action));
+    let rules = hosts.into_iter().map(|(domain, action)| {
+        Rule(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action)
+    });
     Ok(Action::all([headers(config), Action::First(rules.collect()), Action::Error(404)]))
 }
 
@@ -48,11 +56,9 @@ fn header(name: &str) -> Value {
 
 fn headers(owner: &Json) -> Action {
     let added = |field: &str, action: fn(String, Text) -> Action| {
-        Action::all(
-            list(&owner[field])
-                .iter()
-                .map(|it| action(string(&it["header"]["key"]).to_owned(), text(&it["header"]["value"]))),
-        )
+        Action::all(list(&owner[field]).iter().map(|it| {
+            action(string(&it["header"]["key"]).to_owned(), text(&it["header"]["value"]))
+        }))
     };
     Action::all([
         added("request_headers_to_add", Action::RequestHeader),
@@ -79,8 +85,9 @@ fn pattern(matcher: &Json) -> Option<String> {
 
 fn condition(matcher: &Json, settings: &mut Settings) -> Result<Condition, String> {
     note_other_fields(matcher, "path prefix path_separated_prefix safe_regex headers", settings);
-    let path = pattern(matcher)
-        .ok_or("Proto constraint validation failed (field: \"path_specifier\", reason: is required)")?;
+    let path = pattern(matcher).ok_or(
+        "Proto constraint validation failed (field: \"path_specifier\", reason: is required)",
+    )?;
     let by_header = |it: &Json| {
         settings
             .regex(header(string(&it["name"])), pattern(it).as_deref().unwrap_or("."))
@@ -107,29 +114,47 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
     }
     if let Some(redirect) = route.get("redirect") {
         note_other_fields(redirect, "https_redirect host_redirect path_redirect", settings);
-        let scheme = Value::Literal(if redirect["https_redirect"] == true { "https://" } else { "http://" }.into());
-        let part = |field: &str, own| redirect[field].as_str().map_or(own, |text| Value::Literal(text.to_owned()));
+        let scheme = Value::Literal(
+            if redirect["https_redirect"] == true { "https://" } else { "http://" }.into(),
+        );
+        let part = |field: &str, own| {
+            redirect[field].as_str().map_or(own, |text| Value::Literal(text.to_owned()))
+        };
         return Ok(Action::Redirect(
             301,
-            Text(vec![scheme, part("host_redirect", header("host")), part("path_redirect", Value::Target)]),
+            Text(vec![
+                scheme,
+                part("host_redirect", header("host")),
+                part("path_redirect", Value::Target),
+            ]),
         ));
     }
-    let target =
-        route.get("route").ok_or("Proto constraint validation failed (field: \"action\", reason: is required)")?;
-    note_other_fields(target, "cluster weighted_clusters prefix_rewrite host_rewrite_literal timeout", settings);
+    let target = route
+        .get("route")
+        .ok_or("Proto constraint validation failed (field: \"action\", reason: is required)")?;
+    note_other_fields(
+        target,
+        "cluster weighted_clusters prefix_rewrite host_rewrite_literal timeout",
+        settings,
+    );
     let mut pools = clusters(target);
     for (name, _) in &mut pools {
         let kind = if target["cluster"].is_null() { "weighted cluster" } else { "cluster" };
-        let pool = settings.pools.get(name).ok_or_else(|| format!("route: unknown {kind} '{name}'"))?;
+        let pool =
+            settings.pools.get(name).ok_or_else(|| format!("route: unknown {kind} '{name}'"))?;
         if let Some(timeout) = parse_duration(string(&target["timeout"])) {
-            let own =
-                Pool { timeout: if timeout == SimDuration::ZERO { LONG_TIMEOUT } else { timeout }, ..pool.clone() };
+            let own = Pool {
+                timeout: if timeout == SimDuration::ZERO { LONG_TIMEOUT } else { timeout },
+                ..pool.clone()
+            };
             *name += &format!(" ({timeout})");
             settings.pools.insert(name.clone(), own);
         }
     }
-    let prefix = target["prefix_rewrite"].as_str().map(|prefix| Action::Rewrite(Text::before_rest(prefix)));
-    let host =
-        target["host_rewrite_literal"].as_str().map(|host| Action::RequestHeader("Host".into(), Text::literal(host)));
+    let prefix =
+        target["prefix_rewrite"].as_str().map(|prefix| Action::Rewrite(Text::before_rest(prefix)));
+    let host = target["host_rewrite_literal"]
+        .as_str()
+        .map(|host| Action::RequestHeader("Host".into(), Text::literal(host)));
     Ok(Action::all(prefix.into_iter().chain(host).chain([Action::Proxy(pools)])))
 }

@@ -61,10 +61,15 @@ impl Acls {
     }
 
     /// `words` are empty, or begin with `if` or `unless`.
-    pub(super) fn condition(&self, words: &[&str], settings: &mut Settings) -> Result<Condition, String> {
+    pub(super) fn condition(
+        &self,
+        words: &[&str],
+        settings: &mut Settings,
+    ) -> Result<Condition, String> {
         let Some((keyword, terms)) = words.split_first() else { return Ok(ALWAYS) };
-        let alternatives =
-            terms.split(|word| ["or", "||"].contains(word)).map(|terms| self.conjunction(terms, settings));
+        let alternatives = terms
+            .split(|word| ["or", "||"].contains(word))
+            .map(|terms| self.conjunction(terms, settings));
         Ok(Condition::Any(alternatives.collect::<Result<_, _>>()?).negated_if(*keyword == "unless"))
     }
 
@@ -74,12 +79,19 @@ impl Acls {
             is_negated ^= word.starts_with('!');
             let term = match word.trim_start_matches('!') {
                 "" => continue,
-                "{" => test(&words.by_ref().take_while(|word| *word != "}").collect::<Vec<_>>(), settings),
+                "{" => test(
+                    &words.by_ref().take_while(|word| *word != "}").collect::<Vec<_>>(),
+                    settings,
+                ),
                 "TRUE" | "HTTP" => ALWAYS,
                 "FALSE" => NEVER,
                 "LOCALHOST" => settings.glob(Value::Client, "127.*"),
-                name if name.starts_with("METH_") => settings.glob(Value::Method, name.trim_start_matches("METH_")),
-                name => Condition::Any(self.0.get(name).ok_or_else(|| format!("no such ACL : '{name}'."))?.clone()),
+                name if name.starts_with("METH_") => {
+                    settings.glob(Value::Method, name.trim_start_matches("METH_"))
+                }
+                name => Condition::Any(
+                    self.0.get(name).ok_or_else(|| format!("no such ACL : '{name}'."))?.clone(),
+                ),
             };
             all.push(term.negated_if(std::mem::take(&mut is_negated)));
         }

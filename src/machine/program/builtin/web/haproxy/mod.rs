@@ -1,4 +1,5 @@
-//! `haproxy.cfg`: its sections, and how frontends lead to backends. Messages were compared with HAProxy 2.6.
+//! `haproxy.cfg`: its sections, and how frontends lead to backends. Messages were compared with
+//! HAProxy 2.6.
 
 mod acl;
 mod proxy;
@@ -26,9 +27,14 @@ pub(in crate::program::builtin) fn start() -> Started {
 impl Dialect for Haproxy {
     fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String> {
         let pid = ctx.pid();
-        let alert =
-            |text: &str| text.lines().map(|line| format!("[ALERT]    ({pid}) : {line}")).collect::<Vec<_>>().join("\n");
-        let mut settings = read_files(args, ctx).and_then(|lines| parse(&lines)).map_err(|text| alert(&text))?;
+        let alert = |text: &str| {
+            text.lines()
+                .map(|line| format!("[ALERT]    ({pid}) : {line}"))
+                .collect::<Vec<_>>()
+                .join("\n")
+        };
+        let mut settings =
+            read_files(args, ctx).and_then(|lines| parse(&lines)).map_err(|text| alert(&text))?;
         settings.hosts.iter_mut().for_each(|(_, error)| *error = alert(error));
         Ok(settings)
     }
@@ -42,7 +48,9 @@ impl Dialect for Haproxy {
     }
 
     fn bind_error(&self, port: u16) -> String {
-        format!("[ALERT]    (1) : cannot bind socket (Address already in use) for [0.0.0.0:{port}].")
+        format!(
+            "[ALERT]    (1) : cannot bind socket (Address already in use) for [0.0.0.0:{port}]."
+        )
     }
 
     fn error_page(&self, status: u16) -> HttpResponse {
@@ -54,7 +62,10 @@ impl Dialect for Haproxy {
         };
         HttpResponse::text(
             status,
-            format!("<html><body><h1>{status} {}</h1>\n{text}\n</body></html>\n", reason_phrase(status)),
+            format!(
+                "<html><body><h1>{status} {}</h1>\n{text}\n</body></html>\n",
+                reason_phrase(status)
+            ),
         )
     }
 
@@ -68,19 +79,27 @@ fn fatal(text: &str) -> String {
 }
 
 fn parsing_error(line: &Line, text: &str) -> String {
-    fatal(&format!("parsing [{}]{text}\nconfig : Error(s) found in configuration file : {}", line.place(), line.file))
+    fatal(&format!(
+        "parsing [{}]{text}\nconfig : Error(s) found in configuration file : {}",
+        line.place(),
+        line.file
+    ))
 }
 
 fn read_files(args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Vec<Line>, String> {
     let mut all = Vec::new();
     for path in args.windows(2).filter(|pair| pair[0] == "-f").map(|pair| pair[1]) {
         let in_folder = ctx.list(path).map(|names| {
-            names.iter().filter(|name| name.ends_with(".cfg")).map(|name| format!("{path}/{name}")).collect()
+            names
+                .iter()
+                .filter(|name| name.ends_with(".cfg"))
+                .map(|name| format!("{path}/{name}"))
+                .collect()
         });
         for file in in_folder.unwrap_or_else(|_| vec![path.to_owned()]) {
-            let text = ctx
-                .read_text(&file)
-                .map_err(|error| format!("config : Cannot open configuration file/directory {file} : {error}"))?;
+            let text = ctx.read_text(&file).map_err(|error| {
+                format!("config : Cannot open configuration file/directory {file} : {error}")
+            })?;
             if let Some(last) = text.rsplit('\n').next().filter(|last| !last.is_empty()) {
                 let line = Line { file, number: text.lines().count(), ..Line::default() };
                 return Err(parsing_error(
@@ -91,7 +110,11 @@ fn read_files(args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Vec<Line
                     ),
                 ));
             }
-            all.extend(lines::read(&file, &lines::substitute(&text, "${", &ctx.env()), ['"', '\'']));
+            all.extend(lines::read(
+                &file,
+                &lines::substitute(&text, "${", &ctx.env()),
+                ['"', '\''],
+            ));
         }
     }
     Ok(all)
@@ -112,12 +135,19 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
             [kind, ..] if is_among(kind, OTHER_SECTIONS) => section = kind,
             _ if is_among(section, OTHER_SECTIONS) => {}
             _ if section.is_empty() => {
-                return Err(parsing_error(line, &format!(": unknown keyword '{}' out of section.", line.name())));
+                return Err(parsing_error(
+                    line,
+                    &format!(": unknown keyword '{}' out of section.", line.name()),
+                ));
             }
             _ => {
-                let proxy =
-                    proxies.last_mut().filter(|_| section != "defaults").map_or(&mut defaults, |(_, proxy)| proxy);
-                proxy.read(line, section, &mut settings).map_err(|text| parsing_error(line, &format!(" : {text}")))?;
+                let proxy = proxies
+                    .last_mut()
+                    .filter(|_| section != "defaults")
+                    .map_or(&mut defaults, |(_, proxy)| proxy);
+                proxy
+                    .read(line, section, &mut settings)
+                    .map_err(|text| parsing_error(line, &format!(" : {text}")))?;
             }
         }
     }
@@ -132,7 +162,10 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
         }));
     }
     if settings.sites.is_empty() {
-        return Err("[haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting.".into());
+        return Err(
+            "[haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting."
+                .into(),
+        );
     }
     Ok(settings)
 }
@@ -144,13 +177,20 @@ fn frontend_rules(proxy: &Proxy, kind: &str, all: &[(&str, Proxy)]) -> Result<Ve
         switches.chain(proxy.default_backend.iter().map(|name| ("default_backend", ALWAYS, name)))
     {
         let found = all.iter().find(|(kind, other)| *kind != "frontend" && other.name == *name);
-        let (_, backend) = found
-            .ok_or_else(|| fatal(&format!("Proxy '{}': unable to find required {keyword}: '{name}'.", proxy.name)))?;
+        let (_, backend) = found.ok_or_else(|| {
+            fatal(&format!("Proxy '{}': unable to find required {keyword}: '{name}'.", proxy.name))
+        })?;
         rules.push(Rule(
             when,
-            Action::all([Action::Each(backend.rules.clone()), Action::Proxy(vec![(name.clone(), 1)])]),
+            Action::all([
+                Action::Each(backend.rules.clone()),
+                Action::Proxy(vec![(name.clone(), 1)]),
+            ]),
         ));
     }
-    rules.push(Rule(ALWAYS, Action::Proxy((kind == "listen").then(|| (proxy.name.clone(), 1)).into_iter().collect())));
+    rules.push(Rule(
+        ALWAYS,
+        Action::Proxy((kind == "listen").then(|| (proxy.name.clone(), 1)).into_iter().collect()),
+    ));
     Ok(rules)
 }

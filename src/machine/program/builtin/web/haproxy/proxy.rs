@@ -1,7 +1,9 @@
 //! The keywords of a `defaults`, `frontend`, `backend` or `listen` section.
 
 use super::super::lines::{Line, after, is_among};
-use super::super::settings::{ALWAYS, Action, Check, Condition, Member, Pool, Rule, Settings, Text, Value};
+use super::super::settings::{
+    ALWAYS, Action, Check, Condition, Member, Pool, Rule, Settings, Text, Value,
+};
 use super::acl::{Acls, text};
 use crate::image::spec::parse_duration;
 use crate::program::builtin::addresses::is_loopback;
@@ -33,7 +35,10 @@ pub(super) struct Proxy {
 
 /// A bare number counts milliseconds.
 fn duration(text: &str) -> Option<SimDuration> {
-    text.parse::<u32>().map_or_else(|_| parse_duration(text), |millis| Some(SimDuration::from_millis(millis.into())))
+    text.parse::<u32>().map_or_else(
+        |_| parse_duration(text),
+        |millis| Some(SimDuration::from_millis(millis.into())),
+    )
 }
 
 impl Proxy {
@@ -47,13 +52,22 @@ impl Proxy {
             .iter_mut()
             .flat_map(|member| &mut member.check)
             .for_each(|check| check.path.clone_from(&self.check_path));
-        Pool { members, timeout: self.timeout.filter(|it| *it > SimDuration::ZERO).unwrap_or(TIMEOUT) }
+        Pool {
+            members,
+            timeout: self.timeout.filter(|it| *it > SimDuration::ZERO).unwrap_or(TIMEOUT),
+        }
     }
 
-    pub(super) fn read(&mut self, line: &Line, section: &str, settings: &mut Settings) -> Result<(), String> {
+    pub(super) fn read(
+        &mut self,
+        line: &Line,
+        section: &str,
+        settings: &mut Settings,
+    ) -> Result<(), String> {
         let all = line.words();
-        let (words, condition) =
-            all.split_at(all.iter().position(|word| ["if", "unless"].contains(word)).unwrap_or(all.len()));
+        let (words, condition) = all.split_at(
+            all.iter().position(|word| ["if", "unless"].contains(word)).unwrap_or(all.len()),
+        );
         let kind = if line.name() == "use_backend" { "switching" } else { line.name() };
         let when = self
             .acls
@@ -69,7 +83,9 @@ impl Proxy {
                 for address in addresses.split(',') {
                     let port = address.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
                     self.binds.push((
-                        port.ok_or_else(|| format!("'bind' : missing port specification in '{address}'"))?,
+                        port.ok_or_else(|| {
+                            format!("'bind' : missing port specification in '{address}'")
+                        })?,
                         is_loopback(address),
                     ));
                 }
@@ -81,27 +97,45 @@ impl Proxy {
             ["server", name, address, ..] | ["server-template", name, _, address, ..] => {
                 self.add_server(name, address, line, settings)
             }
-            ["server", ..] => return Err("'server' expects <name> and <addr>[:<port>] as arguments.".into()),
+            ["server", ..] => {
+                return Err("'server' expects <name> and <addr>[:<port>] as arguments.".into());
+            }
             ["timeout", "server", time] => self.timeout = duration(time),
             ["option", "httpchk", ..] | ["http-check", "send", ..] => {
-                self.check_path =
-                    Some(words.iter().copied().find(|word| word.starts_with('/')).unwrap_or("/").to_owned())
+                self.check_path = Some(
+                    words
+                        .iter()
+                        .copied()
+                        .find(|word| word.starts_with('/'))
+                        .unwrap_or("/")
+                        .to_owned(),
+                )
             }
-            ["option", "forwardfor", ..] => self
-                .rules
-                .push(Rule(ALWAYS, Action::RequestHeader("X-Forwarded-For".into(), Text(vec![Value::Client])))),
+            ["option", "forwardfor", ..] => self.rules.push(Rule(
+                ALWAYS,
+                Action::RequestHeader("X-Forwarded-For".into(), Text(vec![Value::Client])),
+            )),
             ["monitor-uri", path] => {
-                let page = Text::literal("<html><body><h1>200 OK</h1>\nService ready.\n</body></html>\n");
-                self.rules.insert(0, Rule(settings.glob(Value::Target, path), Action::Respond(200, page)));
+                let page =
+                    Text::literal("<html><body><h1>200 OK</h1>\nService ready.\n</body></html>\n");
+                self.rules.insert(
+                    0,
+                    Rule(settings.glob(Value::Target, path), Action::Respond(200, page)),
+                );
             }
             ["stats", "uri", path] => self.rules.push(Rule(
                 settings.glob(Value::Target, &format!("{path}*")),
-                Action::Respond(200, Text::literal("podlab does not model the statistics of HAProxy\n")),
+                Action::Respond(
+                    200,
+                    Text::literal("podlab does not model the statistics of HAProxy\n"),
+                ),
             )),
-            ["http-request" | "http-response" | "redirect", verb, ..] => match action(words, settings) {
-                Some(action) => self.rules.push(Rule(when, action)),
-                None => settings.leave_out(&format!("{} {verb}", line.name())),
-            },
+            ["http-request" | "http-response" | "redirect", verb, ..] => {
+                match action(words, settings) {
+                    Some(action) => self.rules.push(Rule(when, action)),
+                    None => settings.leave_out(&format!("{} {verb}", line.name())),
+                }
+            }
             ["balance", "roundrobin"] => {}
             _ if is_among(line.name(), TUNING) => {}
             _ if is_among(line.name(), NOT_MODELLED) => settings.leave_out(line.name()),
@@ -111,8 +145,11 @@ impl Proxy {
     }
 
     fn add_server(&mut self, name: &str, address: &str, line: &Line, settings: &mut Settings) {
-        let options: Vec<&str> = line.words[3..].iter().chain(&self.server_defaults).map(String::as_str).collect();
-        let number = |name, default| after(&options, &[name]).and_then(|text| text.parse().ok()).unwrap_or(default);
+        let options: Vec<&str> =
+            line.words[3..].iter().chain(&self.server_defaults).map(String::as_str).collect();
+        let number = |name, default| {
+            after(&options, &[name]).and_then(|text| text.parse().ok()).unwrap_or(default)
+        };
         let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
         if !options.contains(&"resolvers")
             && after(&options, &["init-addr"]).is_none_or(|methods| !methods.contains("none"))
@@ -122,7 +159,9 @@ impl Proxy {
                 line.place(),
                 self.name
             );
-            settings.hosts.push((host.to_owned(), error + "\nconfig : Failed to initialize server(s) addr."));
+            settings
+                .hosts
+                .push((host.to_owned(), error + "\nconfig : Failed to initialize server(s) addr."));
         }
         let interval = after(&options, &["inter"]).and_then(duration).unwrap_or(CHECK.interval);
         self.members.push(Member {
@@ -142,23 +181,33 @@ impl Proxy {
 
 fn action(words: &[&str], settings: &mut Settings) -> Option<Action> {
     let status = |default| {
-        after(words, &["status", "deny_status", "code"]).and_then(|text| text.parse().ok()).unwrap_or(default)
+        after(words, &["status", "deny_status", "code"])
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(default)
     };
     Some(match *words.strip_prefix(&["http-request"]).unwrap_or(words) {
-        ["http-response", "set-header" | "add-header", name, value] => Action::ResponseHeader(name.into(), text(value)),
+        ["http-response", "set-header" | "add-header", name, value] => {
+            Action::ResponseHeader(name.into(), text(value))
+        }
         ["http-response", "del-header", name] => Action::ResponseHeader(name.into(), text("")),
-        ["set-header" | "add-header", name, value] => Action::RequestHeader(name.into(), text(value)),
+        ["set-header" | "add-header", name, value] => {
+            Action::RequestHeader(name.into(), text(value))
+        }
         ["del-header", name] => Action::RequestHeader(name.into(), text("")),
         ["set-path", path] if !path.contains(',') => Action::Rewrite(text(path)),
-        ["replace-path", pattern, path] => {
-            Action::Each(vec![Rule(settings.regex(Value::Path, pattern), Action::Rewrite(text(path)))])
-        }
+        ["replace-path", pattern, path] => Action::Each(vec![Rule(
+            settings.regex(Value::Path, pattern),
+            Action::Rewrite(text(path)),
+        )]),
         ["deny", ..] => Action::Error(status(403)),
-        ["return", ..] => {
-            Action::Respond(status(200), text(after(words, &["string", "lf-string"]).unwrap_or_default()))
-        }
+        ["return", ..] => Action::Respond(
+            status(200),
+            text(after(words, &["string", "lf-string"]).unwrap_or_default()),
+        ),
         ["redirect", "location", target, ..] => Action::Redirect(status(302), text(target)),
-        ["redirect", "prefix", prefix, ..] => Action::Redirect(status(302), text(&format!("{prefix}%[url]"))),
+        ["redirect", "prefix", prefix, ..] => {
+            Action::Redirect(status(302), text(&format!("{prefix}%[url]")))
+        }
         ["redirect", "scheme", scheme, ..] => {
             Action::Redirect(status(302), text(&format!("{scheme}://%[hdr(host)]%[url]")))
         }

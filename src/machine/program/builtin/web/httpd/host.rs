@@ -1,7 +1,9 @@
 //! The directives of httpd's main server or of a virtual host.
 
 use super::super::lines::Line;
-use super::super::settings::{ALWAYS, Action, Condition, Member, Pool, Rule, Settings, Text, Value};
+use super::super::settings::{
+    ALWAYS, Action, Condition, Member, Pool, Rule, Settings, Text, Value,
+};
 use super::syntax::{TUNING, begins_with_any, syntax_error};
 use super::{SERVER_ROOT, rewrite};
 use crate::command::net::split_url;
@@ -32,28 +34,44 @@ pub(super) struct Host<'l> {
 
 impl<'l> Host<'l> {
     pub(super) fn new() -> Self {
-        Self { root: format!("{SERVER_ROOT}/htdocs"), indexes: vec!["index.html".into()], ..Self::default() }
+        Self {
+            root: format!("{SERVER_ROOT}/htdocs"),
+            indexes: vec!["index.html".into()],
+            ..Self::default()
+        }
     }
 
     pub(super) fn inherited(&self) -> Self {
         Self { names: Vec::new(), rewrites: Vec::new(), ..self.clone() }
     }
 
-    pub(super) fn read(&mut self, lines: &'l [Line], settings: &mut Settings) -> Result<(), String> {
+    pub(super) fn read(
+        &mut self,
+        lines: &'l [Line],
+        settings: &mut Settings,
+    ) -> Result<(), String> {
         self.rewrites = rewrite::rules(lines, false, settings);
         lines.iter().try_for_each(|line| self.directive(line, None, settings))
     }
 
-    fn directive(&mut self, line: &'l Line, location: Option<&'l str>, settings: &mut Settings) -> Result<(), String> {
+    fn directive(
+        &mut self,
+        line: &'l Line,
+        location: Option<&'l str>,
+        settings: &mut Settings,
+    ) -> Result<(), String> {
         let (name, words) = (line.name().to_lowercase(), line.words());
         let mut add_early = |action| {
-            self.early
-                .push(Rule(location.map_or(ALWAYS, |path| settings.glob(Value::Path, &format!("{path}*"))), action))
+            self.early.push(Rule(
+                location.map_or(ALWAYS, |path| settings.glob(Value::Path, &format!("{path}*"))),
+                action,
+            ))
         };
-        match (name.as_str(), words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]), location) {
-            ("header", ["set" | "add" | "append" | "unset", name, value @ ..], _) => {
-                add_early(Action::ResponseHeader((*name).into(), Text::literal(value.first().unwrap_or(&""))))
-            }
+        match (name.as_str(), words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]), location)
+        {
+            ("header", ["set" | "add" | "append" | "unset", name, value @ ..], _) => add_early(
+                Action::ResponseHeader((*name).into(), Text::literal(value.first().unwrap_or(&""))),
+            ),
             ("requestheader", ["set" | "add", name, value, ..], _) => {
                 add_early(Action::RequestHeader((*name).into(), Text::literal(value)))
             }
@@ -68,7 +86,9 @@ impl<'l> Host<'l> {
                 settings.logs_requests |= begins_with_any(file, "/proc/ /dev/std |")
             }
             ("alias", [prefix, folder], _) => self.aliases.push((prefix, folder)),
-            ("proxypreservehost", [switch], _) => self.preserves_host = switch.eq_ignore_ascii_case("on"),
+            ("proxypreservehost", [switch], _) => {
+                self.preserves_host = switch.eq_ignore_ascii_case("on")
+            }
             ("proxypass", &[prefix, url, ..], None) | ("proxypass", &[url, ..], Some(prefix)) => {
                 if url != "!" && !url.contains("://") {
                     return Err(syntax_error(line, "ProxyPass URL must be absolute!"));
@@ -76,25 +96,37 @@ impl<'l> Host<'l> {
                 self.proxies.push((prefix, url));
             }
             ("redirect" | "redirectmatch", [status @ .., from, to], _) => {
-                let status = if status == ["permanent"] { 301 } else { status.concat().parse().unwrap_or(302) };
+                let status = if status == ["permanent"] {
+                    301
+                } else {
+                    status.concat().parse().unwrap_or(302)
+                };
                 self.redirects.push(match name.as_str() {
                     "redirect" => Rule(
                         settings.glob(Value::Target, &format!("{from}*")),
                         Action::Redirect(status, Text::before_rest(to)),
                     ),
-                    _ => Rule(settings.regex(Value::Path, from), Action::Redirect(status, rewrite::text(to))),
+                    _ => Rule(
+                        settings.regex(Value::Path, from),
+                        Action::Redirect(status, rewrite::text(to)),
+                    ),
                 });
             }
-            ("<location", [path], _) => {
-                line.block.iter().try_for_each(|inner| self.directive(inner, Some(path), settings))?
-            }
+            ("<location", [path], _) => line
+                .block
+                .iter()
+                .try_for_each(|inner| self.directive(inner, Some(path), settings))?,
             ("<directory" | "<proxy", [path], _) => {
                 self.sections.push((format!("{}/", path.trim_end_matches('/')), &line.block));
                 self.sections.sort_by_key(|(path, _)| path.len());
                 line.block.iter().try_for_each(|inner| self.directive(inner, None, settings))?;
             }
             ("require", ["all", _], _)
-            | ("options" | "balancermember" | "rewriteengine" | "rewritecond" | "rewriterule", _, None) => {}
+            | (
+                "options" | "balancermember" | "rewriteengine" | "rewritecond" | "rewriterule",
+                _,
+                None,
+            ) => {}
             _ if begins_with_any(&name, TUNING) => {}
             _ => settings.leave_out(line.name().trim_start_matches('<')),
         }
@@ -105,7 +137,9 @@ impl<'l> Host<'l> {
         let proxies = self
             .proxies
             .iter()
-            .map(|(prefix, url)| Rule(settings.glob(Value::Path, &format!("{prefix}*")), self.proxy(url, settings)))
+            .map(|(prefix, url)| {
+                Rule(settings.glob(Value::Path, &format!("{prefix}*")), self.proxy(url, settings))
+            })
             .collect();
         let aliases = self.aliases.iter().map(|(prefix, folder)| {
             let Rule(when, strip) = settings.replace_prefix(prefix, "");
@@ -149,7 +183,10 @@ impl<'l> Host<'l> {
         Action::all([
             Action::Rewrite(Text::before_rest(if url.ends_with(&path) { &path } else { "" })),
             Action::RequestHeader("X-Forwarded-For".into(), Text(vec![Value::Client])),
-            Action::all((!self.preserves_host).then(|| Action::RequestHeader("Host".into(), Text::literal(&host)))),
+            Action::all(
+                (!self.preserves_host)
+                    .then(|| Action::RequestHeader("Host".into(), Text::literal(&host))),
+            ),
             settings.proxy_to(Pool { members, timeout: TIMEOUT }),
         ])
     }
@@ -157,17 +194,27 @@ impl<'l> Host<'l> {
     fn files(&self, folder: &str, settings: &mut Settings) -> Action {
         let lines = self.lines_for(folder);
         let last = |name| {
-            lines.iter().rfind(|line| line.name().eq_ignore_ascii_case(name)).map(Line::words).unwrap_or_default()
+            lines
+                .iter()
+                .rfind(|line| line.name().eq_ignore_ascii_case(name))
+                .map(Line::words)
+                .unwrap_or_default()
         };
         if last("require").contains(&"denied") {
             return Action::Error(403);
         }
-        let is_listed = last("options").iter().any(|option| ["Indexes", "+Indexes", "All"].contains(option));
+        let is_listed =
+            last("options").iter().any(|option| ["Indexes", "+Indexes", "All"].contains(option));
         let exists = Condition::Any(
-            [Condition::FileExists, Condition::FolderExists].map(|test| test(Text(vec![Value::Path]))).into(),
+            [Condition::FileExists, Condition::FolderExists]
+                .map(|test| test(Text(vec![Value::Path])))
+                .into(),
         );
         let mut rewrites = rewrite::rules(&lines, true, settings);
-        rewrites.extend(self.fallback.map(|path| Rule(exists.negated_if(true), Action::Rewrite(Text::literal(path)))));
+        rewrites.extend(
+            self.fallback
+                .map(|path| Rule(exists.negated_if(true), Action::Rewrite(Text::literal(path)))),
+        );
         Action::all([
             Action::Root(folder.to_owned()),
             Action::First(rewrites),

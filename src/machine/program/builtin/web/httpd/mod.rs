@@ -38,12 +38,21 @@ impl Dialect for Httpd {
             return Ok(settings);
         }
         if settings.sites.is_empty() {
-            return Err("no listening sockets available, shutting down\nAH00015: Unable to open logs".into());
+            return Err(
+                "no listening sockets available, shutting down\nAH00015: Unable to open logs"
+                    .into(),
+            );
         }
-        let named =
-            lines.iter().rfind(|line| line.name().eq_ignore_ascii_case("pidfile")).and_then(|line| line.words.get(1));
+        let named = lines
+            .iter()
+            .rfind(|line| line.name().eq_ignore_ascii_case("pidfile"))
+            .and_then(|line| line.words.get(1));
         let file = path::absolute(SERVER_ROOT, named.map_or("logs/httpd.pid", String::as_str));
-        let written = ctx.replace_file(&file, &format!("{file}.tmp"), format!("{}\n", ctx.pid()).into_bytes());
+        let written = ctx.replace_file(
+            &file,
+            &format!("{file}.tmp"),
+            format!("{}\n", ctx.pid()).into_bytes(),
+        );
         written.map(|()| settings).map_err(|error| format!("[core:error] {error}: AH00099: could not create {file}\n[core:error] AH00100: httpd: could not log pid to file {file}"))
     }
 
@@ -73,7 +82,10 @@ impl Dialect for Httpd {
         let head = format!(
             "<!DOCTYPE HTML PUBLIC \"-//IETF//DTD HTML 2.0//EN\">\n<html><head>\n<title>{status} {title}</title>\n</head>"
         );
-        HttpResponse::text(status, format!("{head}<body>\n<h1>{title}</h1>\n{text}</body></html>\n"))
+        HttpResponse::text(
+            status,
+            format!("{head}<body>\n<h1>{title}</h1>\n{text}</body></html>\n"),
+        )
     }
 
     fn reloads_on(&self, signal: Signal) -> bool {
@@ -92,16 +104,23 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
             .next()
             .and_then(|port| port.parse().ok())
             .ok_or_else(|| syntax_error(listen, "Port must be specified"))?;
-        let is_here =
-            |word: &String| word.rsplit_once(':').is_none_or(|(_, own)| own == "*" || own.parse() == Ok(port));
+        let is_here = |word: &String| {
+            word.rsplit_once(':').is_none_or(|(_, own)| own == "*" || own.parse() == Ok(port))
+        };
         let mut rules = Vec::new();
         for section in named("<virtualhost").filter(|line| line.words[1..].iter().any(is_here)) {
             let mut host = main.inherited();
             host.read(&section.block, &mut settings)?;
-            rules.push(Rule(settings.any_glob(&Value::Host, &host.names), host.action(&mut settings)));
+            rules.push(Rule(
+                settings.any_glob(&Value::Host, &host.names),
+                host.action(&mut settings),
+            ));
         }
         // The first virtual host also takes the names that none has.
-        rules.push(Rule(ALWAYS, rules.first().map_or_else(|| main.action(&mut settings), |first| first.1.clone())));
+        rules.push(Rule(
+            ALWAYS,
+            rules.first().map_or_else(|| main.action(&mut settings), |first| first.1.clone()),
+        ));
         settings.sites.extend(rules.into_iter().map(|rule| Site {
             port,
             is_loopback: is_loopback(address),

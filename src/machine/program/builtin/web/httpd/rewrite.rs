@@ -13,7 +13,9 @@ fn variable(name: &str) -> Option<Value> {
         "REMOTE_ADDR" => Value::Client,
         "SERVER_NAME" => Value::Host,
         "HTTPS" => Value::Literal("off".into()),
-        _ => Value::Header(name.strip_prefix("HTTP_").or(name.strip_prefix("HTTP:"))?.replace('_', "-")),
+        _ => Value::Header(
+            name.strip_prefix("HTTP_").or(name.strip_prefix("HTTP:"))?.replace('_', "-"),
+        ),
     })
 }
 
@@ -23,10 +25,16 @@ pub(super) fn text(word: &str) -> Text {
 
 /// In a `<Directory>` patterns see the path without its first slash.
 pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settings) -> Vec<Rule> {
-    let (mut rules, mut conditions, mut alternatives, mut is_on) = (Vec::new(), Vec::new(), Vec::new(), false);
+    let (mut rules, mut conditions, mut alternatives, mut is_on) =
+        (Vec::new(), Vec::new(), Vec::new(), false);
     for line in lines {
-        let flags: Vec<&str> =
-            line.words.get(3).map_or("", String::as_str).trim_matches(['[', ']']).split(',').collect();
+        let flags: Vec<&str> = line
+            .words
+            .get(3)
+            .map_or("", String::as_str)
+            .trim_matches(['[', ']'])
+            .split(',')
+            .collect();
         match (line.name().to_lowercase().as_str(), &line.words()[1..]) {
             ("rewriteengine", [switch]) => is_on = switch.eq_ignore_ascii_case("on"),
             ("rewritecond", [subject, pattern, ..]) => {
@@ -45,7 +53,10 @@ pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settin
                     .filter(|_| is_in_directory)
                     .map_or((*pattern).to_owned(), |rest| format!("^/{rest}"));
                 conditions.push(condition("%{REQUEST_URI}", &pattern, &flags, settings));
-                rules.push(Rule(Condition::All(std::mem::take(&mut conditions)), action(target, &flags)));
+                rules.push(Rule(
+                    Condition::All(std::mem::take(&mut conditions)),
+                    action(target, &flags),
+                ));
             }
             _ => {}
         }
@@ -59,9 +70,10 @@ fn condition(subject: &str, pattern: &str, flags: &[&str], settings: &mut Settin
         ("-d", _) => Condition::FolderExists(text(subject)),
         (pattern, [value]) => match pattern.strip_prefix('=') {
             Some(exact) => settings.glob(value.clone(), exact),
-            None => {
-                settings.regex(value.clone(), &format!("{}{pattern}", if flags.contains(&"NC") { "(?i)" } else { "" }))
-            }
+            None => settings.regex(
+                value.clone(),
+                &format!("{}{pattern}", if flags.contains(&"NC") { "(?i)" } else { "" }),
+            ),
         },
         _ => {
             settings.leave_out(&format!("RewriteCond {subject}"));
@@ -76,7 +88,9 @@ fn action(target: &str, flags: &[&str]) -> Action {
         Some(status @ 300..400) => Action::Redirect(status, text(target)),
         Some(status) => Action::Error(status),
         None if flags.contains(&"F") => Action::Error(403),
-        None if flags.contains(&"R") || target.contains("://") => Action::Redirect(302, text(target)),
+        None if flags.contains(&"R") || target.contains("://") => {
+            Action::Redirect(302, text(target))
+        }
         None if target == "-" => Action::all([]),
         None => Action::Rewrite(text(target)),
     }

@@ -47,7 +47,10 @@ pub(super) struct Reader {
 }
 
 fn module_name(word: &str) -> &str {
-    word.trim_start_matches('!').trim_start_matches("mod_").trim_end_matches(".c").trim_end_matches("_module")
+    word.trim_start_matches('!')
+        .trim_start_matches("mod_")
+        .trim_end_matches(".c")
+        .trim_end_matches("_module")
 }
 
 impl Reader {
@@ -57,7 +60,9 @@ impl Reader {
         depth: usize,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Vec<Line>, String> {
-        let text = ctx.read_text(file).map_err(|error| format!("Could not open configuration file {file}: {error}"))?;
+        let text = ctx
+            .read_text(file)
+            .map_err(|error| format!("Could not open configuration file {file}: {error}"))?;
         self.files_read += 1;
         let mut env = ctx.env().to_map();
         for line in lines::read(file, &text, ['"', '\'']) {
@@ -66,11 +71,20 @@ impl Reader {
             }
         }
         let env = Variables::Own(env);
-        self.expand(nest(lines::read(file, &lines::substitute(&text, "${", &env), ['"', '\'']))?, depth, ctx)
+        self.expand(
+            nest(lines::read(file, &lines::substitute(&text, "${", &env), ['"', '\'']))?,
+            depth,
+            ctx,
+        )
     }
 
     /// Carries out the directives that decide what is read.
-    fn expand(&mut self, lines: Vec<Line>, depth: usize, ctx: &mut ServerContext<'_, '_>) -> Result<Vec<Line>, String> {
+    fn expand(
+        &mut self,
+        lines: Vec<Line>,
+        depth: usize,
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<Vec<Line>, String> {
         let mut all = Vec::new();
         for line in lines {
             let first = line.words.get(1).map_or("", String::as_str);
@@ -79,19 +93,25 @@ impl Reader {
                     return Err(format!("{}: Exceeded maximum include depth", place(&line)));
                 }
                 "loadmodule" => _ = self.modules.insert(module_name(first).to_owned()),
-                "<ifmodule" if self.modules.contains(module_name(first)) != first.starts_with('!') => {
+                "<ifmodule"
+                    if self.modules.contains(module_name(first)) != first.starts_with('!') =>
+                {
                     all.extend(self.expand(line.block, depth + 1, ctx)?)
                 }
                 "<ifmodule" | "define" => {}
                 name @ ("include" | "includeoptional") => {
                     let pattern = path::absolute(SERVER_ROOT, first);
-                    let mut files = ctx.view().map(|view| expand_path(&view, "/", &pattern)).unwrap_or_default();
+                    let mut files = ctx
+                        .view()
+                        .map(|view| expand_path(&view, "/", &pattern))
+                        .unwrap_or_default();
                     if files.is_empty() && (name == "include" || ctx.read(&pattern).is_ok()) {
                         files.push(pattern);
                     }
                     for file in files {
                         all.extend(
-                            self.file(&file, depth + 1, ctx).map_err(|text| format!("{}: {text}", place(&line)))?,
+                            self.file(&file, depth + 1, ctx)
+                                .map_err(|text| format!("{}: {text}", place(&line)))?,
                         );
                     }
                 }
@@ -101,18 +121,28 @@ impl Reader {
         Ok(all)
     }
 
-    pub(super) fn check(&self, lines: &[Line], ctx: &mut ServerContext<'_, '_>) -> Result<(), String> {
+    pub(super) fn check(
+        &self,
+        lines: &[Line],
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<(), String> {
         if !self.modules.iter().any(|name| name.starts_with("mpm_")) {
             return Err("AH00534: httpd: Configuration error: No MPM loaded.".into());
         }
         self.check_names(lines)?;
         for line in lines.iter().filter(|line| line.name().eq_ignore_ascii_case("documentroot")) {
             let [_, folder] = line.words()[..] else {
-                return Err(syntax_error(line, "DocumentRoot takes one argument, Root directory of the document tree"));
+                return Err(syntax_error(
+                    line,
+                    "DocumentRoot takes one argument, Root directory of the document tree",
+                ));
             };
             let folder = path::absolute(SERVER_ROOT, folder);
             ctx.list(&folder).map_err(|_| {
-                syntax_error(line, &format!("DocumentRoot '{folder}' is not a directory, or is not readable"))
+                syntax_error(
+                    line,
+                    &format!("DocumentRoot '{folder}' is not a directory, or is not readable"),
+                )
             })?;
         }
         Ok(())
@@ -122,11 +152,15 @@ impl Reader {
         for line in lines {
             let name = line.name().to_lowercase();
             let module = MODULES.iter().find(|(_, list)| begins_with_any(&name, list));
-            if !module.map_or(begins_with_any(&name, TUNING) || begins_with_any(&name, OTHERS), |(module, _)| {
-                self.modules.contains(*module)
-            }) {
+            if !module.map_or(
+                begins_with_any(&name, TUNING) || begins_with_any(&name, OTHERS),
+                |(module, _)| self.modules.contains(*module),
+            ) {
                 let advice = "perhaps misspelled or defined by a module not included in the server configuration";
-                return Err(syntax_error(line, &format!("Invalid command '{}', {advice}", line.name())));
+                return Err(syntax_error(
+                    line,
+                    &format!("Invalid command '{}', {advice}", line.name()),
+                ));
             }
             self.check_names(&line.block)?;
         }
@@ -139,20 +173,28 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
     let (mut top, mut open) = (Vec::new(), Vec::<Line>::new());
     for mut line in lines {
         if let Some(name) = line.name().trim_end_matches('>').strip_prefix("</") {
-            let section =
-                open.pop().ok_or_else(|| format!("{}: </{name}> without matching <{name}> section", place(&line)))?;
+            let section = open.pop().ok_or_else(|| {
+                format!("{}: </{name}> without matching <{name}> section", place(&line))
+            })?;
             if !section.name()[1..].eq_ignore_ascii_case(name) {
-                return Err(format!("{}: Expected </{}> but saw </{name}>", place(&line), &section.name()[1..]));
+                return Err(format!(
+                    "{}: Expected </{}> but saw </{name}>",
+                    place(&line),
+                    &section.name()[1..]
+                ));
             }
             line = section;
         } else if line.name().starts_with('<') && open.len() < DEPTH_MAX {
             let last = line.words.pop().unwrap_or_default();
-            line.words.extend(Some(last.trim_end_matches('>').to_owned()).filter(|word| !word.is_empty()));
+            line.words.extend(
+                Some(last.trim_end_matches('>').to_owned()).filter(|word| !word.is_empty()),
+            );
             open.push(line);
             continue;
         }
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
     }
-    open.last()
-        .map_or(Ok(top), |line| Err(format!("{}: {}: {}> was not closed.", place(line), line.place(), line.name())))
+    open.last().map_or(Ok(top), |line| {
+        Err(format!("{}: {}: {}> was not closed.", place(line), line.place(), line.name()))
+    })
 }
