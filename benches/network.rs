@@ -124,7 +124,8 @@ fn one_endpoint_changes(bencher: Bencher<'_, '_>, (services, endpoints): (u32, u
 fn one_connection(bencher: Bencher<'_, '_>, (services, endpoints): (u32, u32)) {
     let network = build_network(services, endpoints);
     let nodes: Vec<Arc<str>> = (0..NODES).map(|node| format!("node-{node}").into()).collect();
-    let (mut random, mut turn) = (Seed(1).stream("traffic"), 0);
+    let mut random = Seed(1).stream("traffic");
+    let mut turn = 0;
     bencher.bench_local(|| {
         turn += 1;
         let client = ConnectionSource {

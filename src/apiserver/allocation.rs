@@ -227,8 +227,8 @@ fn allocate_node_ports(
     random: &mut Stream,
     errors: &mut Errors,
 ) {
-    let (needs_node_ports, spec_may_have_ports) =
-        (spec.needs_node_ports(), spec.may_have_node_ports());
+    let needs_node_ports = spec.needs_node_ports();
+    let spec_may_have_ports = spec.may_have_node_ports();
     let mut own_ports = BTreeSet::new();
     for (index, port) in spec.ports.iter_mut().flatten().enumerate() {
         let field = format!("spec.ports[{index}].nodePort");
@@ -288,7 +288,8 @@ fn check_requested_port(
     errors: &mut Errors,
 ) {
     if !PORTS.contains(&given) {
-        let (low, high) = (PORTS.start(), PORTS.end());
+        let low = PORTS.start();
+        let high = PORTS.end();
         let detail = format!(
             "provided port is not in the valid range. The range of valid ports is {low}-{high}"
         );

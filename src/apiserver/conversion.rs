@@ -157,8 +157,8 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
     }
     let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())
         .map_err(|error| format!("returned invalid metadata: {error}"))?;
-    let (before, after) =
-        (original.meta(), std::mem::replace(&mut object.metadata, original.meta().clone()));
+    let before = original.meta();
+    let after = std::mem::replace(&mut object.metadata, original.meta().clone());
     for (name, before, after) in [
         ("name", before.name(), after.name()),
         ("namespace", before.namespace(), after.namespace()),

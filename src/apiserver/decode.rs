@@ -129,7 +129,8 @@ pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<Strin
 }
 
 fn cannot_be_handled(kind: Kind, reason: &str) -> Box<Status> {
-    let (name, version) = (kind.name(), kind.info().version);
+    let name = kind.name();
+    let version = kind.info().version;
     Box::new(Status::bad_request(format!(
         "{name} in version \"{version}\" cannot be handled as a {name}: {reason}"
     )))

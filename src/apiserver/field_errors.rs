@@ -208,7 +208,9 @@ impl Errors {
             format!("{group_kind} \"{name}\" is invalid: {summary}"),
         );
         let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
-        let (name, group, kind) = (name.to_owned(), group.to_owned(), kind.to_owned());
+        let name = name.to_owned();
+        let group = group.to_owned();
+        let kind = kind.to_owned();
         status.details = Some(Box::new(Details {
             name,
             group,

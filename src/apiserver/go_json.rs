@@ -15,7 +15,8 @@ pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
     if error.path.is_empty() && !error.message.starts_with("invalid type") {
         return error.message.clone();
     }
-    let (found, expected) = (found_type(&error.message), expected_type(&error.message));
+    let found = found_type(&error.message);
+    let expected = expected_type(&error.message);
     let path = without_map_keys(kind, &without_indices(&error.path));
     format!(
         "json: cannot unmarshal {found} into Go struct field {}.{path} of type {expected}",

@@ -117,7 +117,8 @@ fn borrowed(text: &Option<String>) -> Option<Cow<'_, str>> {
 }
 
 fn pod_field<'o>(pod: &'o Pod, field: &str) -> Option<Cow<'o, str>> {
-    let (spec, status) = (&pod.spec, &pod.status);
+    let spec = &pod.spec;
+    let status = &pod.status;
     match field {
         "spec.nodeName" => Some(pod.node_name()).filter(|node| !node.is_empty()).map(Cow::Borrowed),
         "spec.restartPolicy" => borrowed(&spec.restart_policy),

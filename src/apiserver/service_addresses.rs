@@ -23,7 +23,8 @@ const LABELS: [(&str, &str); 2] = [
 
 /// The objects that record that `service` has been given `address`.
 pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Object> {
-    let (namespace, name) = (service.metadata.namespace(), service.metadata.name());
+    let namespace = service.metadata.namespace();
+    let name = service.metadata.name();
     // Derived, so that a repeated attempt gives the same UIDs.
     let mut random = Seed(service.metadata.revision()).stream(service.metadata.uid());
     let mut named = |name: &str| {

@@ -134,7 +134,8 @@ impl Status {
 
     fn with_details(mut self, kind: Kind, name: &str) -> Self {
         let info = kind.info();
-        let (group, kind) = (info.group.to_owned(), info.plural.to_owned());
+        let group = info.group.to_owned();
+        let kind = info.plural.to_owned();
         self.details =
             Some(Box::new(Details { name: name.to_owned(), group, kind, ..Details::default() }));
         self
@@ -193,7 +194,9 @@ impl Status {
             (_, "") => format!("{resource}{dot}{group} is forbidden: {detail}"),
             _ => format!("{resource}{dot}{group} \"{name}\" is forbidden: {detail}"),
         };
-        let (name, group, kind) = (name.to_owned(), group.to_owned(), resource.to_owned());
+        let name = name.to_owned();
+        let group = group.to_owned();
+        let kind = resource.to_owned();
         let details = Some(Box::new(Details { name, group, kind, ..Details::default() }));
         Self { details, ..Self::new(403, Reason::Forbidden, message) }
     }

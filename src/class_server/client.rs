@@ -146,7 +146,8 @@ impl Client {
 
     /// Returns the secret of the seat.
     pub async fn join(&self, code: &str, name: &str) -> Result<String> {
-        let (nonce, podlab) = (random_code(SECRET_LENGTH), Some(PODLAB_VERSION.to_owned()));
+        let nonce = random_code(SECRET_LENGTH);
+        let podlab = Some(PODLAB_VERSION.to_owned());
         let request = serde_json::to_string(&JoinRequest {
             code: code.to_owned(),
             name: name.to_owned(),
@@ -184,7 +185,8 @@ impl Transport for HttpTransport {
     fn send(&mut self, Call { channel, path, secret, body }: Call) {
         let start = self.next_start[channel as usize].max(Instant::now());
         self.next_start[channel as usize] = start + CALL_INTERVAL;
-        let (client, sender) = (self.client.clone(), self.sender.clone());
+        let client = self.client.clone();
+        let sender = self.sender.clone();
         self.runtime.spawn(async move {
             sleep_until(start).await;
             let (status, body) =

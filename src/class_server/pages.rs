@@ -53,7 +53,8 @@ fn qr_code(url: &str, code: &str) -> Option<QrCode> {
 /// For light letters on a dark terminal.
 #[must_use]
 pub fn qr_text(url: &str, code: &str) -> String {
-    let (dark, light) = (unicode::Dense1x2::Light, unicode::Dense1x2::Dark);
+    let dark = unicode::Dense1x2::Light;
+    let light = unicode::Dense1x2::Dark;
     qr_code(url, code)
         .map(|qr| qr.render().dark_color(dark).light_color(light).build())
         .unwrap_or_default()
@@ -61,7 +62,8 @@ pub fn qr_text(url: &str, code: &str) -> String {
 
 /// Shows no names.
 pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
-    let (url, language) = (&options.url, options.language);
+    let url = &options.url;
+    let language = options.language;
     let word = |words: Words| words[language as usize];
     let spec = class.lessons[class.lesson].scenario.spec();
     let mut counts = vec![0_usize; spec.steps.len() + 1];

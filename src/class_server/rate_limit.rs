@@ -19,7 +19,8 @@ impl<K: Ord> RateLimit<K> {
 
     /// Adds to what `key` has used; returns whether it had any budget left before.
     pub(super) fn charge(&self, key: K, cost: usize) -> bool {
-        let (mut state, window) = (lock(&self.used), now() / self.window_seconds);
+        let mut state = lock(&self.used);
+        let window = now() / self.window_seconds;
         if state.0 != window {
             *state = (window, BTreeMap::new());
         }

@@ -95,7 +95,8 @@ impl Server {
             }
             (class.mark(), revision, class.attempt_text(id)?)
         };
-        let (grader, language) = (self.options.grader, self.options.language);
+        let grader = self.options.grader;
+        let language = self.options.language;
         let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language))
             .await
             .ok()?;

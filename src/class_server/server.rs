@@ -155,7 +155,8 @@ impl Server {
     }
 
     async fn get(&self, path: &str, secret: &str) -> Result<Response, Refusal> {
-        let (options, html) = (&self.options, "text/html; charset=utf-8");
+        let options = &self.options;
+        let html = "text/html; charset=utf-8";
         match *path.split('/').collect::<Vec<_>>() {
             ["healthz"] => Ok(private("text/plain", "ok\n".to_owned())),
             ["readyz"] => {

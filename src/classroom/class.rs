@@ -213,7 +213,8 @@ mod tests {
 
     #[test]
     fn nobody_is_stuck_because_of_a_break() {
-        let (mut early, mut late) = (Seat::default(), Seat { is_paused: true, ..Seat::default() });
+        let mut early = Seat::default();
+        let mut late = Seat { is_paused: true, ..Seat::default() };
         early.begin(0, 100);
         early.set_paused(true, 160);
         late.begin(0, 500);

@@ -232,8 +232,8 @@ impl Refusal {
 impl Status {
     #[must_use]
     pub fn of(lesson: &Lesson, instructions_done: usize) -> Self {
-        let (steps, wrong) =
-            (|| lesson.steps().iter().enumerate(), &lesson.scenario().spec().wrong);
+        let steps = || lesson.steps().iter().enumerate();
+        let wrong = &lesson.scenario().spec().wrong;
         Self {
             steps_done: steps()
                 .filter(|(_, step)| matches!(step.goal, GoalState::Reached { .. }))

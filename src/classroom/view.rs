@@ -23,7 +23,8 @@ impl Class {
         request: &Request<SeatAction>,
         now: u64,
     ) -> Option<SeatView> {
-        let (seat, has_ended) = (self.seats.get(&id)?, now >= self.ends_at);
+        let seat = self.seats.get(&id)?;
+        let has_ended = now >= self.ends_at;
         let state = SeatState {
             name: seat.name.clone(),
             is_hand_up: seat.hand_since.is_some(),

@@ -129,7 +129,8 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
     let options = play::Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
     let mut app = play::app(Some(scenario.into()), options)?;
     draw_after(&mut app, Some(Event::Resize(SCREEN.width, SCREEN.height)));
-    let (open, open_peak) = (start.elapsed().as_secs_f64(), peak_memory_kib());
+    let open = start.elapsed().as_secs_f64();
+    let open_peak = peak_memory_kib();
     let running = app
         .session_mut()
         .map_or(0, |session| session.cluster().count::<Pod>(|pod| pod.phase() == "Running"));

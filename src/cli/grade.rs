@@ -121,7 +121,8 @@ impl Grader {
 }
 
 fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Grade + Sync) -> Vec<Grade> {
-    let (next, grades) = (AtomicUsize::new(0), vec![std::sync::OnceLock::new(); items.len()]);
+    let next = AtomicUsize::new(0);
+    let grades = vec![std::sync::OnceLock::new(); items.len()];
     std::thread::scope(|scope| {
         for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {

@@ -23,9 +23,10 @@ pub fn list(
     let all = catalog::all().map_err(Failure::input)?;
     let width = all.iter().map(|scenario| scenario.name().len()).max().unwrap_or(0);
     for scenario in all {
-        let (spec, name) = (scenario.spec(), scenario.name());
-        let (track, level) =
-            (scenario.label("track").unwrap_or("-"), scenario.label("level").unwrap_or("1"));
+        let spec = scenario.spec();
+        let name = scenario.name();
+        let track = scenario.label("track").unwrap_or("-");
+        let level = scenario.label("level").unwrap_or("1");
         let title = spec.title.get(language);
         match args.output {
             Format::Json => writeln!(

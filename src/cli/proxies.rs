@@ -43,8 +43,8 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
     ];
     for (services, costs) in sizes {
         table.extend(costs.iter().map(|cost| {
-            let (change, first) =
-                (format_duration(cost.sync_time), format_duration(cost.first_packet_latency));
+            let change = format_duration(cost.sync_time);
+            let first = format_duration(cost.first_packet_latency);
             vec![
                 services.to_string(),
                 cost.method.to_owned(),

@@ -257,7 +257,8 @@ mod tests {
 
     /// The output after 10 s.
     fn kubectl(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> String {
-        let (invocation, stdin) = (cluster.steps() + 1, stdin.map(str::to_owned));
+        let invocation = cluster.steps() + 1;
+        let stdin = stdin.map(str::to_owned);
         cluster.submit(Input::Kubectl {
             invocation,
             line: line.to_owned(),

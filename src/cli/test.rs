@@ -34,7 +34,8 @@ pub struct Test {
 /// # Errors
 /// When a path does not exist or a file does not load.
 pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
-    let (mut all_passed, format) = (true, args.files.output);
+    let mut all_passed = true;
+    let format = args.files.output;
     let texts = lint::texts(&args.files.paths)?;
     for (file, text) in &texts {
         let scenario = Arc::new(load(file, text).map_err(Failure::input)?);

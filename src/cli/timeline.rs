@@ -74,7 +74,8 @@ impl Timeline {
             .to_string(),
             Format::Text => {
                 let again = if count > 1 { format!(" (x{count})") } else { String::new() };
-                let (type_, reason) = (text(&event.type_), text(&event.reason));
+                let type_ = text(&event.type_);
+                let reason = text(&event.reason);
                 format!("{at:>10}  {type_:<7}  {reason}  {object}  {}{again}", text(&event.message))
             }
         }

@@ -199,7 +199,8 @@ impl Ctx<'_> {
     ) -> CauseId {
         if self.trace.is_recording() {
             let actor = Arc::clone(&self.identity.actor);
-            let (object, text) = (object.into(), text.into());
+            let object = object.into();
+            let text = text.into();
             self.cause = self.trace.record(Cause {
                 parent: self.cause,
                 at: self.now,

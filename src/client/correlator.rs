@@ -83,7 +83,8 @@ impl Correlator {
             .0
             .entry(hash([event.uid, event.name, event.event_type.as_str()]))
             .or_insert_with(new_log);
-        let (reason, message) = (hash([event.reason]) as u64, hash([event.message]) as u64);
+        let reason = hash([event.reason]) as u64;
+        let message = hash([event.message]) as u64;
         let aggregate =
             object.aggregates.get_or_insert_with(reason, || Aggregate::new(message, now));
         let is_combined = aggregate.add(message, now);

@@ -56,7 +56,8 @@ impl Index {
         if self.groups.get().is_none() {
             return;
         }
-        let (old, new) = (self.membership(old), self.membership(new));
+        let old = self.membership(old);
+        let new = self.membership(new);
         if old
             .zip(new)
             .map_or(old.is_none() && new.is_none(), |((old, _), (new, _))| is_same_text(old, new))

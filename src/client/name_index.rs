@@ -113,7 +113,8 @@ mod tests {
     #[test]
     fn the_index_behaves_like_a_map_even_when_hashes_collide() {
         let mut random = Seed(1).stream("names");
-        let (mut index, mut model) = (NameIndex::default(), BTreeMap::new());
+        let mut index = NameIndex::default();
+        let mut model = BTreeMap::new();
         for _ in 0..20_000 {
             let slot = random.below(300) as usize;
             // Ten names to a hash, and neighbouring hashes.

@@ -105,7 +105,8 @@ impl Recorder {
     /// A recorder for `source`: `replicaset-controller`, `kubelet`, `default-scheduler`.
     #[must_use]
     pub fn new(source: impl Into<Arc<str>>) -> Self {
-        let (correlator, series) = (Correlator::default(), FastMap::default());
+        let correlator = Correlator::default();
+        let series = FastMap::default();
         Self {
             source: source.into(),
             correlator,
@@ -178,7 +179,8 @@ impl Recorder {
         note: &str,
         action: &'static str,
     ) {
-        let (subject, now) = (Subject::of(object), ctx.now);
+        let subject = Subject::of(object);
+        let now = ctx.now;
         let key = hash([
             object.uid(),
             &object.resource_version().unwrap_or_default(),
@@ -254,7 +256,8 @@ impl Recorder {
         api: Api,
         text: Text,
     ) {
-        let (source, host) = (Arc::clone(&self.source), Arc::clone(&ctx.identity.host));
+        let source = Arc::clone(&self.source);
+        let host = Arc::clone(&ctx.identity.host);
         let is_warning = event_type == EventType::Warning;
         let report =
             Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };

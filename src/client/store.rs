@@ -38,7 +38,8 @@ impl Default for Store {
 impl Store {
     /// Stores an object and returns the one it replaces.
     pub fn insert(&mut self, object: Object) -> Option<Object> {
-        let (namespace, name) = (object.namespace(), object.name());
+        let namespace = object.namespace();
+        let name = object.name();
         let slot = self.slot_of(namespace, name).unwrap_or_else(|| self.add_slot(namespace, name));
         self.replace(slot, Some(object))
     }
@@ -142,12 +143,13 @@ mod tests {
 
     #[test]
     fn the_pods_of_a_node_are_right_however_long_nobody_has_asked() {
-        let (mut store, mut model) = (Store::default(), BTreeMap::new());
+        let mut store = Store::default();
+        let mut model = BTreeMap::new();
         let mut random = Seed(1).stream("store");
         for unread in [1, 10, 500, 1, 500] {
             for _ in 0..unread {
-                let (name, node) =
-                    (format!("pod-{}", random.below(50)), format!("node-{}", random.below(3)));
+                let name = format!("pod-{}", random.below(50));
+                let node = format!("node-{}", random.below(3));
                 let mut pod = Pod::default();
                 pod.metadata.name = Some(name.clone());
                 pod.set_node_name(node.as_str());

@@ -59,10 +59,8 @@ impl Cluster {
     /// # Errors
     /// The server's message.
     pub fn identify(&self, credentials: &Credentials) -> Result<Arc<User>, String> {
-        let (node, whoami) = (
-            self.deciding_server(),
-            Permission { verb: "create", kind: Kind::SelfSubjectReview, namespace: "" },
-        );
+        let node = self.deciding_server();
+        let whoami = Permission { verb: "create", kind: Kind::SelfSubjectReview, namespace: "" };
         node.server
             .identify(
                 credentials,
@@ -112,7 +110,8 @@ impl Cluster {
     /// The objects that the user of the current context may list.
     #[must_use]
     pub fn visible_objects(&self, kind: Kind) -> Vec<Object> {
-        let (credentials, all) = (self.kubeconfig().credentials(), self.objects(kind));
+        let credentials = self.kubeconfig().credentials();
+        let all = self.objects(kind);
         if sees_everything(&credentials) {
             return all;
         }

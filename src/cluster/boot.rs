@@ -304,8 +304,8 @@ impl Cluster {
 
     fn write_host_files(&mut self) -> Result<(), SpecError> {
         for (path, text) in &self.spec.host_files {
-            let (parts, file) =
-                (fs::path::parts("/", path), fs::Node::File(fs::File::new(text.as_bytes(), 0o600)));
+            let parts = fs::path::parts("/", path);
+            let file = fs::Node::File(fs::File::new(text.as_bytes(), 0o600));
             for index in self.nodes.indices() {
                 let replaced = self.nodes[index].machine.host_files_mut().put(&parts, file.clone());
                 if !path.starts_with('/')
@@ -345,7 +345,8 @@ impl Cluster {
             return;
         }
         let host_is_on = |cluster: &Self, host: &str| host.is_empty() || cluster.is_on(host);
-        let (role, host) = (actor.role, Arc::clone(&actor.identity.host));
+        let role = actor.role;
+        let host = Arc::clone(&actor.identity.host);
         if !host_is_on(self, &host) {
             return;
         }

@@ -48,7 +48,8 @@ impl Cluster {
     /// Changes that would make a pending Pod schedulable, found by running the filters again.
     #[must_use]
     pub fn counterfactuals(&self, pod: &Pod) -> Vec<Counterfactual> {
-        let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
+        let namespace = pod.metadata.namespace();
+        let name = pod.metadata.name();
         self.leading_scheduler()
             .map(|scheduler| scheduler.counterfactuals(namespace, name))
             .unwrap_or_default()

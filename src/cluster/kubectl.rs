@@ -235,7 +235,8 @@ impl Cluster {
     fn apply_kubectl_steps(&mut self, number: u64, steps: Vec<Step>) {
         for step in steps {
             let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
-            let (actor, cause) = (running.actor, running.cause);
+            let actor = running.actor;
+            let cause = running.cause;
             match step {
                 Step::Output { stream, text } => running.print(stream, &text),
                 Step::Kubeconfig(config) if number < SCRIPTED_INVOCATIONS => {
@@ -302,7 +303,8 @@ impl Cluster {
         if call_id == ssh::CALL {
             return self.type_into_ssh_session(running.actor, &bytes, running.cause);
         }
-        let (stream, cause) = (StreamId::of(running.actor.0, call_id.0), running.cause);
+        let stream = StreamId::of(running.actor.0, call_id.0);
+        let cause = running.cause;
         if let Some(node_index) = self.nodes.position(|node| node.streams.contains_key(&stream)) {
             self.write_to_stream(node_index, stream, &StreamInput::Bytes(bytes), cause);
         }

@@ -88,8 +88,9 @@ impl NodePool {
         }
         for (resource, amount) in &self.allocatable {
             if amount.parse::<Quantity>().is_err() {
-                let (pool, resource, amount) =
-                    (self.name.clone(), resource.clone(), amount.clone());
+                let pool = self.name.clone();
+                let resource = resource.clone();
+                let amount = amount.clone();
                 return Err(SpecError::Quantity { pool, resource, amount });
             }
         }

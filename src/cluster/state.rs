@@ -106,7 +106,8 @@ impl Cluster {
         object: &str,
         text: &str,
     ) -> CauseId {
-        let (object, text) = (object.into(), text.into());
+        let object = object.into();
+        let text = text.into();
         self.trace.record(Cause { parent, at: self.now, actor: actor.into(), verb, object, text })
     }
 }

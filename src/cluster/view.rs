@@ -284,8 +284,8 @@ impl Cluster {
                 since,
             };
             let actor = |id: ActorId| &self.actors[id];
-            let (scheduler, manager) =
-                (actor(control_plane.scheduler.0), actor(control_plane.manager.0));
+            let scheduler = actor(control_plane.scheduler.0);
+            let manager = actor(control_plane.manager.0);
             let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
             states.push(state(
                 ComponentName::Etcd,

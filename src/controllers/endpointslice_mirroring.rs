@@ -171,7 +171,8 @@ fn wanted(
     ctx: &mut Ctx<'_>,
 ) -> BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> {
     let mut wanted: BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> = BTreeMap::new();
-    let (mut invalid, mut skipped) = (0, 0);
+    let mut invalid = 0;
+    let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
         let ports: Vec<_> = subset.ports.iter().flatten().map(port).collect();
         let ready = subset.addresses.iter().flatten().map(|address| (address, true));
@@ -240,7 +241,8 @@ fn plan(
     ctx: &Ctx<'_>,
 ) -> Plan {
     let mut spare: Vec<&Arc<EndpointSlice>> = existing.iter().collect();
-    let (mut create, mut update) = (Vec::new(), Vec::new());
+    let mut create = Vec::new();
+    let mut update = Vec::new();
     for ((family, key), (ports, members)) in wanted {
         let fits = |slice: &&Arc<EndpointSlice>| {
             slice.address_type == family

@@ -67,7 +67,9 @@ impl Controller for EphemeralVolumeController {
                 continue;
             };
             if claim.metadata.controller().is_none_or(|owner| owner.uid != pod.metadata.uid()) {
-                let (volume, namespace, pod_name) = (&volume.name, &key.namespace, &key.name);
+                let volume = &volume.name;
+                let namespace = &key.namespace;
+                let pod_name = &key.name;
                 let text = format!(
                     "ephemeral volume {volume}: PVC {namespace}/{name} was not created for pod {namespace}/{pod_name} (pod is not owner)"
                 );

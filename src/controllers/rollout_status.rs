@@ -92,7 +92,8 @@ fn reason(pod: &Pod) -> String {
 /// `None` for kinds without a rollout.
 #[must_use]
 pub fn of(key: &ObjectKey, caches: &Caches, now: SimTime) -> Option<RolloutStatus> {
-    let (namespace, name) = (&*key.namespace, &*key.name);
+    let namespace = &*key.namespace;
+    let name = &*key.name;
     match key.kind {
         Kind::Deployment => caches
             .get::<Deployment>(namespace, name)

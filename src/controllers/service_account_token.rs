@@ -36,7 +36,8 @@ impl TokensController {
 
     /// The Secret with its missing fields; `None` when it is complete.
     fn filled(&self, secret: &Secret, account: &ServiceAccount) -> Option<Secret> {
-        let (namespace, uid) = (secret.metadata.namespace(), account.metadata.uid());
+        let namespace = secret.metadata.namespace();
+        let uid = account.metadata.uid();
         let mut filled = secret.clone();
         let data = filled.data.get_or_insert_default();
         let mut fill = |key: &str, make: &dyn Fn() -> String| {
@@ -55,7 +56,8 @@ impl TokensController {
     }
 
     fn token(&self, secret: &Secret, account: &ServiceAccount) -> String {
-        let (namespace, name) = (account.metadata.namespace(), account.metadata.name());
+        let namespace = account.metadata.namespace();
+        let name = account.metadata.name();
         let values = [namespace, secret.metadata.name(), name, account.metadata.uid()];
         let claims = LEGACY_CLAIMS.into_iter().zip(values);
         let mut claims: Map<String, Value> =

@@ -92,13 +92,14 @@ impl Controller for TaintEvictionController {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        let (old, new) = (delta.old.as_ref(), delta.new.as_ref());
+        let old = delta.old.as_ref();
+        let new = delta.new.as_ref();
         if delta.object().kind() == Kind::Node {
             let taints = |node: Option<&Arc<Node>>| {
                 node.map(|node| evicting(node).cloned().collect::<Vec<_>>())
             };
-            let (old, new) =
-                (taints(old.and_then(|old| old.get())), taints(new.and_then(|new| new.get())));
+            let old = taints(old.and_then(|old| old.get()));
+            let new = taints(new.and_then(|new| new.get()));
             if old.unwrap_or_default() != new.unwrap_or_default() {
                 for pod in caches.pods_on(delta.object().name()) {
                     enqueue.add(key_of(pod));

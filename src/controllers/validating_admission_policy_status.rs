@@ -69,7 +69,8 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     let mut check = |source: &str, field_ref: String| {
         let errors = kinds.iter().filter_map(|kind| {
             let found = undefined_fields(source, *kind);
-            let (group, version) = (kind.info().group, kind.info().version);
+            let group = kind.info().group;
+            let version = kind.info().version;
             let named = format!("{group}/{version}, Kind={}", kind.name());
             (!found.is_empty()).then(|| format!("{named}: {}\n", found.join("\n")))
         });
@@ -90,8 +91,9 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
 /// The kinds of a rule; none with a wildcard in groups or versions. Source: `typesToCheck`.
 fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
     let names = |list: &Option<Vec<String>>| list.clone().unwrap_or_default();
-    let (groups, versions, resources) =
-        (names(&rule.api_groups), names(&rule.api_versions), names(&rule.resources));
+    let groups = names(&rule.api_groups);
+    let versions = names(&rule.api_versions);
+    let resources = names(&rule.resources);
     if groups.iter().chain(&versions).any(|name| name.contains('*')) {
         return Vec::new();
     }

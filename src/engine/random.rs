@@ -73,7 +73,8 @@ impl Stream {
 
     /// A version 4 UUID, for [`uuid_text`].
     pub fn uuid_bytes(&mut self) -> [u8; 16] {
-        let (high, low) = (self.bits(), self.bits());
+        let high = self.bits();
+        let low = self.bits();
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
         (u128::from(high) << 64 | u128::from(low)).to_be_bytes()

@@ -106,7 +106,9 @@ mod tests {
 
     #[test]
     fn it_behaves_like_a_sorted_map() {
-        let (mut map, mut model, mut last) = (SequenceMap::default(), BTreeMap::new(), 0_u64);
+        let mut map = SequenceMap::default();
+        let mut model = BTreeMap::new();
+        let mut last = 0_u64;
         let mut random = Seed(1).stream("test");
         for step in 0..2_000 {
             if random.below(4) == 0 {

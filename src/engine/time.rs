@@ -182,7 +182,8 @@ fn go_duration(micros: u64) -> String {
         1..1_000 => format!("{micros}µs"),
         1_000..1_000_000 => format!("{}ms", decimal(micros, 1_000)),
         _ => {
-            let (hours, minutes) = (micros / 3_600_000_000, micros / 60_000_000 % 60);
+            let hours = micros / 3_600_000_000;
+            let minutes = micros / 60_000_000 % 60;
             let seconds = decimal(micros % 60_000_000, 1_000_000);
             match (hours, minutes) {
                 (0, 0) => format!("{seconds}s"),

@@ -199,7 +199,8 @@ mod tests {
     #[test]
     fn it_behaves_like_a_b_tree() {
         let mut random = Seed(1).stream("map");
-        let (mut map, mut model) = (VecMap::new(), BTreeMap::new());
+        let mut map = VecMap::new();
+        let mut model = BTreeMap::new();
         for turn in 0..5_000_u64 {
             let key = random.below(40);
             match random.below(4) {

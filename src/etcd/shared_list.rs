@@ -69,7 +69,8 @@ impl<T: Clone> SharedList<T> {
 
     /// As [`slice::partition_point`].
     pub(super) fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> u64 {
-        let (mut low, mut high) = (self.start(), self.end);
+        let mut low = self.start();
+        let mut high = self.end;
         while low < high {
             let middle = low + (high - low) / 2;
             if self.get(middle).is_some_and(&is_before) { low = middle + 1 } else { high = middle }

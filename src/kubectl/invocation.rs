@@ -208,7 +208,8 @@ impl Invocation {
     }
 
     fn run(&mut self) -> Vec<Step> {
-        let (line, workspace) = (Arc::clone(&self.line), Arc::clone(&self.workspace));
+        let line = Arc::clone(&self.line);
+        let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
         let result = commands::run(&line, &mut session);
         let code = match result {

@@ -85,12 +85,15 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
             .map(|object| Ok((folder.to_owned(), object)))
             .collect());
     }
-    let (paths, mut files, mut all) = (flags.list("filename"), Vec::new(), Vec::new());
+    let paths = flags.list("filename");
+    let mut files = Vec::new();
+    let mut all = Vec::new();
     for path in &paths {
         files.extend(resolve_path(session, path, flags.is_true("recursive"))?);
     }
     if files.is_empty() {
-        let (paths, extensions) = (paths.join(" "), EXTENSIONS.join(" "));
+        let paths = paths.join(" ");
+        let extensions = EXTENSIONS.join(" ");
         return Err(Failure::client(format!(
             "error reading [{paths}]: recognized file extensions are [{extensions}]"
         )));
@@ -205,7 +208,8 @@ fn parse_manifest(
 ) -> Result<Manifest, Failure> {
     let text =
         |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let (version, kind) = (text("apiVersion"), text("kind"));
+    let version = text("apiVersion");
+    let kind = text("kind");
     let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
         .into_iter()
         .filter_map(|(message, value)| value.is_empty().then_some(message))
@@ -220,7 +224,8 @@ fn parse_manifest(
     }
     let string_at =
         |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let (name, given_namespace) = (string_at("/metadata/name"), string_at("/metadata/namespace"));
+    let name = string_at("/metadata/name");
+    let given_namespace = string_at("/metadata/namespace");
     let beta =
         podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
     if let Some((kind, warning)) = &beta {

@@ -267,7 +267,8 @@ pub fn list(
     kind: Kind,
 ) -> Result<podlab_apiserver::List, Failure> {
     let namespace = list_namespace(session, flags, kind);
-    let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
+    let labels = flags.text_or_empty("selector");
+    let fields = flags.text_or_empty("field-selector");
     session.list(kind, &namespace, labels, fields).map_err(|failure| {
         if !(failure.is(Reason::BadRequest) || failure.is(Reason::NotFound)) {
             return failure;

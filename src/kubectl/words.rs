@@ -38,7 +38,9 @@ pub fn split(line: &str) -> Result<Vec<String>, Failure> {
 /// nor escaped.
 #[must_use]
 pub fn commands(text: &str) -> Vec<String> {
-    let (mut commands, mut command, mut quote) = (Vec::new(), String::new(), None);
+    let mut commands = Vec::new();
+    let mut command = String::new();
+    let mut quote = None;
     let mut chars = text.chars();
     while let Some(ch) = chars.next() {
         match ch {

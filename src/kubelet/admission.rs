@@ -282,7 +282,8 @@ impl PodWorker {
             rejection.message.as_str(),
         );
         let message = format!("Pod was rejected: {}", rejection.message);
-        let (reason, message) = (rejection.reason.as_str().into(), message.into());
+        let reason = rejection.reason.as_str().into();
+        let message = message.into();
         self.kill_pod(
             Termination { reason, message, grace: None, is_disruption: false, is_rejection: true },
             scope,

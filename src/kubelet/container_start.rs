@@ -58,7 +58,8 @@ impl PodWorker {
                 return;
             }
         };
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         match scope.machine.create_container(now, sandbox.id, config, cause) {
             Ok(id) => self.container_created(slot, id, scope),
             Err(error) => {
@@ -70,7 +71,8 @@ impl PodWorker {
 
     /// Removes the instance before the previous one, and starts the process.
     fn container_created(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         let field = self.slots[slot].field_path(&self.pod);
         let state = &mut self.slots[slot];
         let oldest = std::mem::replace(&mut state.last, state.current.replace(id));

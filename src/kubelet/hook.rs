@@ -81,7 +81,8 @@ impl PodWorker {
         handler: &LifecycleHandler,
         scope: &mut Scope<'_, '_>,
     ) -> Option<HookRun> {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         let requester = Requester::Hook(self.number, slot);
         let container = self.slots[slot].current?;
         if let Some(command) = &handler.exec {

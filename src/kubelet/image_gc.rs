@@ -88,7 +88,8 @@ impl ImageGc {
     }
 
     fn free_space(&mut self, wanted: u64, scope: &mut Scope<'_, '_>) -> u64 {
-        let (now, age) = (scope.now(), scope.shared.config.settings.image_age);
+        let now = scope.now();
+        let age = scope.shared.config.settings.image_age;
         let is_old =
             |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
         let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();

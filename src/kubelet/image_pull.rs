@@ -191,7 +191,8 @@ impl PodWorker {
         match happening {
             MachineEventKind::ImagePulled { image, took, took_with_waiting, .. } => {
                 let name = self.next_image(slot).0;
-                let (took, waiting) = (in_millis(*took), in_millis(*took_with_waiting));
+                let took = in_millis(*took);
+                let waiting = in_millis(*took_with_waiting);
                 let message = format!(
                     "Successfully pulled image \"{name}\" in {took} ({waiting} including waiting). Image size: {} bytes.",
                     image.size

@@ -30,7 +30,8 @@ impl PodWorker {
         let name: Arc<str> = name.into();
         let handle = VolumeHandle::new(&format!("{}/{name}", self.pod.metadata.uid()));
         scope.machine.attach_image(handle.clone(), source.reference.as_deref().unwrap_or_default());
-        let (source, cleanup) = (MountSource::Volume(handle.clone()), VolumeCleanup::Pod(handle));
+        let source = MountSource::Volume(handle.clone());
+        let cleanup = VolumeCleanup::Pod(handle);
         self.volumes.mounted.insert(
             name,
             MountedVolume { source, read_only: true, is_live: false, device: None, cleanup },

@@ -47,7 +47,8 @@ impl Ipam {
         let start = (self.last == first + 1).then_some(first + 2);
         let free = start.into_iter().chain(next).find(|address| !self.taken.contains(address));
         let Some(address) = free else {
-            let (low, high) = (Ipv4Addr::from(first + 1), Ipv4Addr::from(first + size - 2));
+            let low = Ipv4Addr::from(first + 1);
+            let high = Ipv4Addr::from(first + size - 2);
             // Flannel delegates to the plugin `bridge`. The others call `host-local` themselves.
             let delegated = if plugin == "flannel" { "failed to delegate add: " } else { "" };
             return Err(format!(

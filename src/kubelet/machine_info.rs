@@ -28,7 +28,8 @@ pub(super) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
         config.node.bytes().fold(0xcbf2_9ce4_8422_2325 ^ salt, fold)
     };
     let uuid = |salt| {
-        let (high, low) = (hash(salt), hash(salt + 1));
+        let high = hash(salt);
+        let low = hash(salt + 1);
         let tail = low & 0xffff_ffff_ffff;
         format!(
             "{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}",

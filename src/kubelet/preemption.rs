@@ -62,7 +62,8 @@ pub fn victims(
 
 pub fn preempt(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     scope.pod_event(&worker.pod, EventType::Warning, "Preempting", MESSAGE);
-    let (reason, message) = ("Preempting".into(), MESSAGE.into());
+    let reason = "Preempting".into();
+    let message = MESSAGE.into();
     worker.kill_pod(
         Termination { reason, message, grace: None, is_disruption: true, is_rejection: false },
         scope,

@@ -181,7 +181,8 @@ impl PodWorker {
 
     /// Whether the reported status shows the container as running. Probes wait for that.
     fn is_reported_running(&self, slot: usize) -> bool {
-        let (spec, status) = (self.slots[slot].spec(&self.pod), &self.report.status);
+        let spec = self.slots[slot].spec(&self.pod);
+        let status = &self.report.status;
         if let Some(compact) = status.compact() {
             return compact
                 .containers
@@ -202,7 +203,8 @@ impl PodWorker {
         probe: &Probe,
         scope: &mut Scope<'_, '_>,
     ) {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         let timeout = seconds(probe.timeout_seconds, 1);
         let (Some(sandbox), Some(container)) = (self.sandbox, self.slots[slot].current) else {
             return;
@@ -274,8 +276,8 @@ impl PodWorker {
         let pod = Arc::clone(&self.pod);
         let field = self.slots[slot].field_path(&pod);
         let Some(probe) = kind.probe(self.slots[slot].spec(&pod)) else { return };
-        let (successes, failures) =
-            (probe.success_threshold.unwrap_or(1), probe.failure_threshold.unwrap_or(3));
+        let successes = probe.success_threshold.unwrap_or(1);
+        let failures = probe.failure_threshold.unwrap_or(3);
         let probe_grace = probe.termination_grace_period_seconds;
         let Some(worker) = self.probe_mut(slot, kind) else { return };
         worker.attempt = None;

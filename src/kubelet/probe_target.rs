@@ -22,7 +22,8 @@ impl PodWorker {
         request: Option<HttpRequest>,
         scope: &mut Scope<'_, '_>,
     ) -> SocketId {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         let own = self.sandbox.map(|sandbox| sandbox.ip);
         let other = host
             .and_then(|host| host.parse::<IpAddr>().ok())

@@ -34,7 +34,8 @@ pub fn credentials(
     pod: &Arc<Pod>,
     scope: &mut Scope<'_, '_>,
 ) -> (Vec<Credentials>, Vec<String>) {
-    let (mut found, mut missing) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut missing = Vec::new();
     for reference in pod.spec.image_pull_secrets.as_deref().unwrap_or_default() {
         let namespace = pod.metadata.namespace();
         match scope.shared.objects.lookup(

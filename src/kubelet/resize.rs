@@ -201,8 +201,8 @@ impl PodWorker {
         self.resize = Resize { is_in_progress: true, ..Resize::default() };
         self.update_requests(scope);
         for slot in &mut self.slots {
-            let (old, new) =
-                (slot.spec(&before).resources.as_ref(), slot.spec(&self.pod).resources.as_ref());
+            let old = slot.spec(&before).resources.as_ref();
+            let new = slot.spec(&self.pod).resources.as_ref();
             let has = slot.actual_resources.as_deref().or(old);
             let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
             slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));

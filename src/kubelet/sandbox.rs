@@ -99,7 +99,8 @@ impl PodWorker {
     /// Stops the sandbox and releases its address. Its logs stay until the Pod is forgotten.
     pub fn drop_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         let Some(sandbox) = self.sandbox.take() else { return };
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         scope.machine.stop_sandbox(now, sandbox.id, cause);
         if sandbox.owns_ip {
             scope.shared.ipam.release(sandbox.ip);
@@ -108,10 +109,12 @@ impl PodWorker {
     }
 
     fn sandbox_config(&self, scope: &mut Scope<'_, '_>) -> SandboxConfig {
-        let (meta, spec) = (&self.pod.metadata, &self.pod.spec);
+        let meta = &self.pod.metadata;
+        let spec = &self.pod.spec;
         let aliases = spec.host_aliases.as_deref().unwrap_or_default();
         let name = meta.shared_name();
-        let (hostname, domain) = (self.hostname(scope), self.domain(scope));
+        let hostname = self.hostname(scope);
+        let domain = self.domain(scope);
         SandboxConfig {
             namespace: meta.namespace().into(),
             uid: meta.shared_uid(),

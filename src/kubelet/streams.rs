@@ -417,7 +417,8 @@ pub fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, 
         scope.shared.streams.followed_logs.remove(&stream);
     }
     let Some(exec) = scope.shared.streams.sessions.get(&stream).copied() else { return };
-    let (now, cause) = (scope.now(), scope.cause());
+    let now = scope.now();
+    let cause = scope.cause();
     match input {
         StreamInput::Bytes(bytes) => scope.machine.write_stdin(now, exec, bytes, cause),
         StreamInput::Eof if scope.shared.streams.detachable.contains(&stream) => {

@@ -71,7 +71,11 @@ impl Kubelet {
         for worker in self.workers() {
             let meta = &worker.pod.metadata;
             let mut containers = Vec::new();
-            let (mut milli, mut micros, mut bytes, mut disk, mut count) = (0, 0, 0, 0, 0);
+            let mut milli = 0;
+            let mut micros = 0;
+            let mut bytes = 0;
+            let mut disk = 0;
+            let mut count = 0;
             for (id, name, started) in running(worker, machine) {
                 let usage = machine.container_usage(id);
                 let spent = machine.container_cpu_micros(id);

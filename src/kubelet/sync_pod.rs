@@ -61,7 +61,8 @@ impl PodWorker {
         }
         let message = "Pod was active on the node longer than the specified deadline";
         scope.pod_event(&self.pod, EventType::Normal, "DeadlineExceeded", message);
-        let (reason, message) = ("DeadlineExceeded".into(), message.into());
+        let reason = "DeadlineExceeded".into();
+        let message = message.into();
         self.activity = Activity::AwaitingRelist;
         self.kill_pod(
             Termination { reason, message, grace: None, is_disruption: false, is_rejection: false },

@@ -227,7 +227,8 @@ impl PodWorker {
 
     /// Removes everything that is left of the Pod on the machine.
     pub fn forget(&mut self, scope: &mut Scope<'_, '_>) {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         self.drop_sandbox(scope);
         for id in std::mem::take(&mut self.old_sandboxes) {
             scope.machine.remove_sandbox(now, id, cause);
@@ -241,7 +242,8 @@ impl PodWorker {
 
     /// Removes old instances of containers, including their logs.
     pub fn drop_dead_containers(&mut self, scope: &mut Scope<'_, '_>) {
-        let (now, cause) = (scope.now(), scope.cause());
+        let now = scope.now();
+        let cause = scope.cause();
         for id in self.slots.iter_mut().filter_map(|slot| slot.last.take()) {
             scope.machine.remove_container(now, id, cause);
             scope.shared.owners.containers.remove(&id);

@@ -13,7 +13,8 @@ pub struct TracePath<'a> {
 
 impl From<TracePath<'_>> for Arc<str> {
     fn from(path: TracePath<'_>) -> Self {
-        let (namespace, name) = (path.pod.metadata.namespace(), path.pod.metadata.name());
+        let namespace = path.pod.metadata.namespace();
+        let name = path.pod.metadata.name();
         match path.container {
             Some(container) => ["pods", namespace, name, container].join("/").into(),
             None => ["pods", namespace, name].join("/").into(),

@@ -62,7 +62,8 @@ pub(crate) fn parse_header(line: &str) -> Option<(String, String)> {
 pub(crate) fn format_head(response: &HttpResponse) -> String {
     let headers: String =
         response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-    let (status, length) = (response.status, response.body.len());
+    let status = response.status;
+    let length = response.body.len();
     format!(
         "HTTP/1.1 {status} {}\r\n{headers}Content-Length: {length}\r\n\r\n",
         reason_phrase(status)

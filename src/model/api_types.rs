@@ -165,7 +165,9 @@ fn parse_message_header(package: &'static str, head: &'static str) -> (MessageId
 fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
     let (line, values) = line.split_once(" enum=").unwrap_or((line, ""));
     let mut words = line.split(' ');
-    let (json, number, mut word) = (words.next()?, words.next()?.parse().ok()?, words.next()?);
+    let json = words.next()?;
+    let number = words.next()?.parse().ok()?;
+    let mut word = words.next()?;
     let is_map = word == "map" || word == "*map";
     if is_map {
         word = words.next()?;

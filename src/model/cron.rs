@@ -96,7 +96,8 @@ impl Schedule {
     /// Whether anything is due on a day; `weekday` counts from Sunday, which is 0.
     #[must_use]
     pub fn has_day(&self, day: u32, month: u32, weekday: u32) -> bool {
-        let (by_day, by_weekday) = (self.days.contains(day), self.weekdays.contains(weekday));
+        let by_day = self.days.contains(day);
+        let by_weekday = self.weekdays.contains(weekday);
         let is_day = if self.days.is_star || self.weekdays.is_star {
             by_day && by_weekday
         } else {

@@ -216,7 +216,8 @@ fn build_info(
 ) -> CustomInfo {
     let names = &spec.names;
     let subresources = version.subresources.clone().unwrap_or_default();
-    let (has_status, scale) = (subresources.status.is_some(), subresources.scale);
+    let has_status = subresources.status.is_some();
+    let scale = subresources.scale;
     let served: &'static [&'static str] = match (has_status, &scale) {
         (false, None) => &[],
         (true, None) => &["status"],

@@ -22,7 +22,8 @@ pub struct DecodeError {
 pub fn decode(value: Value, unknown: &mut Vec<String>) -> Result<Object, DecodeError> {
     let text =
         |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let (api_version, kind) = (text("apiVersion"), text("kind"));
+    let api_version = text("apiVersion");
+    let kind = text("kind");
     let error = |message: String| DecodeError { path: String::new(), message };
     if kind.is_empty() {
         return Err(error("Object 'Kind' is missing".into()));

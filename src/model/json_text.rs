@@ -37,7 +37,9 @@ pub fn pretty(value: &Value) -> String {
 /// Indents compact JSON by two spaces and keeps the order of its fields, like Go's `json.Indent`.
 #[must_use]
 pub fn indent(compact: &str) -> String {
-    let (mut text, mut depth, mut in_string) = (String::new(), 0_usize, false);
+    let mut text = String::new();
+    let mut depth = 0_usize;
+    let mut in_string = false;
     let new_line = |depth: usize| format!("\n{}", "  ".repeat(depth));
     let mut chars = compact.trim_end().chars().peekable();
     while let Some(ch) = chars.next() {

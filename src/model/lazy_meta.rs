@@ -37,7 +37,8 @@ impl CompactMeta {
     /// The metadata of another object that is created at `now`.
     #[must_use]
     pub fn sibling(&self, name: &str, uid: &str, now: SimTime) -> Self {
-        let (name, uid) = (Some(name.into()), Some(uid.into()));
+        let name = Some(name.into());
+        let uid = Some(uid.into());
         Self {
             common: Arc::clone(&self.common),
             name,
@@ -80,7 +81,8 @@ impl LazyMeta {
             return;
         }
         let mut common = *self.full.take().expect("metadata has one of its forms");
-        let (name, uid) = (common.name.take().map(Arc::from), common.uid.take().map(Arc::from));
+        let name = common.name.take().map(Arc::from);
+        let uid = common.uid.take().map(Arc::from);
         (common.creation_timestamp, common.resource_version) = (None, None);
         self.compact = Some(CompactMeta { common: share(common), name, uid, created, revision });
     }

@@ -121,11 +121,10 @@ mod tests {
     #[test]
     fn pods_that_differ_in_the_token_volume_only_have_the_same_spec_and_are_written_as_they_were_read()
      {
-        let (one, other) = (
-            manifest(&["kube-api-access-x7x2p", "data"]),
-            manifest(&["kube-api-access-abcde", "data"]),
-        );
-        let (a, b) = (read(one.clone()), read(other.clone()));
+        let one = manifest(&["kube-api-access-x7x2p", "data"]);
+        let other = manifest(&["kube-api-access-abcde", "data"]);
+        let a = read(one.clone());
+        let b = read(other.clone());
         assert_eq!(a.spec, b.spec);
         assert_ne!(a, b);
         assert_eq!(serde_json::to_value(a).expect("JSON"), one);

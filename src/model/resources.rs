@@ -172,7 +172,8 @@ fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resou
     for container in &spec.containers {
         sum.add(&list(container.resources.as_ref()));
     }
-    let (mut sidecars, mut init) = (Resources::default(), Resources::default());
+    let mut sidecars = Resources::default();
+    let mut init = Resources::default();
     for container in spec.init_containers.iter().flatten() {
         let mut needed = list(container.resources.as_ref());
         if is_sidecar(container) {
@@ -258,7 +259,9 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
         .filter(|_| spec.resources.is_none())
         .map(|container| container.resources.as_ref());
     let counted = spec.resources.iter().map(Some).chain(of_containers);
-    let (mut requests, mut limits, mut all_limited) = ([0_i64; 2], [0_i64; 2], true);
+    let mut requests = [0_i64; 2];
+    let mut limits = [0_i64; 2];
+    let mut all_limited = true;
     for resources in counted {
         let requested = Resources::of(resources.and_then(|all| all.requests.as_ref()));
         let limited = Resources::of(resources.and_then(|all| all.limits.as_ref()));

@@ -13,7 +13,8 @@ pub const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
 /// The wall-clock time that corresponds to `at`.
 #[must_use]
 pub fn timestamp(at: SimTime) -> Timestamp {
-    let (seconds, micros) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);
+    let seconds = at.as_micros() / 1_000_000;
+    let micros = at.as_micros() % 1_000_000;
     Timestamp::new(EPOCH_UNIX_SECONDS + seconds as i64, micros as i32 * 1_000)
         .unwrap_or(Timestamp::MAX)
 }

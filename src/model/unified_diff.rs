@@ -54,8 +54,10 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     let lines = |range: std::ops::Range<usize>, other: Edit| {
         edits.get(range).unwrap_or_default().iter().filter(|(edit, _)| *edit != other).count()
     };
-    let (old_before, new_before) = (lines(0..from, Edit::Added), lines(0..from, Edit::Removed));
-    let (old, new) = (lines(from..to, Edit::Added), lines(from..to, Edit::Removed));
+    let old_before = lines(0..from, Edit::Added);
+    let new_before = lines(0..from, Edit::Removed);
+    let old = lines(from..to, Edit::Added);
+    let new = lines(from..to, Edit::Removed);
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
         text.push(match edit {
@@ -79,8 +81,8 @@ fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
         .zip(rest.1.iter().rev())
         .take_while(|(one, other)| one == other)
         .count();
-    let (old_middle, new_middle) =
-        (&rest.0[..rest.0.len() - suffix], &rest.1[..rest.1.len() - suffix]);
+    let old_middle = &rest.0[..rest.0.len() - suffix];
+    let new_middle = &rest.1[..rest.1.len() - suffix];
     let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
     diff_middle(old_middle, new_middle, &mut edits);
@@ -100,7 +102,8 @@ fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, 
             };
         }
     }
-    let (mut i, mut j) = (0, 0);
+    let mut i = 0;
+    let mut j = 0;
     while i < old.len() || j < new.len() {
         if i < old.len() && j < new.len() && old[i] == new[j] {
             edits.push((Edit::Unchanged, &old[i]));
@@ -154,7 +157,9 @@ impl<'a> Matcher<'a> {
 
     /// The earliest longest matching block: start in `old`, start in `new`, length.
     fn longest_run(&self, old: Range<usize>, new: Range<usize>) -> (usize, usize, usize) {
-        let (mut at_old, mut at_new, mut length) = (old.start, new.start, 0);
+        let mut at_old = old.start;
+        let mut at_new = new.start;
+        let mut length = 0;
         // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
         let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
         for i in old.clone() {

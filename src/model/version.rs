@@ -49,7 +49,8 @@ impl FromStr for Version {
     fn from_str(text: &str) -> Result<Self, String> {
         let number = text.strip_prefix('v').unwrap_or(text);
         Self::releases().rfind(|release| release.number() == number).ok_or_else(|| {
-            let (oldest, current) = (Self::OLDEST, Self::CURRENT);
+            let oldest = Self::OLDEST;
+            let current = Self::CURRENT;
             format!("podlab has no release \"{text}\"; choose one from {oldest} to {current}, with a patch number up to {PATCH_MAX}")
         })
     }

@@ -95,7 +95,8 @@ impl ApiServices {
             let message = "Local APIServices are always available".to_owned();
             return Some(Availability { is_available: true, reason: "Local", message });
         };
-        let (namespace, name) = (target.namespace.as_deref()?, target.name.as_deref()?);
+        let namespace = target.namespace.as_deref()?;
+        let name = target.name.as_deref()?;
         let (services, slices) = self
             .namespace_informers
             .get(namespace)

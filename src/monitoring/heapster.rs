@@ -83,7 +83,8 @@ mod tests {
     /// MiB after 20 minutes with so many nodes of 30 Pods.
     fn mebibytes(arguments: &[&str], nodes: u64) -> u64 {
         let mut heapster = Heapster::new(arguments.iter().copied());
-        let (mut now, mut bytes) = (SimTime::ZERO, 0);
+        let mut now = SimTime::ZERO;
+        let mut bytes = 0;
         while now < SimTime::from_secs(1_200) {
             now += heapster.resolution();
             bytes = heapster.record_scrape(now, nodes * 61);

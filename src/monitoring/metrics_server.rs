@@ -75,7 +75,8 @@ impl MetricsServer {
     pub fn serve(&self, request: &Request, now: SimTime) -> Result<Payload, Box<Status>> {
         let is_node = request.kind == metrics::node_metrics();
         if request.verb == Verb::Get {
-            let (namespace, name) = (&*request.namespace, &*request.name);
+            let namespace = &*request.namespace;
+            let name = &*request.name;
             let found = if is_node {
                 let node = self
                     .caches

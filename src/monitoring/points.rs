@@ -84,7 +84,8 @@ impl Points {
     /// What the containers of a Pod use; `None` before each of them was measured twice.
     #[must_use]
     pub fn pod(&self, pod: &PodName) -> Option<(SampleWindow, BTreeMap<String, Usage>)> {
-        let (last, previous) = (self.last.pods.get(pod)?, self.previous.pods.get(pod)?);
+        let last = self.last.pods.get(pod)?;
+        let previous = self.previous.pods.get(pod)?;
         let mut containers = BTreeMap::new();
         let mut earliest: Option<SampleWindow> = None;
         for (name, point) in last {

@@ -158,7 +158,8 @@ impl Network {
     /// that.
     #[must_use]
     pub fn removal_programmed_at(&self, node: &str, removed: &RemovedEndpoint) -> Option<SimTime> {
-        let (service, endpoints) = (None, Endpoints::default());
+        let service = None;
+        let endpoints = Endpoints::default();
         let at = Version { at: removed.at, service, endpoints, sync: removed.sync }
             .programmed_at(node, self.lag);
         self.stopped.get(node).is_none_or(|stopped| at <= *stopped).then_some(at)

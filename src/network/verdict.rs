@@ -84,7 +84,8 @@ impl Policies {
         if flow.from == flow.to.ip() {
             return Ok(());
         }
-        let (sender, receiver) = (self.peer(flow.from), self.peer(flow.to.ip()));
+        let sender = self.peer(flow.from);
+        let receiver = self.peer(flow.to.ip());
         if let Some(sender) = sender {
             self.check_direction(Direction::Egress, sender, flow, flow.to.ip(), receiver)?;
         }

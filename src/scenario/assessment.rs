@@ -111,7 +111,8 @@ impl Lesson {
         if self.is_finished() {
             return;
         }
-        let (now, arrived_at) = (cluster.now(), self.arrived_at());
+        let now = cluster.now();
+        let arrived_at = self.arrived_at();
         for (step, state) in self.scenario.spec().steps.iter().zip(&mut self.steps) {
             let (Some(goal), Some(expr)) = (&step.goal, &mut state.expr) else { continue };
             let hold = goal.hold.map_or(SimDuration::ZERO, |hold| hold.0);

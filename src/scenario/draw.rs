@@ -112,11 +112,13 @@ fn night(seed: u64) -> Arc<Scenario> {
     let Pool { base: mut spec, tasks } =
         decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
     let nights_per_round = (tasks.len() / TEAMS.len()) as u64;
-    let (round, place) =
-        (seed.wrapping_sub(1) / nights_per_round, seed.wrapping_sub(1) % nights_per_round);
+    let round = seed.wrapping_sub(1) / nights_per_round;
+    let place = seed.wrapping_sub(1) % nights_per_round;
     let mut order: Vec<usize> = (0..tasks.len()).collect();
     shuffle(&mut order, &mut Seed(round).stream("incidents"));
-    let (mut stream, mut teams, mut previous_start) = (Seed(seed).stream("night"), TEAMS, 0);
+    let mut stream = Seed(seed).stream("night");
+    let mut teams = TEAMS;
+    let mut previous_start = 0;
     shuffle(&mut teams, &mut stream);
     for ((team, (earliest, latest)), index) in
         teams.iter().zip(INCIDENT_SECONDS).zip(&order[place as usize * TEAMS.len()..])

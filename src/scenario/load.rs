@@ -28,7 +28,8 @@ pub struct LoadError {
 
 impl LoadError {
     fn at(file: &str, place: Place, path: &str, message: String, hint: Option<String>) -> Self {
-        let (line, column) = (place.line, place.column);
+        let line = place.line;
+        let column = place.column;
         Self { file: file.to_owned(), line, column, path: path.to_owned(), message, hint }
     }
 }

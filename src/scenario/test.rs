@@ -217,7 +217,8 @@ fn check_determinism(
     let mut second = Run::open(Arc::clone(scenario), seed).map_err(|error| error.to_string())?;
     second.run_all(commands).map_err(|error| error.to_string())?;
     second.run_until_solved(SOLVED_WITHIN);
-    let (one, other) = (history(first.cluster()), history(second.cluster()));
+    let one = history(first.cluster());
+    let other = history(second.cluster());
     match one.first_divergence(&other) {
         Some(divergence) => Err(divergence.to_string()),
         None => Ok(format!("{} events", one.entries().len())),

@@ -303,7 +303,8 @@ mod tests {
     fn the_latest_pods_are_kept() {
         let mut decisions = Decisions::default();
         let outcome = AttemptOutcome::Assigned { node: "node-1".into() };
-        let (profile, snapshot) = (Profile::default_scheduler(), Snapshot::default());
+        let profile = Profile::default_scheduler();
+        let snapshot = Snapshot::default();
         let attempt =
             decisions.attempt(SimTime::ZERO, 1, outcome, &profile, &snapshot, Diagnosis::default());
         let names: Vec<_> = (0..2 * MAX_PODS + 7).map(|number| format!("{number:05}")).collect();

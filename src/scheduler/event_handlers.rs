@@ -56,7 +56,8 @@ impl Scheduler {
         let live = |object: &Option<Object>| {
             object.as_ref().and_then(Object::get::<Pod>).filter(|pod| !pod.is_terminal()).cloned()
         };
-        let (mut old, new) = (live(&delta.old), live(&delta.new));
+        let mut old = live(&delta.old);
+        let new = live(&delta.new);
         if let (Some(before), Some(after)) = (&old, &new)
             && !before.metadata.has_same_uid(&after.metadata)
         {
@@ -145,7 +146,8 @@ impl Scheduler {
             info.set_node(Arc::clone(node));
             Some(Arc::new(info))
         };
-        let (old, new) = (node_info(&delta.old), node_info(&delta.new));
+        let old = node_info(&delta.old);
+        let new = node_info(&delta.new);
         let event = match (old, new) {
             (old, Some(new)) => {
                 let node = new.node.clone().expect("set above");

@@ -64,7 +64,8 @@ impl Scheduler {
                 continue;
             }
             let ticket = ctx.send(disruption_request(&victim, ctx));
-            let (preemptor, node) = (Arc::clone(&pod.uid), Arc::clone(&candidate.node));
+            let preemptor = Arc::clone(&pod.uid);
+            let node = Arc::clone(&candidate.node);
             let eviction = Eviction { victim, preemptor, node, step: Step::Mark, cause: ctx.cause };
             self.evictions.0.insert(ticket, eviction);
         }

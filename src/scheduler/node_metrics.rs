@@ -47,7 +47,8 @@ impl Scheduler {
             && let Payload::List(list) = &response.payload
         {
             for node in list.items.iter().filter_map(NodeMetrics::from_object) {
-                let (milli_cpu, memory) = (node.usage.cpu.milli_value(), node.usage.memory.value());
+                let milli_cpu = node.usage.cpu.milli_value();
+                let memory = node.usage.memory.value();
                 used.insert(node.metadata.name().to_owned(), NodeUsage { milli_cpu, memory });
             }
         }

@@ -76,8 +76,10 @@ impl Grade {
         let class = header.class.unwrap_or_default();
         let mut replay = attempt.replay()?.without_checkpoints();
         while replay.advance() {}
-        let (session, diverged) = (replay.session(), replay.diverged_after());
-        let (lesson, seconds) = (session.lesson(), diverged.map(SimDuration::as_secs));
+        let session = replay.session();
+        let diverged = replay.diverged_after();
+        let lesson = session.lesson();
+        let seconds = diverged.map(SimDuration::as_secs);
         let unreached =
             if diverged.is_some() { GoalResult::Unknown } else { GoalResult::NotReached };
         let mut goals = goal_grades(session, &class, unreached, language);

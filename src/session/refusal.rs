@@ -65,7 +65,8 @@ fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
     let object = ObjectKey::new(Kind::ResourceQuota, namespace, name);
     let found = cluster.object(&object)?;
     let status = ResourceQuota::of(&found)?.status.clone().unwrap_or_default();
-    let (hard, used) = (status.hard.unwrap_or_default(), status.used.unwrap_or_default());
+    let hard = status.hard.unwrap_or_default();
+    let used = status.used.unwrap_or_default();
     let named = |resource: &&String| {
         resources
             .split([',', ';', ' '])

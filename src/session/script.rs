@@ -70,7 +70,8 @@ impl Script {
             self.signals.iter().map(|(after, it)| (SimTime::ZERO + *after, *it)).collect();
         signals.sort_by_key(|(at, _)| *at);
         let mut signals = signals.into_iter().peekable();
-        let (mut events, end) = (Vec::new(), SimTime::ZERO + self.timeout);
+        let mut events = Vec::new();
+        let end = SimTime::ZERO + self.timeout;
         let has_exited = |machine: &Machine| {
             machine.container_status(id).is_none_or(|status| status.exit.is_some())
         };

@@ -434,7 +434,8 @@ impl Session {
     }
 
     fn checkpoint(&mut self) {
-        let (cluster, lesson) = (self.cluster.clone(), self.lesson.clone());
+        let cluster = self.cluster.clone();
+        let lesson = self.lesson.clone();
         self.checkpoints.push(Checkpoint {
             at: cluster.now(),
             cluster,

@@ -97,7 +97,8 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
     if let Some(condition) =
         pod.condition("DisruptionTarget").filter(|condition| condition.status == "True")
     {
-        let (reason, message) = (condition.reason.as_deref(), condition.message.as_deref());
+        let reason = condition.reason.as_deref();
+        let message = condition.message.as_deref();
         return format!("{}: {}", reason.unwrap_or_default(), message.unwrap_or_default());
     }
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", pod.node_name()));

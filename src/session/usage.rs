@@ -39,7 +39,8 @@ impl Default for UsageHistory {
 }
 
 fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
-    let (at, mut samples) = (cluster.now(), Vec::new());
+    let at = cluster.now();
+    let mut samples = Vec::new();
     let count = cluster
         .nodes()
         .iter()
@@ -53,7 +54,8 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
         for sandbox in machine.sandboxes().take_while(|_| count <= CONTAINERS_MAX) {
             for container in sandbox.containers.values().filter(|one| one.init.is_some()) {
                 let usage = machine.container_usage(container.id);
-                let (config, name) = (&sandbox.config, Arc::clone(&container.config.name));
+                let config = &sandbox.config;
+                let name = Arc::clone(&container.config.name);
                 let key = (Arc::clone(&config.namespace), Arc::clone(&config.name), name);
                 samples
                     .push((key, Sample { at, cpu: usage.cpu_milli, memory: usage.memory_bytes }));

@@ -58,10 +58,12 @@ pub struct VolumeChain<'a> {
 /// and what the system's Pods take from their nodes.
 #[must_use]
 pub fn chain_starts(pods: &[Object], claims: &[Object], volumes: &[Object]) -> Vec<ChainStart> {
-    let (mut starts, mut used) = (Vec::new(), BTreeSet::new());
+    let mut starts = Vec::new();
+    let mut used = BTreeSet::new();
     for pod in pods.iter().filter_map(Pod::of).filter(|pod| !pod.is_terminal()) {
         for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
-            let (claim, namespace) = (claim::name_for(pod, volume), pod.metadata.namespace());
+            let claim = claim::name_for(pod, volume);
+            let namespace = pod.metadata.namespace();
             let is_routine = namespace.starts_with("kube-")
                 || pod.volume_name(&volume.name).starts_with("kube-api-access");
             if claim.is_some() || !is_routine {
@@ -177,10 +179,8 @@ impl<'a> VolumeChain<'a> {
 
     fn claim_link(&self) -> Option<Link> {
         let claim = self.claim.as_deref()?;
-        let (spec, phase) = (
-            claim.spec.as_ref()?,
-            claim.status.as_ref().and_then(|status| status.phase.as_deref()),
-        );
+        let spec = claim.spec.as_ref()?;
+        let phase = claim.status.as_ref().and_then(|status| status.phase.as_deref());
         let size = spec
             .resources
             .as_ref()
@@ -214,7 +214,8 @@ impl<'a> VolumeChain<'a> {
         let Some(volume) = &self.spec else {
             return Some(link(&self.user?.1.host_path.as_ref()?.path, []));
         };
-        let (spec, id) = (&volume.spec, volume.disk());
+        let spec = &volume.spec;
+        let id = volume.disk();
         let path = spec
             .host_path
             .as_ref()

@@ -307,8 +307,10 @@ mod tests {
     fn contents_follow_a_disk_from_node_to_node() {
         let catalogue = Arc::new(Catalogue::default());
         let machine = |name| Machine::new(MachineConfig::worker(name), Arc::clone(&catalogue));
-        let (mut one, mut two) = (machine("node-1"), machine("node-2"));
-        let (mut disks, id) = (Disks::default(), DiskId::new(DiskType::Disk, "pv-1"));
+        let mut one = machine("node-1");
+        let mut two = machine("node-2");
+        let mut disks = Disks::default();
+        let id = DiskId::new(DiskType::Disk, "pv-1");
         disks.open(&id, None, None);
         let user: Arc<str> = "pod/data".into();
         let handle = disks.connect(&id, &user, &mut one).unwrap();
@@ -323,8 +325,10 @@ mod tests {
     fn machines_that_share_an_export_see_what_the_other_wrote() {
         let catalogue = Arc::new(Catalogue::default());
         let machine = |name| Machine::new(MachineConfig::worker(name), Arc::clone(&catalogue));
-        let (mut one, mut two) = (machine("node-1"), machine("node-2"));
-        let (mut disks, id) = (Disks::default(), DiskId::new(DiskType::Nfs, "nfs"));
+        let mut one = machine("node-1");
+        let mut two = machine("node-2");
+        let mut disks = Disks::default();
+        let id = DiskId::new(DiskType::Nfs, "nfs");
         disks.open(&id, None, None);
         let user: Arc<str> = "pod/data".into();
         let handle = disks.connect(&id, &user, &mut one).unwrap();

@@ -108,7 +108,8 @@ impl ControllerProcess {
             let is_served = definition.spec.group == snapshot::GROUP && is_established(definition);
             is_served.then(|| kinds_of(definition).into_iter().next())?
         };
-        let (old, new) = (snapshot_kind(&delta.old), snapshot_kind(&delta.new));
+        let old = snapshot_kind(&delta.old);
+        let new = snapshot_kind(&delta.new);
         if let Some(mut informer) =
             old.filter(|_| old != new).and_then(|kind| self.caches.take(kind))
         {

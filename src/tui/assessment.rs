@@ -42,8 +42,8 @@ pub fn time_left(context: &ScreenContext<'_>, session: &Session) -> Option<Strin
 
 /// The requests of a task's customers, from the arrival to the end of the assessment.
 fn requests(session: &Session, step: usize) -> Option<(u64, u64)> {
-    let (lesson, name) =
-        (session.lesson(), session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?);
+    let lesson = session.lesson();
+    let name = session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?;
     let load = session.cluster().loads().iter().find(|load| *load.spec.name == **name)?;
     let seconds =
         lesson.arrived_at().as_secs()..lesson.ended_at().unwrap_or(session.now()).as_secs();
@@ -78,13 +78,17 @@ pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usiz
 /// The result first, then what to repeat, then each task that has something to teach.
 #[must_use]
 pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
-    let (lesson, spec, language) =
-        (session.lesson(), session.scenario().spec(), context.language());
+    let lesson = session.lesson();
+    let spec = session.scenario().spec();
+    let language = context.language();
     let is_exam =
         lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
-    let (mut review, mut reached, mut details) = (Vec::new(), String::new(), String::new());
+    let mut review = Vec::new();
+    let mut reached = String::new();
+    let mut details = String::new();
     for (index, goal, state) in lesson.goals() {
-        let (step, is_reached) = (&spec.steps[index], matches!(state, GoalState::Reached { .. }));
+        let step = &spec.steps[index];
+        let is_reached = matches!(state, GoalState::Reached { .. });
         let title = format!("{}. {}", index + 1, goal.title.get(language));
         if is_exam && is_reached {
             reached += &format!("- {} (+{})\n", goal.title.get(language), step.points());
@@ -110,7 +114,8 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
     let section = |id: &str, list: String| {
         if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) }
     };
-    let (review, reached) = (section("exam-review", review), section("exam-reached", reached));
+    let review = section("exam-review", review);
+    let reached = section("exam-reached", reached);
     format!(
         "**{}**\n\n{review}{reached}{details}{}",
         verdict(context, session),
@@ -119,7 +124,8 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
 }
 
 fn verdict(context: &ScreenContext<'_>, session: &Session) -> String {
-    let (lesson, score) = (session.lesson(), session.lesson().score());
+    let lesson = session.lesson();
+    let score = session.lesson().score();
     let assessment = lesson.assessment().expect("only assessments have a report");
     let all = (0..lesson.steps().len()).filter_map(|step| requests(session, step));
     let (lost, total) = all.fold((0, 0), |sum, (lost, total)| (sum.0 + lost, sum.1 + total));

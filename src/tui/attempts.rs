@@ -269,7 +269,8 @@ impl App {
         let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else {
             return;
         };
-        let (session, lesson) = (&active.session, active.session.present_lesson());
+        let session = &active.session;
+        let lesson = active.session.present_lesson();
         let summary =
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
         self.lesson_list.set_attempt(session.scenario().name(), Some(summary));

@@ -65,7 +65,8 @@ impl App {
     pub fn reload_scenario(&mut self, text: Result<String, String>) {
         let (Some(active), Some(pane)) = (&self.active, &mut self.author) else { return };
         self.is_dirty = true;
-        let (old, mode) = (&active.session, pane.mode);
+        let old = &active.session;
+        let mode = pane.mode;
         let scenario = text.and_then(|text| {
             load(&old.scenario().source, &text).map_err(|error| error.to_string())
         });
@@ -89,8 +90,8 @@ impl App {
     /// Returns what is left of `area` for the app.
     pub(super) fn draw_author_pane(&self, area: Rect, buffer: &mut Buffer) -> Rect {
         let (Some(pane), Some(session)) = (&self.author, self.session()) else { return area };
-        let (lesson, columns) =
-            (session.lesson(), usize::from(area.width.saturating_sub(2)).max(1));
+        let lesson = session.lesson();
+        let columns = usize::from(area.width.saturating_sub(2)).max(1);
         let rows = usize::from((area.height / HEIGHT_DIVISOR).saturating_sub(1));
         let mut lines = self.problem_lines(pane, columns);
         let id =

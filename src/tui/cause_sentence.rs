@@ -154,7 +154,8 @@ mod tests {
     use podlab_scenario::Language;
 
     fn link(actor: &str, verb: &'static str, object: &str, text: &str) -> WhyLink {
-        let (id, at) = (CauseId::NONE, SimTime::ZERO);
+        let id = CauseId::NONE;
+        let at = SimTime::ZERO;
         WhyLink { id, at, actor: actor.into(), verb, object: object.into(), text: text.into() }
     }
 

@@ -39,7 +39,8 @@ fn first_words(letters: &str) -> Vec<String> {
 impl App {
     /// Returns whether the key has opened the prompt.
     pub(super) fn recognise_command(&mut self, key: &KeyEvent) -> bool {
-        let (early, front) = (self.early_command.take(), self.front().name());
+        let early = self.early_command.take();
+        let front = self.front().name();
         let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
             return false;
         };
@@ -57,7 +58,9 @@ impl App {
             self.early_command = (!words.is_empty()).then_some(early);
         }
         if keymap::has_prompt(front) {
-            let (view, screens, invocation) = (self.view, self.stack.len(), self.last_invocation());
+            let view = self.view;
+            let screens = self.stack.len();
+            let invocation = self.last_invocation();
             self.early_command = Some(EarlyCommand {
                 letters: letter.into(),
                 view,

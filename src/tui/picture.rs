@@ -37,9 +37,10 @@ pub fn text(buffer: &Buffer) -> String {
 /// any font.
 #[must_use]
 pub fn svg(buffer: &Buffer) -> String {
-    let (width, height) =
-        (u32::from(buffer.area.width) * CELL.0, u32::from(buffer.area.height) * CELL.1);
-    let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
+    let width = u32::from(buffer.area.width) * CELL.0;
+    let height = u32::from(buffer.area.height) * CELL.1;
+    let full_width = width + 2 * MARGIN;
+    let full_height = height + 2 * MARGIN;
     let mut out = String::new();
     // Writing into a String cannot fail.
     let _ = writeln!(
@@ -84,7 +85,8 @@ fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
     let y = u32::from(row) * CELL.1;
     let mut flush = |run: &mut Option<(u32, u32, String)>| {
         if let Some((from, to, colour)) = run.take() {
-            let (x, width) = (from * CELL.0, (to - from) * CELL.0);
+            let x = from * CELL.0;
+            let width = (to - from) * CELL.0;
             let _ = writeln!(
                 out,
                 r#"<rect x="{x}" y="{y}" width="{width}" height="{}" fill="{colour}"/>"#,
@@ -127,7 +129,8 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
         if cell.modifier.contains(Modifier::DIM) {
             style.push_str(r#" opacity="0.6""#);
         }
-        let (x, fill) = (u32::from(column) * CELL.0, colours(cell).0);
+        let x = u32::from(column) * CELL.0;
+        let fill = colours(cell).0;
         let _ = writeln!(
             out,
             r#"<text x="{x}" y="{y}" fill="{fill}"{style}>{}</text>"#,

@@ -96,8 +96,11 @@ pub fn minutes_and_seconds(span: SimDuration) -> String {
 #[must_use]
 pub fn clock(at: SimTime, zero: SimTime) -> String {
     let (symbol, span) = if at < zero { ("-", zero.since(at)) } else { ("", at.since(zero)) };
-    let (seconds, millis) = (span.as_secs(), span.as_millis() % 1_000);
-    let (hours, minutes, seconds) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
+    let seconds = span.as_secs();
+    let millis = span.as_millis() % 1_000;
+    let hours = seconds / 3_600;
+    let minutes = seconds / 60 % 60;
+    let seconds = seconds % 60;
     if hours > 0 {
         format!("{symbol}{hours}:{minutes:02}:{seconds:02}.{millis:03}")
     } else {

@@ -12,7 +12,8 @@ use super::screen_context::ScreenContext;
 #[must_use]
 pub fn is_offered(context: &ScreenContext<'_>, tab: View, number: usize) -> bool {
     let Some(session) = context.session() else { return false };
-    let (lesson, cluster) = (session.lesson(), session.cluster());
+    let lesson = session.lesson();
+    let cluster = session.cluster();
     let track = lesson.scenario().label("track");
     let is_useful = match tab {
         View::Lesson | View::Topology => true,

@@ -49,8 +49,9 @@ pub(super) async fn remote_apis(sender: &SessionSender) -> Vec<RemoteApi> {
 impl RemoteApi {
     fn new(service: &APIService, cluster: &Cluster) -> Option<Self> {
         let spec = service.spec.as_ref()?;
-        let (group, version, reference) =
-            (spec.group.clone()?, spec.version.clone()?, spec.service.as_ref()?);
+        let group = spec.group.clone()?;
+        let version = spec.version.clone()?;
+        let reference = spec.service.as_ref()?;
         if group == metrics::GROUP || Catalog::built_in().group(&group).is_some() {
             return None;
         }
@@ -169,8 +170,8 @@ pub(super) async fn discovery(
             else {
                 return Ok(None);
             };
-            let (name, resources) =
-                (api.api_version(), api.resources(sender).await.ok_or_else(unavailable)?);
+            let name = api.api_version();
+            let resources = api.resources(sender).await.ok_or_else(unavailable)?;
             Some(
                 json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": resources}),
             )

@@ -159,7 +159,8 @@ mod tests {
 
     #[test]
     fn channels_name_their_port_first() {
-        let (mut framing, mut out) = (Framing::Channels(vec![80, 8080]), Vec::new());
+        let mut framing = Framing::Channels(vec![80, 8080]);
+        let mut out = Vec::new();
         let opened = framing.handshake(&mut out);
         assert_eq!(
             opened[1],

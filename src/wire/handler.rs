@@ -80,7 +80,8 @@ async fn nonresource(
     query: &Query,
     headers: &HeaderMap,
 ) -> Result<Response<Body>, Box<Status>> {
-    let (verb, requested_path) = (verb.to_owned(), path.to_owned());
+    let verb = verb.to_owned();
+    let requested_path = path.to_owned();
     let authorize = move |session: &Session| {
         session
             .cluster()
@@ -90,7 +91,8 @@ async fn nonresource(
     decision.ok_or_else(session_gone)?.unwrap_or(Ok(()))?;
     let first = path.trim_matches('/').split('/').next().unwrap_or_default();
     if matches!(first, "healthz" | "livez" | "readyz") {
-        let (path, query) = (path.to_owned(), query.clone());
+        let path = path.to_owned();
+        let query = query.clone();
         let health_result = state
             .sender
             .read(move |session| health::check(session, &path, &query))
@@ -147,7 +149,8 @@ impl ResourceRequest<'_> {
     async fn handle(self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
         if component_status::matches_path(&self.route.target) {
             let accept = Accept::parse(header_value(request.headers(), "accept"));
-            let (sender, method) = (&self.state.sender, request.method());
+            let sender = &self.state.sender;
+            let method = request.method();
             let response = component_status::handle(
                 sender,
                 self.route.credentials,
@@ -159,7 +162,8 @@ impl ResourceRequest<'_> {
             return response.ok_or_else(session_gone);
         }
         if node_proxy::matches_path(&self.route.target) {
-            let (sender, method) = (&self.state.sender, request.method());
+            let sender = &self.state.sender;
+            let method = request.method();
             return node_proxy::handle(sender, self.route.credentials, &self.route.target, method)
                 .await?
                 .ok_or_else(session_gone);
@@ -251,8 +255,8 @@ impl ResourceRequest<'_> {
         self,
         request: HttpRequest<Body>,
     ) -> Result<Response<Body>, Box<Status>> {
-        let (apis, target) =
-            (aggregator::remote_apis(&self.state.sender).await, &self.route.target);
+        let apis = aggregator::remote_apis(&self.state.sender).await;
+        let target = &self.route.target;
         let Some(api) =
             apis.iter().find(|it| it.group == target.group && it.version == target.version)
         else {
@@ -278,7 +282,8 @@ impl ResourceRequest<'_> {
         subresource: Subresource,
         rejection: Box<Status>,
     ) -> Box<Status> {
-        let (credentials, target) = (self.route.credentials.clone(), self.route.target.clone());
+        let credentials = self.route.credentials.clone();
+        let target = self.route.target.clone();
         let read_session = move |session: &Session| {
             let user = &credentials.user;
             let request = Request::new(user, &"".into(), verb, kind, target.namespace.as_str());

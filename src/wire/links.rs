@@ -33,7 +33,8 @@ pub fn rewrite_url(url: &str, prefix: &str) -> String {
 #[must_use]
 pub fn rewrite_html(page: &str, prefix: &str) -> String {
     let mut result = String::new();
-    let (mut in_tag, mut starts_with_url) = (false, false);
+    let mut in_tag = false;
+    let mut starts_with_url = false;
     for piece in page.split_inclusive('=') {
         let value = piece.trim_start_matches([' ', '"', '\'']);
         result += &piece[..piece.len() - value.len()];

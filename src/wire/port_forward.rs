@@ -165,8 +165,8 @@ impl Tunnel {
             Parsed::Incomplete | Parsed::NotHttp => {
                 connection.is_raw = true;
                 connection.state = State::AwaitingResponse { is_head: false, closes: false };
-                let (path, body) =
-                    (format!("{}/{stream}", self.call.id()), std::mem::take(&mut connection.input));
+                let path = format!("{}/{stream}", self.call.id());
+                let body = std::mem::take(&mut connection.input);
                 self.submit(
                     stream,
                     port,

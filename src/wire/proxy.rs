@@ -46,7 +46,8 @@ pub async fn handle(
     uri: &Uri,
     request: ForwardedRequest,
 ) -> Result<Option<Response<Body>>, Box<Status>> {
-    let (requested, verb) = (target.clone(), verb_for_method(&request.method));
+    let requested = target.clone();
+    let verb = verb_for_method(&request.method);
     let read_cluster = move |cluster: &Cluster| {
         let user = &credentials.user;
         // As upstream, roles name the whole `scheme:name:port`.
@@ -75,7 +76,8 @@ pub async fn handle(
     Ok(match send(sender, &backend, request).await {
         Some(ForwardOutcome::Response(upstream)) => Some(response(upstream, &prefix)),
         Some(_) => {
-            let (address, port) = (&backend.address, backend.port);
+            let address = &backend.address;
+            let port = backend.port;
             let why = format!("dial tcp {address}:{port}: connect: connection refused");
             return Err(Box::new(Status::new(
                 503,
@@ -107,7 +109,8 @@ pub(super) async fn send(
         .part(Subresource::PortForward)
         .body(ApiBody::PortForward);
     let call = &mut sender.call(tunnel).await?;
-    let (call_id, port) = (call.id(), backend.port);
+    let call_id = call.id();
+    let port = backend.port;
     let submit = |call: &Call, request| {
         let input = Input::Forward { call: call_id, connection: 0, port, request };
         call.sender().act(move |session| session.submit(input));

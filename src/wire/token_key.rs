@@ -29,7 +29,8 @@ struct TokenKey {
 /// # Errors
 /// If the system has no source of random numbers.
 pub fn generate() -> io::Result<Key> {
-    let (algorithm, random) = (&ECDSA_P256_SHA256_FIXED_SIGNING, SystemRandom::new());
+    let algorithm = &ECDSA_P256_SHA256_FIXED_SIGNING;
+    let random = SystemRandom::new();
     let document = EcdsaKeyPair::generate_pkcs8(algorithm, &random).ok();
     let pair = document
         .and_then(|document| EcdsaKeyPair::from_pkcs8(algorithm, document.as_ref(), &random).ok());

@@ -60,7 +60,8 @@ pub async fn handle(
         return Err(first.err().unwrap_or_else(|| websocket_required(&parts.headers)));
     };
     if matches!(body, ApiBody::Log(_)) {
-        let (upgrade, first) = (upgrade.protocols(LOG_PROTOCOLS), first?);
+        let upgrade = upgrade.protocols(LOG_PROTOCOLS);
+        let first = first?;
         let is_base64 =
             upgrade.selected_protocol().is_some_and(|chosen| chosen == BASE64_LOG_PROTOCOL);
         return Ok(

@@ -84,8 +84,8 @@ impl Terminal {
     pub(crate) fn run(command: CommandBuilder) -> Self {
         let pair = native_pty_system().openpty(PtySize::default()).unwrap();
         let child = pair.slave.spawn_command(command).unwrap();
-        let (output, input) =
-            (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
+        let output = pair.master.try_clone_reader().unwrap();
+        let input = pair.master.take_writer().unwrap();
         Self { child, output, input, parser: vt100::Parser::default() }
     }
 

@@ -90,8 +90,8 @@ fn a_draw_has_ten_tasks_worth_100_points_and_depends_on_its_seed_alone() {
 
 #[test]
 fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
-    let (lessons, sections) =
-        (catalog::all().unwrap(), || learning_path::all().iter().flat_map(|path| &path.sections));
+    let lessons = catalog::all().unwrap();
+    let sections = || learning_path::all().iter().flat_map(|path| &path.sections);
     for name in sections().flat_map(|section| &section.lessons) {
         assert!(lessons.iter().any(|lesson| lesson.name() == name), "{name}");
     }

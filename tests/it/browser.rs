@@ -100,8 +100,8 @@ fn podlab_web_prints_its_address_and_serves_only_the_site() {
     let mut server = command.stdout(Stdio::piped()).spawn().unwrap();
     let url = BufReader::new(server.stdout.as_mut().unwrap()).lines().next().unwrap().unwrap();
     let [page, script, outside] = ["/", "/service-worker.js", "/../private.txt"].map(|path| {
-        let (mut stream, mut response) =
-            (TcpStream::connect(&url["http://".len()..url.len() - 1]).unwrap(), String::new());
+        let mut stream = TcpStream::connect(&url["http://".len()..url.len() - 1]).unwrap();
+        let mut response = String::new();
         write!(stream, "GET {path} HTTP/1.0\r\n\r\n").unwrap();
         stream.read_to_string(&mut response).unwrap();
         response

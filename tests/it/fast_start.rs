@@ -48,7 +48,8 @@ fn essence(cluster: &Cluster, object: &Object) -> String {
         }
         Object::Node(node) => {
             let taints: Vec<_> = node.taints().iter().map(|taint| &taint.key).collect();
-            let (meta, has_range) = (&node.metadata, value["spec"]["podCIDR"].is_string());
+            let meta = &node.metadata;
+            let has_range = value["spec"]["podCIDR"].is_string();
             json!([
                 node.is_ready(),
                 taints,
@@ -107,7 +108,8 @@ fn every_lesson_settles_the_same_with_a_fast_start() {
 fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one() {
     // Above a hundred nodes the TTL is no longer 0.
     let scenario = bench::scenario(120, 1, 0).unwrap();
-    let (ordinary, fast) = (settled(&scenario, false), settled(&scenario, true));
+    let ordinary = settled(&scenario, false);
+    let fast = settled(&scenario, true);
     let values = |cluster: &Cluster, field: &str| {
         let output = kubectl(
             &mut cluster.clone(),

@@ -37,7 +37,8 @@ fn a_further_node_is_no_more_work_in_a_larger_cluster() {
     let [small, medium, large] = [2, 10, 26].map(work);
     for (index, counter) in COUNTERS.into_iter().enumerate() {
         // Differences leave out what the control plane does anyway.
-        let (eight, sixteen) = (medium[index] - small[index], large[index] - medium[index]);
+        let eight = medium[index] - small[index];
+        let sixteen = large[index] - medium[index];
         assert!(
             sixteen * 10 <= eight * 22,
             "{counter}: 8 more nodes add {eight}, 16 more add {sixteen}"
@@ -57,7 +58,8 @@ fn a_condition_that_changes_at_the_end_of_a_second_is_not_reported_for_ever() {
 
 #[test]
 fn bench_measures_the_app_at_three_sizes() {
-    let (mut out, mut errors) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut errors = Vec::new();
     let args = "podlab bench --app --growth --nodes 4 --pods 8 -o json"
         .split(' ')
         .map(std::ffi::OsString::from);
@@ -76,7 +78,8 @@ fn bench_measures_the_app_at_three_sizes() {
 #[test]
 fn bench_refuses_pods_that_cannot_fit() {
     let bench = |flags: &str| {
-        let (mut out, mut errors) = (Vec::new(), Vec::new());
+        let mut out = Vec::new();
+        let mut errors = Vec::new();
         let line = format!("podlab bench {flags}");
         let code =
             podlab::cli::main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);

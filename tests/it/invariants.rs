@@ -27,7 +27,8 @@ impl InvariantChecker {
     fn check(&mut self, cluster: &Cluster) {
         if cluster.revision() != self.revision {
             self.revision = cluster.revision();
-            let (nodes, pods) = (cluster.all::<Node>(), cluster.all::<Pod>());
+            let nodes = cluster.all::<Node>();
+            let pods = cluster.all::<Pod>();
             self.check_capacity(&nodes, &pods);
             self.check_bindings(&pods);
             self.check_min_available(&cluster.all::<Deployment>(), &pods);
@@ -44,8 +45,8 @@ impl InvariantChecker {
             let has_new = here().any(|pod| !self.bound_nodes.contains_key(pod.metadata.uid()));
             let requested = sum(here().map(|pod| pod_requests(&pod.spec)));
             for resource in ["cpu", "memory", "pods"] {
-                let (requested, allocatable) =
-                    (requested.amount(resource), allocatable.amount(resource));
+                let requested = requested.amount(resource);
+                let allocatable = allocatable.amount(resource);
                 if has_new && requested > allocatable {
                     self.violations
                         .push(format!("{name}: {requested} of {allocatable} {resource} bound"));
@@ -93,7 +94,8 @@ impl InvariantChecker {
                 i64::from(deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1));
             let min_available = replicas - max_unavailable(deployment, replicas);
             let mine = pods.iter().filter(|pod| pod.metadata.label("app") == Some(name));
-            let (mut available, mut gone_now) = (0, false);
+            let mut available = 0;
+            let mut gone_now = false;
             for pod in mine {
                 let is_ready =
                     pod.condition("Ready").is_some_and(|condition| condition.status == "True");
@@ -176,7 +178,8 @@ fn run_command(
     stdin: Option<String>,
     secs: u64,
 ) {
-    let (invocation, files) = (cluster.steps() + 1, Arc::new(BTreeMap::new()));
+    let invocation = cluster.steps() + 1;
+    let files = Arc::new(BTreeMap::new());
     cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files, stdin });
     run_checked(cluster, checker, secs);
 }
@@ -294,7 +297,8 @@ fn random_action(
 #[test]
 fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
     for seed in 1..=3 {
-        let (mut cluster, mut checker) = (booted_cluster(seed), InvariantChecker::default());
+        let mut cluster = booted_cluster(seed);
+        let mut checker = InvariantChecker::default();
         let mut random = Seed(seed).stream("hands");
         // Start with workloads, so that every random action has something to act on.
         let all = ["web", "api", "batch"].map(|name| deployment(name, 3, 100, "{}")).join("---\n");
@@ -322,7 +326,8 @@ fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
 
 /// Random rollouts, scaling and pauses, without Pod deletions or node failures.
 fn random_rollouts(seed: u64, strategy: &str) -> InvariantChecker {
-    let (mut cluster, mut checker) = (booted_cluster(seed), InvariantChecker::default());
+    let mut cluster = booted_cluster(seed);
+    let mut checker = InvariantChecker::default();
     kubectl_with_stdin(&mut cluster, "apply -f -", Some(&deployment("web", 6, 100, strategy)));
     run_checked(&mut cluster, &mut checker, 30);
     let mut random = Seed(seed).stream("hands");
@@ -371,7 +376,8 @@ fn the_watch_sees_what_it_watches_for() {
     );
     // Setting `nodeName` bypasses the scheduler's capacity check; the kubelet rejects the Pod only
     // later.
-    let (mut cluster, mut checker) = (booted_cluster(1), InvariantChecker::default());
+    let mut cluster = booted_cluster(1);
+    let mut checker = InvariantChecker::default();
     let pods = (0..3).map(|number| {
         format!(
             "apiVersion: v1\nkind: Pod\nmetadata: {{name: p-{number}}}\nspec: {{nodeName: node-1, containers: [{{name: app, \

@@ -33,7 +33,8 @@ impl Prompt {
 
     fn pipe(&mut self, line: &str, stdin: Option<&str>) -> String {
         self.number += 1;
-        let (invocation, stdin) = (self.number, stdin.map(str::to_owned));
+        let invocation = self.number;
+        let stdin = stdin.map(str::to_owned);
         let files = Arc::new(self.files.clone());
         self.cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files, stdin });
         let end = self.cluster.now() + COMMAND_TIMEOUT;
@@ -147,7 +148,8 @@ fn a_rollout_is_followed_undone_and_drained() {
 fn a_watch_prints_every_step_of_a_pod() {
     let mut prompt = Prompt::new(1);
     prompt.number += 1;
-    let (invocation, line) = (prompt.number, "get pods -w".to_owned());
+    let invocation = prompt.number;
+    let line = "get pods -w".to_owned();
     let files = Arc::new(BTreeMap::new());
     prompt.cluster.submit(Input::Kubectl { invocation, line, files, stdin: None });
     prompt.wait(1);

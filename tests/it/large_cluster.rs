@@ -31,13 +31,16 @@ fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
     let mut bench = Bench::new(8, 1).unwrap();
     bench.apply(160);
     bench.run().unwrap();
-    let (checkpoint, mut cluster) = (bench.cluster().clone(), bench.cluster().clone());
-    let (store, everything) = (checkpoint.store().unwrap(), KeyRange::prefix(""));
+    let checkpoint = bench.cluster().clone();
+    let mut cluster = bench.cluster().clone();
+    let store = checkpoint.store().unwrap();
+    let everything = KeyRange::prefix("");
     let read =
         || store.iter(&everything).filter_map(|entry| Stored::read(entry)).collect::<Vec<_>>();
     let managers =
         || kubectl(&mut checkpoint.clone(), "get node node-1 -o yaml --show-managed-fields");
-    let (before, managers_before) = (read(), managers());
+    let before = read();
+    let managers_before = managers();
 
     cluster.run_until(cluster.now() + SimDuration::from_secs(11));
     kubectl(&mut cluster, "run late --image=nginx");

@@ -12,7 +12,8 @@ use podlab::scenario::{Report, Run, Scenario, catalog, test};
 const THREADS: usize = 2;
 
 fn test_all_scenarios(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
-    let (scenarios, next) = (catalog::all().unwrap(), AtomicUsize::new(0));
+    let scenarios = catalog::all().unwrap();
+    let next = AtomicUsize::new(0);
     let work = || {
         let mut failures = String::new();
         while let Some(scenario) = scenarios.get(next.fetch_add(1, Ordering::Relaxed)) {

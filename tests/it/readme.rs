@@ -9,7 +9,8 @@ fn podlab(line: &str) -> (u8, String, String) {
         if index % 2 == 1 { vec![piece] } else { piece.split_whitespace().collect() }
     });
     let arguments = words.map(OsString::from);
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = podlab::cli::main(arguments, &mut out, &mut err);
     (code, String::from_utf8_lossy(&out).into_owned(), String::from_utf8_lossy(&err).into_owned())
 }

@@ -24,8 +24,8 @@ fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
 
 fn assert_same_history_twice(seed: u64) {
     for scenario in catalog::all().unwrap() {
-        let (first, second) =
-            (history(play(&scenario, seed).cluster()), history(play(&scenario, seed).cluster()));
+        let first = history(play(&scenario, seed).cluster());
+        let second = history(play(&scenario, seed).cluster());
         let divergence = first.first_divergence(&second).map(|point| point.to_string());
         assert_eq!(divergence, None, "{} with seed {seed}", scenario.name());
     }

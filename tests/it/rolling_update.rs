@@ -59,7 +59,8 @@ fn run_command(cluster: &mut Cluster, line: &str) -> String {
 
 fn start(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> u64 {
     let number = cluster.steps() + 1;
-    let (files, stdin) = (Arc::new(BTreeMap::new()), stdin.map(str::to_owned));
+    let files = Arc::new(BTreeMap::new());
+    let stdin = stdin.map(str::to_owned);
     cluster.submit(Input::Kubectl { invocation: number, line: line.to_owned(), files, stdin });
     number
 }

@@ -188,7 +188,8 @@ fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
 /// `cargo run` compiled.
 #[test]
 fn tests_add_no_features_to_what_is_shipped() {
-    let (shipped, tested) = (features("normal,build"), features("normal,build,dev"));
+    let shipped = features("normal,build");
+    let tested = features("normal,build,dev");
     assert!(shipped.len() > 100, "{shipped:?}");
     let differences: Vec<String> = shipped
         .iter()

@@ -41,9 +41,11 @@ fn run_in_pty(program: PathBuf, arguments: &[&str], keys: &[(&str, &str)]) -> Fi
     // As large as SIZE.
     let mut parser = Parser::default();
     parser.process(BEFORE.as_bytes());
-    let (mut output, mut input) =
-        (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
-    let (mut keys, mut was_taken_over, mut buffer) = (keys.iter(), false, [0; 4096]);
+    let mut output = pair.master.try_clone_reader().unwrap();
+    let mut input = pair.master.take_writer().unwrap();
+    let mut keys = keys.iter();
+    let mut was_taken_over = false;
+    let mut buffer = [0; 4096];
     let mut next = keys.next();
     // Only the child holds the other end now: when it ends, so does the output.
     drop(pair.slave);
@@ -83,8 +85,8 @@ fn after_a_panic_the_terminal_is_as_before_and_the_panic_can_be_read() {
     let terminal = run_test_in_pty("an_app_that_panics", &[("Scenarios", "P")]);
     assert_restored(&terminal);
     let shown = terminal.screen.contents();
-    let (panic, result) =
-        (shown.find("provoked in the middle of a frame"), shown.find("test result: FAILED"));
+    let panic = shown.find("provoked in the middle of a frame");
+    let result = shown.find("test result: FAILED");
     // Later output appears below the panic message and does not overwrite it.
     assert!(panic.is_some() && panic < result, "{shown}");
     assert_ne!(terminal.exit_code, 0);

@@ -34,7 +34,8 @@ impl AnsiScreen {
         let cursor = draw(&mut frame);
         let mut out =
             String::from(if std::mem::take(&mut self.is_new) { "\x1b[0m\x1b[2J" } else { "" });
-        let (mut next, mut style) = (None, None);
+        let mut next = None;
+        let mut style = None;
         for (column, row, cell) in self.shown.diff(&frame) {
             if next != Some((column, row)) {
                 out += &move_to(column, row);
@@ -87,7 +88,8 @@ mod tests {
 
     #[test]
     fn a_terminal_shows_each_frame_and_gets_no_control_characters() {
-        let (mut screen, mut terminal) = (AnsiScreen::new(80, 24), vt100::Parser::default());
+        let mut screen = AnsiScreen::new(80, 24);
+        let mut terminal = vt100::Parser::default();
         for text in ["Pod 叢集 ready", "Pods 叢集", "ok"] {
             let mut draw = || {
                 screen.draw(|frame| {

@@ -7,7 +7,8 @@ use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_tui::lesson_list::LessonList;
 
 pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
-    let (text, scenario) = (session.attempt_text(), session.scenario());
+    let text = session.attempt_text();
+    let scenario = session.scenario();
     if !lessons.find(scenario.name()).is_ok_and(|known| known.text == scenario.text) {
         return text;
     }

@@ -71,7 +71,8 @@ impl Runtime {
             Some(View::Text(plain)) => response.blocks.extend(plain.poll(&mut self.app)),
             _ => {}
         }
-        let (progress, mut page) = (self.changed_progress(), self.page.0.borrow_mut());
+        let progress = self.changed_progress();
+        let mut page = self.page.0.borrow_mut();
         Response {
             is_running: self.app.needs_ticks(),
             is_loading: self.app.is_loading(),
@@ -178,7 +179,8 @@ impl Runtime {
     }
 
     fn join(&mut self, seat: &str, client: u32) -> Result<(), String> {
-        let (page, saved) = (self.page.clone(), SavedSeat::parse(seat)?);
+        let page = self.page.clone();
+        let saved = SavedSeat::parse(seat)?;
         let save = move |text: &str| {
             page.0.borrow_mut().changed_seat = Some(text.to_owned());
             Ok(())

@@ -82,7 +82,8 @@ impl<'a> Attributes<'a> {
     pub(super) fn to_value(&self) -> Value {
         let request = self.request;
         let info = request.kind.info();
-        let (kind, user) = (self.kind(), &request.user);
+        let kind = self.kind();
+        let user = &request.user;
         let resource =
             json!({"group": info.group, "version": info.version, "resource": info.plural});
         let mut fields = json!({

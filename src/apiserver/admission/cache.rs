@@ -63,7 +63,8 @@ impl AdmissionCache {
 
     /// Keeps a creation if [`Self::admit_again`] can repeat it.
     pub(crate) fn insert(&mut self, pod: AdmittedPod) {
-        let (before, after) = (&pod.submitted, &pod.admitted);
+        let before = &pod.submitted;
+        let after = &pod.admitted;
         let has_new_token = before.per_pod_spec().token_volume().is_none()
             && after.per_pod_spec().token_volume().is_some();
         // The condition of a gated Pod has a time.

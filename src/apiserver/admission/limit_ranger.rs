@@ -37,7 +37,8 @@ fn items_of_type<'a>(
 /// Applies default requests and limits to containers.
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
     for range in ranges(ctx) {
-        let (mut requests, mut limits) = (ResourceList::new(), ResourceList::new());
+        let mut requests = ResourceList::new();
+        let mut limits = ResourceList::new();
         for item in items_of_type(&range, "Container") {
             requests.extend(item.default_request.clone().unwrap_or_default());
             limits.extend(item.default.clone().unwrap_or_default());
@@ -115,8 +116,8 @@ fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
     let all = spec.containers.iter().chain(spec.init_containers.iter().flatten());
     for container in all {
         let resources = container.resources.clone().unwrap_or_default();
-        let (requests, limits) =
-            (resources.requests.unwrap_or_default(), resources.limits.unwrap_or_default());
+        let requests = resources.requests.unwrap_or_default();
+        let limits = resources.limits.unwrap_or_default();
         for item in items_of_type(range, "Container") {
             check(item, &requests, &limits, errors);
         }
@@ -243,7 +244,9 @@ fn check_ratio(
     let milli = |amount: Option<&WireQuantity>| {
         amount.and_then(|amount| Quantity::parse(&amount.0).ok()).map_or(0, Quantity::milli_value)
     };
-    let (request, limit, ratio) = (milli(request), milli(limit), milli(Some(ratio)));
+    let request = milli(request);
+    let limit = milli(limit);
+    let ratio = milli(Some(ratio));
     if request == 0 {
         errors.push(format!("{prefix}, but no request is specified or request is 0"));
     } else if limit == 0 {

@@ -70,13 +70,16 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
 /// Requests and limits of a whole Pod: its containers together, or the largest init container if
 /// that is more.
 fn pod_resources(spec: &PodSpec) -> (Usage, Usage) {
-    let (mut requests, mut limits) = (Usage::new(), Usage::new());
+    let mut requests = Usage::new();
+    let mut limits = Usage::new();
     for container in &spec.containers {
         add_all(&mut requests, container_quantities(container, |all| all.requests.as_ref()));
         add_all(&mut limits, container_quantities(container, |all| all.limits.as_ref()));
     }
-    let (mut init_requests, mut init_limits) = (Usage::new(), Usage::new());
-    let (mut sidecar_requests, mut sidecar_limits) = (Usage::new(), Usage::new());
+    let mut init_requests = Usage::new();
+    let mut init_limits = Usage::new();
+    let mut sidecar_requests = Usage::new();
+    let mut sidecar_limits = Usage::new();
     for container in spec.init_containers.iter().flatten() {
         let container_requests = container_quantities(container, |all| all.requests.as_ref());
         let container_limits = container_quantities(container, |all| all.limits.as_ref());

@@ -190,10 +190,8 @@ impl BoundObject {
             Some("Secret") => (Kind::Secret, "secret"),
             Some("Node") => (Kind::Node, "node"),
             other => {
-                let (version, kind) = (
-                    reference.api_version.as_deref().unwrap_or_default(),
-                    other.unwrap_or_default(),
-                );
+                let version = reference.api_version.as_deref().unwrap_or_default();
+                let kind = other.unwrap_or_default();
                 let message =
                     format!("cannot bind token to object of type /{version}, Kind={kind}");
                 return Err(Box::new(Status::bad_request(message)));
@@ -269,7 +267,8 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     };
     add_extra("credential-id", &format!("JTI={}", text(&claims["jti"])));
     for (field, kind) in [("pod", Kind::Pod), ("secret", Kind::Secret), ("node", Kind::Node)] {
-        let (name, uid) = (text(&private[field]["name"]), text(&private[field]["uid"]));
+        let name = text(&private[field]["name"]);
+        let uid = text(&private[field]["uid"]);
         if name.is_empty() {
             continue;
         }

@@ -112,7 +112,8 @@ impl<'a> Attributes<'a> {
     /// The 403 response, worded as in `responsewriters/errors.go`.
     #[must_use]
     pub fn forbidden(&self, reason: &str) -> Box<Status> {
-        let (user, verb) = (&self.user.name, self.verb);
+        let user = &self.user.name;
+        let verb = self.verb;
         let slash = if self.subresource.is_empty() { "" } else { "/" };
         let mut message = if self.is_resource() {
             let resource = format!("{}{slash}{}", self.resource, self.subresource);

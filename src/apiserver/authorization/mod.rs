@@ -115,7 +115,8 @@ pub(super) struct Authorizer {
 
 impl Authorizer {
     pub(super) fn new(options: ServerOptions) -> Self {
-        let (options, graph) = (Arc::new(options), node::Graph::default());
+        let options = Arc::new(options);
+        let graph = node::Graph::default();
         Self {
             options,
             webhook_answers: webhook::Answers::default(),

@@ -89,7 +89,8 @@ impl Policy {
                 namespace: Some("kube-system".into()),
                 ..Subject::default()
             };
-            let (name, subjects) = (role.name.clone(), vec![subject]);
+            let name = role.name.clone();
+            let subjects = vec![subject];
             bindings.push(BindingEntry { name, namespace: None, role: None, subjects });
             objects.push(role.cluster_role().into());
         }

@@ -133,7 +133,8 @@ impl Query {
                 let field = "resourceVersionMatch".to_owned();
                 let why = format!("ListOptions.meta.k8s.io \"\" is invalid: {field}: {message}");
                 let cause = FieldCause { reason: "FieldValueNotSupported".into(), message, field };
-                let (group, kind) = ("meta.k8s.io".into(), "ListOptions".into());
+                let group = "meta.k8s.io".into();
+                let kind = "ListOptions".into();
                 let details = Details { group, kind, causes: vec![cause], ..Details::default() };
                 let status = Status::new(422, Reason::Invalid, why);
                 Err(Box::new(Status { details: Some(Box::new(details)), ..status }))

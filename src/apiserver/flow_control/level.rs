@@ -121,7 +121,8 @@ impl Level {
     /// The queues that a flow may use, which depend on nothing but its identity.
     fn hand(&self, flow: &str) -> BTreeSet<u64> {
         let Capacity { queues, hand_size, .. } = self.capacity;
-        let (mut hash, mut hand) = (Seed(0).stream(flow), BTreeSet::new());
+        let mut hash = Seed(0).stream(flow);
+        let mut hand = BTreeSet::new();
         while (hand.len() as u64) < hand_size.min(queues).min(HAND_SIZE_MAX) {
             hand.insert(hash.below(queues));
         }

@@ -59,8 +59,8 @@ impl Work {
 
 /// The watch cache has indexes by name and node. Any other selector has to read every object.
 fn objects_read(request: &Request, store: &Store<Stored>) -> u64 {
-    let (attributes, options) =
-        (Attributes::from_request(request, &request.user), &request.options);
+    let attributes = Attributes::from_request(request, &request.user);
+    let options = &request.options;
     let is_indexed =
         !attributes.name.is_empty() || !attributes.required_field("spec.nodeName").is_empty();
     if is_indexed || (options.label_selector.is_none() && options.field_selector.is_none()) {

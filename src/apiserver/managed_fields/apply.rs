@@ -88,7 +88,8 @@ impl ApplyRequest<'_> {
     fn validate_configuration(&self) -> Result<(), Box<Status>> {
         let text =
             |field: &str| self.configuration.get(field).and_then(Value::as_str).unwrap_or_default();
-        let (version, kind) = (text("apiVersion"), text("kind"));
+        let version = text("apiVersion");
+        let kind = text("kind");
         if kind.is_empty() {
             return Err(Box::new(Status::bad_request(
                 "error decoding patch: Object 'Kind' is missing",
@@ -149,7 +150,8 @@ impl ApplyRequest<'_> {
         mut managers: Managers,
         force: bool,
     ) -> Result<(Value, Managers), Vec<Conflict>> {
-        let (target, shape) = (self.target(), self.target().shape());
+        let target = self.target();
+        let shape = self.target().shape();
         let applier = target.manager(self.manager, Operation::Apply);
         let last = managers.0.get(&applier).cloned();
         let fields = gather(self.configuration, shape).recursive_difference(&target.reset_fields());
@@ -245,7 +247,9 @@ fn update_last_applied(object: &mut Value, configuration: &Value) {
 
 /// `spec.containers[0].image` as `.spec.containers[name="app"].image`.
 fn typed_path(value: &Value, path: &str, shape: MergeSchema<'_>) -> String {
-    let (mut formatted, mut here, mut shape) = (String::new(), value, shape);
+    let mut formatted = String::new();
+    let mut here = value;
+    let mut shape = shape;
     for step in path_segments(path) {
         match step {
             Ok(name) => {

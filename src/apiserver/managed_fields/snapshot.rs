@@ -57,7 +57,8 @@ impl Snapshot {
             Some(Object::Pod(next)) if Arc::ptr_eq(&next.spec, &pod.spec) => Arc::clone(&pod.spec),
             _ => interner.intern_submitted_spec(pod),
         };
-        let (status, own) = (interner.intern_status(&pod.status), pod.per_pod_spec().clone());
+        let status = interner.intern_status(&pod.status);
+        let own = pod.per_pod_spec().clone();
         Self::Pod(Arc::new(PodSnapshot { meta, spec, status, own }))
     }
 
@@ -80,7 +81,8 @@ impl Snapshot {
 
 /// Whether the client-writable metadata is equal.
 pub(crate) fn same_meta(one: &impl Meta, other: &impl Meta) -> bool {
-    let (one, other) = (one.common(), other.common());
+    let one = one.common();
+    let other = other.common();
     one.shares_common(other)
         || one.labels == other.labels
             && one.annotations == other.annotations

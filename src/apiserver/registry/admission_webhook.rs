@@ -133,8 +133,8 @@ fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mu
             ("resources", "", &rule.resources),
         ];
         for (name, description, list) in parts {
-            let (field, list) =
-                (format!("{field}.rules[{index}].{name}"), list.as_deref().unwrap_or_default());
+            let field = format!("{field}.rules[{index}].{name}");
+            let list = list.as_deref().unwrap_or_default();
             if list.is_empty() {
                 errors.required(field, "");
             } else if !description.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*")

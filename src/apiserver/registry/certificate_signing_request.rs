@@ -130,7 +130,8 @@ pub(crate) fn update_approval(
     let conditions_of = |request: &CertificateSigningRequest| {
         request.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default()
     };
-    let (mut conditions, before) = (conditions_of(sent), conditions_of(old));
+    let mut conditions = conditions_of(sent);
+    let before = conditions_of(old);
     for condition in &mut conditions {
         populate_timestamps(condition, &before, now);
     }

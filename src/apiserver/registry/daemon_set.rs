@@ -99,10 +99,8 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
     let zero = IntOrString::Int(0);
     let unavailable = rolling.max_unavailable.as_ref().unwrap_or(&zero);
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
-    let (unavailable_field, surge_field) = (
-        "spec.updateStrategy.rollingUpdate.maxUnavailable",
-        "spec.updateStrategy.rollingUpdate.maxSurge",
-    );
+    let unavailable_field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
+    let surge_field = "spec.updateStrategy.rollingUpdate.maxSurge";
     validate_int_or_percent(unavailable, unavailable_field, errors);
     validate_int_or_percent(surge, surge_field, errors);
     match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0))

@@ -65,7 +65,8 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
     }
     let mut seen = BTreeSet::new();
     for (index, port) in ports.iter().enumerate() {
-        let (field, name) = (list.index(index), port.name.as_deref().unwrap_or_default());
+        let field = list.index(index);
+        let name = port.name.as_deref().unwrap_or_default();
         if !name.is_empty() {
             errors.all_invalid(field.child("name"), name, names::dns1123_label(name));
         }

@@ -20,10 +20,8 @@ impl Strategy for Endpoints {
     fn validate(&self, errors: &mut Errors) {
         for (index, subset) in self.subsets.iter().flatten().enumerate() {
             let field = format!("subsets[{index}]");
-            let (ready, unready) = (
-                subset.addresses.as_deref().unwrap_or_default(),
-                subset.not_ready_addresses.as_deref().unwrap_or_default(),
-            );
+            let ready = subset.addresses.as_deref().unwrap_or_default();
+            let unready = subset.not_ready_addresses.as_deref().unwrap_or_default();
             if ready.is_empty() && unready.is_empty() {
                 errors.required(&field, "must specify `addresses` or `notReadyAddresses`");
             }

@@ -54,7 +54,8 @@ impl Strategy for Job {
 
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(JobStatus::default());
-        let (uid, name) = (self.metadata.uid().to_owned(), self.metadata.name().to_owned());
+        let uid = self.metadata.uid().to_owned();
+        let name = self.metadata.name().to_owned();
         let spec = self.spec.get_or_insert_default();
         if spec.manual_selector != Some(true) {
             generate_selector(spec, &uid, &name);

@@ -90,7 +90,8 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
     let amount = |amounts: &Option<ResourceList>| {
         amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned()
     };
-    let (min, max) = (amount(&item.min), amount(&item.max));
+    let min = amount(&item.min);
+    let max = amount(&item.max);
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
     // Lower bound, upper bound, and the field and value that the error reports.

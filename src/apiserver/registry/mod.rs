@@ -231,7 +231,8 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         let mut result = S::clone(old);
         result.take_status(sent);
         let result_kind = result.kind();
-        let (from, to) = (sent.meta(), result.meta_mut());
+        let from = sent.meta();
+        let to = result.meta_mut();
         // Source: `deploymentStatusStrategy.PrepareForUpdate`.
         if result_kind != podlab_model::Kind::Deployment {
             to.labels.clone_from(&from.labels);

@@ -222,7 +222,8 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
     masked.node_selector.clone_from(&old.node_selector);
     let nodes_of =
         |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
-    let (new_nodes, old_nodes) = (nodes_of(&masked.affinity), nodes_of(&old.affinity));
+    let new_nodes = nodes_of(&masked.affinity);
+    let old_nodes = nodes_of(&old.affinity);
     validate_node_affinity_update(new_nodes.as_ref(), old_nodes.as_ref(), errors);
     if let Some(affinity) = &mut masked.affinity {
         affinity.node_affinity = old_nodes;
@@ -244,7 +245,8 @@ fn validate_node_affinity_update(
             .and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
         required.map(|selector| selector.node_selector_terms).unwrap_or_default()
     };
-    let (new, old) = (terms(new), terms(old));
+    let new = terms(new);
+    let old = terms(old);
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
     if !old.is_empty() && old.len() != new.len() {
         let detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed";

@@ -32,7 +32,8 @@ impl Strategy for PriorityClass {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        let (name, value) = (self.metadata.name(), self.value.unwrap_or(0));
+        let name = self.metadata.name();
+        let value = self.value.unwrap_or(0);
         if name.starts_with("system-") {
             let reserved = "priority class names with 'system-' prefix are reserved for system use only. error";
             match SYSTEM_CLASSES.iter().find(|(system, ..)| *system == name) {

@@ -139,7 +139,8 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
         spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
     for one in expressions {
         let field = "spec.scopeSelector.matchExpressions";
-        let (scope, operator) = (one.scope_name.as_str(), one.operator.as_str());
+        let scope = one.scope_name.as_str();
+        let operator = one.operator.as_str();
         if !SCOPES.contains(&scope) {
             errors.invalid(format_args!("{field}.scopeName"), scope, "unsupported scope");
         }

@@ -43,8 +43,10 @@ pub(super) fn validate(
     errors: &mut Errors,
 ) {
     let Some(resources) = resources else { return };
-    let (limits, requests) = (resources.limits.as_ref(), resources.requests.as_ref());
-    let (limits_field, requests_field) = (field.child("limits"), field.child("requests"));
+    let limits = resources.limits.as_ref();
+    let requests = resources.requests.as_ref();
+    let limits_field = field.child("limits");
+    let requests_field = field.child("requests");
     for (resource, amount) in limits.into_iter().flatten() {
         validate_amount(resource, amount, limits_field.key(resource), errors);
     }

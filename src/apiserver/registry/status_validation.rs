@@ -109,7 +109,8 @@ fn validate_at_most_ready(available: i64, ready: i64, ready_field: &str, errors:
 }
 
 fn validate_deployment(status: &DeploymentStatus, errors: &mut Errors) {
-    let (replicas, ready) = (or_zero(status.replicas), or_zero(status.ready_replicas));
+    let replicas = or_zero(status.replicas);
+    let ready = or_zero(status.ready_replicas);
     let available = or_zero(status.available_replicas);
     let parts = [
         ("updatedReplicas", or_zero(status.updated_replicas)),
@@ -153,7 +154,8 @@ fn validate_replica_counts(
 }
 
 fn validate_stateful_set(status: &StatefulSetStatus, errors: &mut Errors) {
-    let (ready, available) = (or_zero(status.ready_replicas), or_zero(status.available_replicas));
+    let ready = or_zero(status.ready_replicas);
+    let available = or_zero(status.available_replicas);
     let parts = [
         ("readyReplicas", ready),
         ("currentReplicas", or_zero(status.current_replicas)),
@@ -189,10 +191,12 @@ fn validate_daemon_set(status: &DaemonSetStatus, errors: &mut Errors) {
 /// Source: `validateJobStatus`, `ValidateJobUpdateStatus` (only the rules on counts and
 /// completion).
 fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
-    let (status, before) =
-        (new.status.clone().unwrap_or_default(), old.status.clone().unwrap_or_default());
-    let (active, ready) = (or_zero(status.active), or_zero(status.ready));
-    let (succeeded, failed) = (or_zero(status.succeeded), or_zero(status.failed));
+    let status = new.status.clone().unwrap_or_default();
+    let before = old.status.clone().unwrap_or_default();
+    let active = or_zero(status.active);
+    let ready = or_zero(status.ready);
+    let succeeded = or_zero(status.succeeded);
+    let failed = or_zero(status.failed);
     let counts = [
         ("active", active),
         ("succeeded", succeeded),

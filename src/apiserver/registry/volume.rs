@@ -354,7 +354,8 @@ pub(super) fn validate_mounts(
             );
         }
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        let (path, expression) = (text(&mount.sub_path), text(&mount.sub_path_expr));
+        let path = text(&mount.sub_path);
+        let expression = text(&mount.sub_path_expr);
         // Upstream reports these without the mount's index.
         validate_descending_path(&path, field.child("subPath"), errors);
         if !expression.is_empty() && !path.is_empty() {

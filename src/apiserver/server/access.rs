@@ -130,7 +130,9 @@ impl ApiServer {
 
     /// A dry run of the checks. Their errors are dropped, because the real run reports them.
     fn first_missing_review(&self, mut request: Request, ctx: &Ctx<'_>) -> Option<Value> {
-        let (first, store, now) = (OnceCell::new(), ctx.store, ctx.now);
+        let first = OnceCell::new();
+        let store = ctx.store;
+        let now = ctx.now;
         let on_action = &|attrs: &Attributes<'_>| {
             if let Some(spec) = self.authorizer.missing_review(attrs, store, now) {
                 first.get_or_init(|| spec);
@@ -141,7 +143,8 @@ impl ApiServer {
         {
             on_action(&Attributes::from_request(&request, &request.user));
             if !request.kind.is_stored() {
-                let (authorizer, tokens) = (&self.authorizer, &self.tokens);
+                let authorizer = &self.authorizer;
+                let tokens = &self.tokens;
                 drop(review::handle(
                     &ReviewCtx { request: &request, authorizer, on_action, tokens, store, now },
                     &mut Vec::new(),

@@ -229,7 +229,8 @@ impl ApiServer {
         inbound: Box<Inbound>,
         ctx: &mut Ctx<'_>,
     ) {
-        let (caller, call_id) = (inbound.caller, inbound.ticket);
+        let caller = inbound.caller;
+        let call_id = inbound.ticket;
         let result = stage(self, inbound, ctx);
 
         // Nobody waits for the answer to a one-way request, such as an Event.
@@ -363,7 +364,8 @@ impl ApiServer {
         if !request.kind.is_namespaced() && !request.namespace.is_empty() {
             request.namespace = Arc::default();
         }
-        let (verb, subresource) = (request.verb, request.subresource);
+        let verb = request.verb;
+        let subresource = request.subresource;
         match (verb, subresource) {
             _ if !request.kind.is_stored() => {
                 self.handle_review(inbound, ctx);

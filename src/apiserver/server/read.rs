@@ -133,8 +133,9 @@ impl ApiServer {
             None if wanted == Revision::NONE => WatchStart::InitialEvents,
             _ => WatchStart::After(wanted),
         };
-        let (caller, call_id, managed_fields) =
-            (inbound.caller, inbound.ticket, options.managed_fields);
+        let caller = inbound.caller;
+        let call_id = inbound.ticket;
+        let managed_fields = options.managed_fields;
         let selection = Selection::from_request(&inbound.request)?;
         let changes = match start {
             WatchStart::InitialEvents => watch::initial_changes(ctx.store, &selection),
@@ -172,7 +173,9 @@ impl ApiServer {
         if options.timeout_seconds.is_some() {
             self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
-        let (until, bookmarks, seen) = (ctx.now + timeout, options.bookmarks, wanted.max(current));
+        let until = ctx.now + timeout;
+        let bookmarks = options.bookmarks;
+        let seen = wanted.max(current);
         let id = self.watches.open(NewWatch {
             caller,
             call_id,

@@ -161,7 +161,9 @@ fn without_a_quorum_only_the_cache_answers() {
         Seed(1),
     );
     let mut server = cluster.server().clone();
-    let (mut trace, mut effects, mut out) = (Trace::default(), Vec::new(), Vec::new());
+    let mut trace = Trace::default();
+    let mut effects = Vec::new();
+    let mut out = Vec::new();
     let mut now = SimTime::from_secs(1);
     member.start(now, &mut out);
     let mut send = |server: &mut ApiServer, member: &Member<Stored>, request| {
@@ -209,8 +211,9 @@ fn a_request_that_etcd_never_answers_times_out_after_a_minute() {
     for sent_at in [0, 1, 60, 61].map(SimTime::from_secs) {
         let mut cluster = cluster.clone();
         cluster.advance(sent_at);
-        let (mut server, mut trace, mut effects) =
-            (cluster.server().clone(), Trace::default(), Vec::new());
+        let mut server = cluster.server().clone();
+        let mut trace = Trace::default();
+        let mut effects = Vec::new();
         let mut ctx =
             Ctx { now: sent_at, store: cluster.store(), trace: &mut trace, effects: &mut effects };
         server.handle(inbound(pod("web")), &mut ctx);

@@ -101,7 +101,8 @@ impl ApiServer {
         let Stage::Webhooks { in_flight, is_live } = &mut pending.stage else { return };
         let Some(index) = in_flight.iter().position(|(one, _)| *one == number) else { return };
         let (_, call) = in_flight.remove(index);
-        let (is_done, is_live) = (in_flight.is_empty(), *is_live);
+        let is_done = in_flight.is_empty();
+        let is_live = *is_live;
         let result = make_result(&call);
         self.timers.retain(|(_, timer)| *timer != Timer::WebhookTimeout(id, number));
         pending.calls.record_result(call.key, result);

@@ -46,7 +46,8 @@ fn both_forms_are_stored_and_refused_alike() {
     }
     let now = SimTime::from_micros(3_500_000);
     cluster.advance(now);
-    let (core, series) = (Api::Core { count: 1, first_at: now }, Api::Events { action: "Binding" });
+    let core = Api::Core { count: 1, first_at: now };
+    let series = Api::Events { action: "Binding" };
     let long = "x".repeat(1_025);
     let cases = [
         (&pods[0], &core, "機房", "\"message\":\"機房\""),
@@ -56,7 +57,8 @@ fn both_forms_are_stored_and_refused_alike() {
     ];
     for (about, api, message, expected) in cases {
         let text = Text::new("spec.containers{app}", "Started", message);
-        let (source, host) = ("kubelet".into(), "node-1".into());
+        let source = "kubelet".into();
+        let host = "node-1".into();
         let report = Report {
             source,
             host,
@@ -67,7 +69,8 @@ fn both_forms_are_stored_and_refused_alike() {
             text,
         };
         let pod = about.get::<podlab_model::Pod>().unwrap().metadata.compact().unwrap().clone();
-        let (name, event) = (event_name(pod.name(), report.nanos), PodEvent { pod, report });
+        let name = event_name(pod.name(), report.nanos);
+        let event = PodEvent { pod, report };
         let plain = outcomes(cluster.clone(), &name, Body::Object(event.to_event().into()));
         assert!(plain[0].contains(expected), "{}", plain[0]);
         assert_eq!(outcomes(cluster.clone(), &name, Body::PodEvent(Box::new(event))), plain);

@@ -29,7 +29,8 @@ fn objects_are_refused_as_by_a_real_api_server() {
             causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
         let recorded = recorded(text);
         if actual != recorded {
-            let (name, kind) = (&manifest["metadata"]["name"], &manifest["kind"]);
+            let name = &manifest["metadata"]["name"];
+            let kind = &manifest["kind"];
             mismatches += &format!(
                 "{kind} {name}: {}\n",
                 if actual.is_empty() { &status.message } else { "" }

@@ -113,7 +113,8 @@ fn prepare(
         && reservations.charges.is_empty()
         && ctx.warnings.is_empty()
     {
-        let (user, admitted) = (Arc::clone(&request.user), Arc::clone(pod));
+        let user = Arc::clone(&request.user);
+        let admitted = Arc::clone(pod);
         cache.insert(AdmittedPod { user, submitted, admitted, ownership: ownership.clone() });
     }
     Ok((ownership, reservations))

@@ -292,7 +292,8 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     {
         meta.generation = Some(generation + 1);
     }
-    let (mut ends_at, mut grace) = (ctx.now + duration(grace), grace);
+    let mut ends_at = ctx.now + duration(grace);
+    let mut grace = grace;
     if let (Some(before), Some(seconds)) =
         (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
     {

@@ -54,7 +54,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         budget.metadata.namespace(),
         budget.metadata.name(),
     );
-    let (entry, compared) = (Arc::clone(entry), key.clone());
+    let entry = Arc::clone(entry);
+    let compared = key.clone();
     let mut step = delete::attempt(ctx, current)?;
     if let Step::Write(write) = &mut step {
         let cause = ctx.cause.unwrap_or_default();

@@ -134,7 +134,8 @@ fn apply(
         let message = format!("invalid object type: {}, Kind={}", text("apiVersion"), text("kind"));
         return Err(Box::new(Status::bad_request(message)));
     }
-    let (request, kind) = (&ctx.inbound.request, old.kind());
+    let request = &ctx.inbound.request;
+    let kind = old.kind();
     let path = match old {
         Object::Custom(custom) => {
             custom.kind.definition().scale.as_ref().map(|scale| scale.spec_replicas_path.clone())
@@ -161,8 +162,8 @@ fn apply(
     let (value, managers) =
         managed_fields::apply(Some(old), managers, apply_request).map_err(|mut status| {
             // Report conflicts in terms of the Scale, not the workload.
-            let (workload_version, scale_version) =
-                (format!("using {}", kind.api_version()), "using autoscaling/v1");
+            let workload_version = format!("using {}", kind.api_version());
+            let scale_version = "using autoscaling/v1";
             status.message = status
                 .message
                 .replace(&workload_version, scale_version)
@@ -219,8 +220,8 @@ pub(crate) fn from_object(object: &Object) -> Option<Scale> {
                 .label_selector_path
                 .as_deref()
                 .and_then(|path| custom.get_path(path)?.as_str());
-            let (spec, status) =
-                (number(&paths.spec_replicas_path), number(&paths.status_replicas_path));
+            let spec = number(&paths.spec_replicas_path);
+            let status = number(&paths.status_replicas_path);
             (spec.unwrap_or(0), status.unwrap_or(0), selector.unwrap_or_default().into())
         }
         _ => return None,

@@ -291,7 +291,8 @@ fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<S
         return Err(Box::new(Status::modified(&old.key())));
     }
     let mut errors = crate::field_errors::Errors::default();
-    let (meta, before) = (object.meta(), old.meta());
+    let meta = object.meta();
+    let before = old.meta();
     if !meta.uid().is_empty() && meta.uid() != before.uid() {
         if verb != Verb::Patch {
             return Err(uid_precondition(object, old));
@@ -324,7 +325,8 @@ fn uid_precondition(object: &Object, old: &Object) -> Box<Status> {
 
 /// Copies the server-set metadata from `old`. Source: `rest.BeforeUpdate`.
 fn copy_system_fields(object: &mut Object, old: &Object) {
-    let (from, meta) = (old.meta(), object.meta());
+    let from = old.meta();
+    let meta = object.meta();
     let has_them = (&meta.creation_timestamp, &meta.uid, &meta.resource_version, meta.generation)
         == (&from.creation_timestamp, &from.uid, &from.resource_version, from.generation)
         && (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)

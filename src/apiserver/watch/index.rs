@@ -65,7 +65,8 @@ impl Index {
             visit_bucket(&self.by_name, object.name(), None);
         }
         if !self.by_node.is_empty() {
-            let (before, after) = (node_of(change.before.as_ref()), node_of(change.after.as_ref()));
+            let before = node_of(change.before.as_ref());
+            let after = node_of(change.after.as_ref());
             visit_bucket(&self.by_node, after, Some(after));
             if !is_same_text(before, after) {
                 visit_bucket(&self.by_node, before, Some(before));

@@ -199,7 +199,8 @@ impl Watches {
         expired.sort_unstable();
         for id in expired {
             let Some(watch) = self.watches.get(&id) else { continue };
-            let (caller, call_id) = (watch.caller, watch.call_id);
+            let caller = watch.caller;
+            let call_id = watch.call_id;
             effects.push(Effect::WatchClosed { caller, call_id, status: None });
             self.close(caller, call_id);
         }

@@ -82,7 +82,8 @@ impl Verifier {
         if !(validity.not_before.timestamp()..=validity.not_after.timestamp())
             .contains(&now.as_secs().cast_signed())
         {
-            let (from, to) = (validity.not_before, validity.not_after);
+            let from = validity.not_before;
+            let to = validity.not_after;
             return Err(Error::General(format!(
                 "its certificate is valid only from {from} to {to}"
             )));

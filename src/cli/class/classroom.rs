@@ -149,8 +149,8 @@ async fn serve(
     let listener = listen(args.listen).with_context(|| {
         format!("cannot listen at {} (--listen takes another address)", args.listen)
     })?;
-    let (bound, scheme) =
-        (listener.local_addr()?, if args.behind_proxy { "http" } else { "https" });
+    let bound = listener.local_addr()?;
+    let scheme = if args.behind_proxy { "http" } else { "https" };
     let url = args
         .url
         .clone()

@@ -37,9 +37,10 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     if !args.plain {
         play::needs_terminal()?;
     }
-    let (runtime, code) = (runtime()?, normalized(&args.code));
-    let (client, path) =
-        (args.connection.client(&runtime, out)?, args.connection.file(&code, "json")?);
+    let runtime = runtime()?;
+    let code = normalized(&args.code);
+    let client = args.connection.client(&runtime, out)?;
+    let path = args.connection.file(&code, "json")?;
     let saved = if path.exists() && !args.new_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
         saved.map_err(|error| {

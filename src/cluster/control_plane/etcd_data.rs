@@ -157,7 +157,8 @@ impl Cluster {
     }
 
     fn joining_member(&self, host: ControlPlaneIndex) -> Result<Member<Stored>, String> {
-        let (nodes, peers) = (&self.control_plane.nodes, &self.control_plane.etcd_peers);
+        let nodes = &self.control_plane.nodes;
+        let peers = &self.control_plane.etcd_peers;
         if nodes.len() == 1 {
             return Err("podlab does not model a new, empty etcd; restore a snapshot into the data directory".into());
         }

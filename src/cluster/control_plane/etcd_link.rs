@@ -217,7 +217,8 @@ impl Cluster {
         else {
             return;
         };
-        let (source, target) = (&self.control_plane[from].name, &self.control_plane[index].name);
+        let source = &self.control_plane[from].name;
+        let target = &self.control_plane[index].name;
         if self.networking.can_reach(source, target) {
             let delay = self.latency(source, target);
             let from = self.control_plane[from].etcd.id();
@@ -230,7 +231,8 @@ impl Cluster {
 
     /// Schedules the next wake-ups of a member and its API server, unless earlier ones are pending.
     pub(crate) fn schedule_wakes(&mut self, control_plane: ControlPlaneIndex) {
-        let (now, entry) = (self.now, &mut self.control_plane[control_plane]);
+        let now = self.now;
+        let entry = &mut self.control_plane[control_plane];
         let etcd_at = entry.etcd.next_wake().map(|at| at.max(now));
         if let Some(at) = update_wake_if_earlier(&mut entry.etcd_wake_at, etcd_at) {
             self.agenda.push(at, Signal::EtcdWake(control_plane.etcd()));

@@ -112,8 +112,8 @@ impl ControlPlane {
 impl Cluster {
     #[must_use]
     pub fn etcd_summary(&self) -> EtcdSummary {
-        let (nodes, current) =
-            (&self.control_plane.nodes, self.control_plane.etcd_peers.current_group);
+        let nodes = &self.control_plane.nodes;
+        let current = self.control_plane.etcd_peers.current_group;
         let newest = nodes
             .iter()
             .max_by_key(|node| (node.etcd_group == current, node.etcd.raft().applied()));
@@ -152,10 +152,8 @@ impl Cluster {
         host: ControlPlaneIndex,
         call: &Call,
     ) -> Result<Option<Change>, EtcdError> {
-        let (configuration, group) = (
-            self.control_plane[host].etcd.raft().configuration(),
-            self.control_plane[host].etcd_group,
-        );
+        let configuration = self.control_plane[host].etcd.raft().configuration();
+        let group = self.control_plane[host].etcd_group;
         let is_connected = |id| self.reachable_member(host, id).is_some();
         Ok(Some(match call {
             Call::AddMember { address, is_learner, .. } => {

@@ -155,7 +155,8 @@ impl Cluster {
     ) -> Result<Option<EtcdResponse>, EtcdError> {
         match call {
             Call::MoveLeader(to) if self.control_plane[host].etcd.is_leader() => {
-                let (from, mut result) = (self.control_plane[host].etcd.id().0, Ok(()));
+                let from = self.control_plane[host].etcd.id().0;
+                let mut result = Ok(());
                 self.with_etcd(host.etcd(), |member, now, out| {
                     result = member.move_leader(now, MemberId(to), out)
                 });
@@ -182,10 +183,8 @@ impl Cluster {
         let host = change
             .and_then(|_| self.reachable_member(host, self.control_plane[host].etcd.leader()?))
             .unwrap_or(host);
-        let (request, alarms) = (
-            self.control_plane.next_etcd_request(),
-            format_alarms(self.control_plane[host].etcd.store().alarms()),
-        );
+        let request = self.control_plane.next_etcd_request();
+        let alarms = format_alarms(self.control_plane[host].etcd.store().alarms());
         self.control_plane
             .etcdctl_requests
             .pending

@@ -80,8 +80,8 @@ impl Cluster {
         }
         let connection = Connection { server, origin, round_trip };
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
-        let (query, user_agent) =
-            (Query::parse(Some(query)), header(request, "user-agent").to_owned());
+        let query = Query::parse(Some(query));
+        let user_agent = header(request, "user-agent").to_owned();
         let encoding = Encoding::json(&query, &user_agent);
         let result = match path::parse(path) {
             None => self.serve_document(request, path, encoding),
@@ -142,7 +142,8 @@ impl Cluster {
         if matches!(path, "/healthz" | "/livez" | "/readyz") {
             return Ok(response(200, TEXT, b"ok"));
         }
-        let (credentials, verb) = (credentials(request), request.method.to_ascii_lowercase());
+        let credentials = credentials(request);
+        let verb = request.method.to_ascii_lowercase();
         self.authorize(&credentials, &Attributes::path(&credentials.user, &verb, path))
             .unwrap_or(Ok(()))?;
         match discovery::find(self, path, header(request, "accept"), encoding) {
@@ -157,8 +158,8 @@ impl Cluster {
         route: &Route,
         request: &HttpRequest,
     ) -> Result<(Request, Format), Box<Status>> {
-        let (verb, subresource) =
-            (route.verb(&request.method)?, path::subresource(&route.target.subresource));
+        let verb = route.verb(&request.method)?;
+        let subresource = path::subresource(&route.target.subresource);
         if verb == Verb::Watch
             || route.target.subresource == "proxy"
             || subresource.is_some_and(|it| it.is_stream())
@@ -212,7 +213,8 @@ impl Cluster {
             .chain([server, &address])
             .map(str::to_owned)
             .collect();
-        let (subject, issuer) = ("CN=kube-apiserver".to_owned(), "CN=kubernetes".to_owned());
+        let subject = "CN=kube-apiserver".to_owned();
+        let issuer = "CN=kubernetes".to_owned();
         let certificate = Some(Arc::new(Certificate {
             subject,
             issuer,

@@ -88,7 +88,8 @@ impl Cluster {
     }
 
     fn etcd_problems(&self) -> Vec<ControlPlaneProblem> {
-        let (summary, mut problems) = (self.etcd_summary(), Vec::new());
+        let summary = self.etcd_summary();
+        let mut problems = Vec::new();
         let members = &summary.configuration;
         if !summary.has_quorum() {
             problems.push(ControlPlaneProblem::NoQuorum {
@@ -116,8 +117,9 @@ impl Cluster {
     }
 
     fn process_problems(&self, host: &ControlPlaneNode) -> Vec<ControlPlaneProblem> {
-        let (node, settings, mut problems) =
-            (|| Arc::clone(&host.name), host.etcd.raft().settings(), Vec::new());
+        let node = || Arc::clone(&host.name);
+        let settings = host.etcd.raft().settings();
+        let mut problems = Vec::new();
         for (component, error) in &host.static_pods.failures {
             problems.push(ControlPlaneProblem::CannotStart {
                 component: *component,

@@ -188,11 +188,9 @@ impl Cluster {
         host: ControlPlaneIndex,
         recreate: bool,
     ) {
-        let (node, version, file) = (
-            self.machine_of(host),
-            self.control_plane[host].server_version(),
-            manifest_file(component),
-        );
+        let node = self.machine_of(host);
+        let version = self.control_plane[host].server_version();
+        let file = manifest_file(component);
         let pods = &mut self.control_plane[host].static_pods;
         let present = node.and_then(|node| self.nodes[node].read_file(&file)).map(Arc::from);
         let text = present.or(pods.parked.remove(&component));

@@ -174,7 +174,8 @@ impl Cluster {
     fn send_one_way(&mut self, id: ActorId, cause: CauseId, request: Box<Request>) {
         let Some(server) = self.server_for(id) else { return };
         let identity = &self.actors[id].identity;
-        let (host, server_host) = (&identity.host, &self.control_plane[server].name);
+        let host = &identity.host;
+        let server_host = &self.control_plane[server].name;
         if !self.networking.can_reach(host, server_host) {
             return;
         }
@@ -267,8 +268,8 @@ impl Cluster {
             | ServerEffect::WatchClosed { caller, call_id, .. } => (ActorId(caller.0), *call_id),
             _ => return,
         };
-        let (host, server_host) =
-            (&self.actors[caller].identity.host, &self.control_plane[server].name);
+        let host = &self.actors[caller].identity.host;
+        let server_host = &self.control_plane[server].name;
         // Messages across a partition are lost; the caller's timeout was scheduled when the
         // partition began.
         if !self.networking.can_reach(server_host, host) {

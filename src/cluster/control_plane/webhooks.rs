@@ -101,8 +101,8 @@ fn verify_error(
     now: SimTime,
 ) -> Option<String> {
     let out_of_date = |relation: &str, limit: i64| {
-        let (now, limit) =
-            (time::time(now).0, Timestamp::from_second(limit).unwrap_or(Timestamp::MAX));
+        let now = time::time(now).0;
+        let limit = Timestamp::from_second(limit).unwrap_or(Timestamp::MAX);
         format!(
             "certificate has expired or is not yet valid: current time {now} is {relation} {limit}"
         )

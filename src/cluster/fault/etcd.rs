@@ -37,8 +37,8 @@ impl Cluster {
         let put =
             Op::Put { key: FILLER_KEY.into(), value: Stored::opaque(size, cause), lease: None };
         for _ in 0..=backend.quota().saturating_sub(backend.in_use()) / size {
-            let (request, txn) =
-                (self.control_plane.next_etcd_request(), Txn::unconditional(vec![put.clone()]));
+            let request = self.control_plane.next_etcd_request();
+            let txn = Txn::unconditional(vec![put.clone()]);
             self.with_etcd(leader.etcd(), |member, now, out| {
                 member.propose(now, request, txn, out)
             });

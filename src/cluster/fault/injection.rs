@@ -303,7 +303,8 @@ impl Cluster {
         }
         if let Ok(node_index) = self.find_node(node) {
             self.close_ssh_sessions(node_index);
-            let (now, actor) = (self.now, self.nodes[node_index].actor);
+            let now = self.now;
+            let actor = self.nodes[node_index].actor;
             self.stop_actor(actor);
             let entry = &mut self.nodes[node_index];
             entry.machine.power_off(now, cause);

@@ -28,7 +28,8 @@ const ORDER_MAX: u32 = 1_000;
 
 impl Cluster {
     pub(crate) fn dcim(&mut self, args: &[String], cause: CauseId) -> Result<String, String> {
-        let (hall, now) = (self.require_hall().map_err(|error| error.to_string())?, self.now);
+        let hall = self.require_hall().map_err(|error| error.to_string())?;
+        let now = self.now;
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         match &args[..] {
             [] | ["help"] | [.., "-h" | "--help"] => Ok(format!("{USAGE}\n")),

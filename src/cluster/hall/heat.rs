@@ -38,8 +38,8 @@ impl Hall {
             let is_cooled = self.works(Unit::Cooling(self.racks[index].cooling_zone));
             let (rise, seconds) = if is_cooled { COOLED } else { UNCOOLED };
             let rack = &mut self.racks[index];
-            let (servers, count) =
-                (&self.servers[rack.servers.clone()], self.spec.servers_per_rack);
+            let servers = &self.servers[rack.servers.clone()];
+            let count = self.spec.servers_per_rack;
             rack.load = servers.iter().map(|server| server.load).sum::<u32>() / count;
             let level = SUPPLY_AIR
                 + rise * servers.iter().map(power_percent).sum::<i64>() / i64::from(100 * count);

@@ -30,7 +30,8 @@ pub struct Rack {
 
 impl Rack {
     pub(super) fn new(spec: &HallSpec, position: u32) -> Self {
-        let (number, row) = (spec.first_rack + position, position / spec.racks_per_row);
+        let number = spec.first_rack + position;
+        let row = position / spec.racks_per_row;
         let first = (position * spec.servers_per_rack) as usize;
         Self {
             number,
@@ -54,7 +55,8 @@ impl Rack {
     /// The equipment that serves it.
     #[must_use]
     pub fn units(&self) -> [Unit; 7] {
-        let (cooling, pdu) = (Unit::Cooling(self.cooling_zone), Unit::Pdu(self.pdu));
+        let cooling = Unit::Cooling(self.cooling_zone);
+        let pdu = Unit::Pdu(self.pdu);
         [
             Unit::FeedA,
             Unit::FeedB,

@@ -72,7 +72,8 @@ impl Hall {
         let row = |rack: &Rack| {
             let Rack { number, pdu, cooling_zone, load, loss, .. } = rack;
             let up = self.servers_in(rack).iter().filter(|server| server.state.is_up()).count();
-            let (all, celsius) = (rack.servers.len(), rack.celsius());
+            let all = rack.servers.len();
+            let celsius = rack.celsius();
             format!(
                 "rack-{number}\t{up}/{all}\tpdu-{pdu}\tcooling-{cooling_zone}\t{celsius}C\t{load}%\t{loss}%"
             )

@@ -139,7 +139,8 @@ impl HallSpec {
                 "controlPlaneRacks has too many entries for controlPlanes: {control_planes}"
             ));
         }
-        let (first, last) = (self.first_rack, self.first_rack + self.rows * self.racks_per_row - 1);
+        let first = self.first_rack;
+        let last = self.first_rack + self.rows * self.racks_per_row - 1;
         let mut named = self.single_feed_racks.iter().chain(&self.control_plane_racks);
         match named.find(|rack| !(first..=last).contains(rack)) {
             Some(rack) => Err(format!("there is no rack {rack}; the racks are {first} to {last}")),

@@ -105,7 +105,8 @@ impl Packages {
             requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
         let mut text = READING.to_owned();
         for &(name, new) in &wanted {
-            let (old, number) = (self.installed[name], package_version(new));
+            let old = self.installed[name];
+            let number = package_version(new);
             if new < old && !options.contains(&"--allow-downgrades") {
                 return Err(
                     "Packages were downgraded and -y was used without --allow-downgrades.".into()

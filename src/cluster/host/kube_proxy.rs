@@ -27,7 +27,8 @@ struct Options<'a> {
 impl<'a> Options<'a> {
     /// `None` if an option is not among the letters of `known`.
     fn parse(args: &[&'a str], known: &str) -> Option<Self> {
-        let (mut options, mut args) = (Self::default(), args.iter().copied());
+        let mut options = Self::default();
+        let mut args = args.iter().copied();
         while let Some(arg) = args.next() {
             let arg =
                 LONG_OPTIONS.iter().find(|(long, _)| *long == arg).map_or(arg, |(_, short)| short);
@@ -115,7 +116,8 @@ impl Cluster {
         let Some(service) = self.nodes[node].machine.host_system().kube_proxy else {
             return Vec::new();
         };
-        let (network, name) = (&self.networking.services, &self.nodes[node].name);
+        let network = &self.networking.services;
+        let name = &self.nodes[node].name;
         let line = |at: SimTime, text: String| {
             self.journal_line(node, at.max(service.started_at), "kube-proxy", &text)
         };

@@ -55,7 +55,8 @@ impl Cluster {
         name: &str,
         mut file: File,
     ) -> Result<(), String> {
-        let (node, mut parts) = (self.connect_ssh(host)?, remote_parts(target));
+        let node = self.connect_ssh(host)?;
+        let mut parts = remote_parts(target);
         let files = self.nodes[node].machine.host_files_mut();
         let is_directory = |parts: &[String]| {
             parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)))

@@ -47,7 +47,8 @@ impl Cluster {
         if !self.nodes.is_running(node_index, container) {
             return;
         }
-        let (now, host) = (self.now, self.nodes[node_index].name.clone());
+        let now = self.now;
+        let host = self.nodes[node_index].name.clone();
         let mut count = 0;
         for other in self
             .nodes

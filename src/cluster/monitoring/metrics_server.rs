@@ -97,7 +97,8 @@ impl Cluster {
     fn scrape_kubelets(&mut self, index: MetricsServerIndex, nodes: &[Arc<Node>]) {
         let MetricsProcess { node_index, container, actor, .. } =
             self.monitoring.metrics_servers[index];
-        let (now, mut batch) = (self.now, Batch::default());
+        let now = self.now;
+        let mut batch = Batch::default();
         for node in nodes {
             match self.scrape_kubelet(index, actor, node) {
                 Ok(metrics) => add_to_batch(&mut batch, &node.metadata.name().into(), &metrics),

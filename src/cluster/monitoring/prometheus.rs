@@ -129,7 +129,8 @@ impl Cluster {
     fn load_prometheus_config(&mut self, index: PrometheusIndex) -> Vec<String> {
         let PrometheusProcess { node_index, container, ref file, hangups } =
             self.monitoring.prometheuses[index];
-        let (file, now) = (Arc::clone(file), self.now);
+        let file = Arc::clone(file);
+        let now = self.now;
         let machine = &mut self.nodes[node_index].machine;
         let current_hangups = machine.sighup_count(container);
         let sandbox = machine.container(container).map(|one| one.sandbox);

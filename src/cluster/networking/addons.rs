@@ -185,7 +185,9 @@ impl Cluster {
         let now = self.now;
         let NetworkAddon { node_index, container, program, .. } =
             &mut self.networking.addons.processes[index];
-        let (node_index, container, lines) = (*node_index, *container, program.take_log_lines());
+        let node_index = *node_index;
+        let container = *container;
+        let lines = program.take_log_lines();
         for line in lines {
             self.nodes[node_index].machine.write_component_log(now, container, &line);
         }
@@ -203,8 +205,9 @@ impl Cluster {
             self.read_corefile(index, false);
         }
         if let Some(server) = self.networking.addons.name_server(index) {
-            let (now, is_ready, (node_index, container)) =
-                (self.now, server.core.is_ready(), self.networking.addons.location(index));
+            let now = self.now;
+            let is_ready = server.core.is_ready();
+            let (node_index, container) = self.networking.addons.location(index);
             self.nodes[node_index].machine.set_component_ready(now, container, is_ready);
         }
         self.flush_addon_log(index);
@@ -240,8 +243,9 @@ impl Cluster {
             .workers()
             .find(owns_container)
             .map(|pod_worker| Arc::clone(&pod_worker.pod))?;
-        let (name, namespace, host) =
-            (pod.metadata.name(), pod.metadata.namespace(), entry.name.to_string());
+        let name = pod.metadata.name();
+        let namespace = pod.metadata.namespace();
+        let host = entry.name.to_string();
         let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
         let user = format!("system:serviceaccount:{namespace}:{account}");
         let groups =

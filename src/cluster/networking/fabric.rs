@@ -153,8 +153,8 @@ impl Networking {
         source: &str,
         target: &str,
     ) -> Option<SimDuration> {
-        let (source_loss, target_loss) =
-            (self.fabric.link(source).loss, self.fabric.link(target).loss);
+        let source_loss = self.fabric.link(source).loss;
+        let target_loss = self.fabric.link(target).loss;
         if source == target || source_loss + target_loss == 0 {
             return Some(SimDuration::ZERO);
         }
@@ -236,8 +236,8 @@ impl Cluster {
 
     #[must_use]
     pub fn network_of(&self, machine: &str) -> MachineNetwork {
-        let (plugin, link) =
-            (self.networking.fabric.plugin_on(self, machine), self.networking.fabric.link(machine));
+        let plugin = self.networking.fabric.plugin_on(self, machine);
+        let link = self.networking.fabric.link(machine);
         MachineNetwork {
             plugin: plugin.map(|plugin| plugin.model().title),
             enforces_policies: plugin.is_some_and(|plugin| plugin.model().enforces_policies),

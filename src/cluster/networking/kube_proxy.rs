@@ -17,9 +17,10 @@ const CONFIG_FILE: &str = "/var/lib/kube-proxy/config.conf";
 
 impl Cluster {
     pub(crate) fn on_kube_proxy_started(&mut self, node_index: NodeIndex, container: ContainerId) {
-        let (now, node) = (self.now, Arc::clone(&self.nodes[node_index].name));
-        let (machine, network) =
-            (&mut self.nodes[node_index].machine, &mut self.networking.services);
+        let now = self.now;
+        let node = Arc::clone(&self.nodes[node_index].name);
+        let machine = &mut self.nodes[node_index].machine;
+        let network = &mut self.networking.services;
         machine.host_system_mut().kube_proxy = None;
         let file = machine.read_file(now, container, CONFIG_FILE);
         let file = file

@@ -120,14 +120,16 @@ impl Cluster {
         connection: Connection,
         request: HttpRequest,
     ) {
-        let (node_index, to) = (NodeIndex(connection.node_index), connection.to);
-        let (source, target) =
-            (sender.node.clone().unwrap_or_default(), Arc::clone(&self.nodes[node_index].name));
+        let node_index = NodeIndex(connection.node_index);
+        let to = connection.to;
+        let source = sender.node.clone().unwrap_or_default();
+        let target = Arc::clone(&self.nodes[node_index].name);
         let request = HttpRequest { port: to.port(), ..request };
         if self.networking.can_reach(&source, &target)
             && let Some(delay) = self.transit_time(&source, &target, 0)
         {
-            let (request, cause) = (Some(request), CauseId::NONE);
+            let request = Some(request);
+            let cause = CauseId::NONE;
             self.schedule_after(
                 delay,
                 Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })),

@@ -144,7 +144,9 @@ impl Cluster {
         let to = proxied.remaining.remove(0);
         (proxied.attempt, proxied.last_endpoint) = (proxied.attempt + 1, Some(to));
         (proxied.is_connected, proxied.awaits_response) = (false, false);
-        let (cause, attempt, addon_index) = (proxied.cause, proxied.attempt, proxied.addon_index);
+        let cause = proxied.cause;
+        let attempt = proxied.attempt;
+        let addon_index = proxied.addon_index;
         let timeouts = [proxied.upstream.connect_timeout, proxied.upstream.read_timeout];
         let path =
             proxied.upstream.path.clone().unwrap_or_else(|| Arc::clone(&proxied.request.path));
@@ -226,8 +228,9 @@ impl Cluster {
         endpoint: Option<SocketAddr>,
         response: HttpResponse,
     ) {
-        let (now, is_up, (node_index, container)) =
-            (self.now, self.is_addon_up(addon_index), self.networking.addons.location(addon_index));
+        let now = self.now;
+        let is_up = self.is_addon_up(addon_index);
+        let (node_index, container) = self.networking.addons.location(addon_index);
         let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
         if !is_up {
             return self.on_socket_done(node_index, origin, SocketOutcome::Reset);

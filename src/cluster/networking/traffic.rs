@@ -362,7 +362,8 @@ impl Cluster {
             SocketOutcome::Reset => OutgoingResult::Reset,
             SocketOutcome::Unreachable => return,
         };
-        let (source, target) = (self.nodes[node_index].name.clone(), self.origin_host(origin));
+        let source = self.nodes[node_index].name.clone();
+        let target = self.origin_host(origin);
         let payload = match &result {
             OutgoingResult::Http(response) => message_size(&response.headers, response.body.len()),
             _ => 0,

@@ -53,8 +53,8 @@ impl Cluster {
         let mut host = Host { machine: &mut entry.machine, volumes: &mut self.storage.volumes };
         let result = call(&mut entry.kubelet, &mut host, &mut ctx);
         let streams = entry.kubelet.take_streams();
-        let (manifests_changed, is_shutdown_done) =
-            (entry.kubelet.take_manifests_changed(), entry.kubelet.take_shutdown_done());
+        let manifests_changed = entry.kubelet.take_manifests_changed();
+        let is_shutdown_done = entry.kubelet.take_shutdown_done();
         self.apply_effects(id);
         if manifests_changed {
             self.sync_components_with_manifests(index);

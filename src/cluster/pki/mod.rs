@@ -119,7 +119,8 @@ impl Cluster {
 
     pub(crate) fn serving_error(&self, server: ControlPlaneIndex) -> Option<String> {
         self.has_expired(Holder::Server(server)).then(|| {
-            let (now, expiry) = (time::time(self.now).0, x509::timestamp(self.pki.serving_expiry(server)));
+            let now = time::time(self.now).0;
+            let expiry = x509::timestamp(self.pki.serving_expiry(server));
             format!("tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time {now} is after {expiry}")
         })
     }
@@ -134,8 +135,8 @@ impl Cluster {
             Role::ControllerManager(host) => (ComponentName::KubeControllerManager, host),
             _ => return,
         };
-        let (time, name) =
-            (time::timestamp(self.now).strftime("%m%d %H:%M:%S"), component.as_str());
+        let time = time::timestamp(self.now).strftime("%m%d %H:%M:%S");
+        let name = component.as_str();
         self.log_process(
             component,
             host,
@@ -184,7 +185,8 @@ impl Cluster {
     /// A kubelet asks with its old certificate, so that and an API server's must still be valid.
     /// `in_the_past` makes up for the rotations of skipped time.
     fn rotate_if_due(&mut self, node: NodeIndex, in_the_past: bool) {
-        let (holder, now) = (Holder::Client(self.nodes[node].actor), unix_seconds(self.now));
+        let holder = Holder::Client(self.nodes[node].actor);
+        let now = unix_seconds(self.now);
         while self.pki.expiry(holder) - ROTATION_MARGIN <= now && self.rotates_certificate(node) {
             let at = if in_the_past { self.pki.expiry(holder) - ROTATION_MARGIN } else { now };
             let has_server = self

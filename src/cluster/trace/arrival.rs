@@ -51,10 +51,8 @@ impl Networking {
             target,
             format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title),
         );
-        let (largest, path_mtu) = (
-            model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin)),
-            self.fabric.path_mtu(source, target),
-        );
+        let largest = model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin));
+        let path_mtu = self.fabric.path_mtu(source, target);
         if largest > path_mtu {
             let message = format!(
                 "packets of {largest} bytes will be sent, the wire carries {path_mtu}: whatever is large vanishes, whatever is small passes"

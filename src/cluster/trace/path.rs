@@ -122,7 +122,9 @@ impl Cluster {
             }
             Route::Chosen(choice) => {
                 let summary = self.endpoint_summary(&choice.service, routing_node);
-                let (service, chosen, pod) = (name(&choice.service), choice.to, &choice.pod);
+                let service = name(&choice.service);
+                let chosen = choice.to;
+                let pod = &choice.pod;
                 trace.add_hop(
                     "proxy",
                     routing_node,

@@ -105,7 +105,8 @@ mod tests {
     }
 
     fn in_zone(schedule: &str, zone: &str, hours: u64) -> String {
-        let (schedule, zone) = (Schedule::parse(schedule).unwrap(), time::zone(zone).unwrap());
+        let schedule = Schedule::parse(schedule).unwrap();
+        let zone = time::zone(zone).unwrap();
         next(&ZonedSchedule { schedule: &schedule, zone }, SimTime::from_secs(hours * 3600))
             .map_or("never".into(), |at| time::timestamp(at).to_string())
     }

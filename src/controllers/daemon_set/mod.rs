@@ -168,7 +168,8 @@ impl Controller for DaemonSetController {
         }
         let state = known
             .unwrap_or_else(|| DaemonSetState::new(set, hash, &daemons.claimed, caches, ctx.now));
-        let (pods, status) = (PodControl::of(object), Some(status::status(set, &state)));
+        let pods = PodControl::of(object);
+        let status = Some(status::status(set, &state));
         let mut sync = Sync { set: Arc::clone(set), status, pods, retry_after: state.next_check() };
         let mut plan = plan;
         if self.expectations.satisfied(key, ctx.now) {

@@ -18,8 +18,8 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
         return RolloutStatus::NotObserved;
     }
     let desired = status.desired_number_scheduled;
-    let (updated, available) =
-        (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
+    let updated = status.updated_number_scheduled.unwrap_or(0);
+    let available = status.number_available.unwrap_or(0);
     if updated == desired && available == desired {
         return RolloutStatus::Complete;
     }

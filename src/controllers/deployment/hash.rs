@@ -30,8 +30,8 @@ pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
         return false;
     }
     let nothing = ObjectMeta::default();
-    let (one, two) =
-        (one.metadata.as_ref().unwrap_or(&nothing), two.metadata.as_ref().unwrap_or(&nothing));
+    let one = one.metadata.as_ref().unwrap_or(&nothing);
+    let two = two.metadata.as_ref().unwrap_or(&nothing);
     own_labels(one).eq(own_labels(two))
         && one.annotations == two.annotations
         && one.finalizers == two.finalizers

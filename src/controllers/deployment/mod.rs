@@ -197,8 +197,8 @@ fn key_of(deployment: &Deployment) -> ObjectKey {
 }
 
 fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-    let (old, new) =
-        (delta.old.as_ref().and_then(ReplicaSet::of), delta.new.as_ref().and_then(ReplicaSet::of));
+    let old = delta.old.as_ref().and_then(ReplicaSet::of);
+    let new = delta.new.as_ref().and_then(ReplicaSet::of);
     let moved =
         old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
     if moved && let Some(deployment) = old.and_then(|rs| owner(rs, caches)) {

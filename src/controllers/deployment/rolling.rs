@@ -28,7 +28,8 @@ pub fn plan(view: &View) -> Vec<Step> {
 /// The next size of the new ReplicaSet: as large as `maxSurge` allows, and at most `spec.replicas`.
 #[must_use]
 pub fn new_size(view: &View) -> i32 {
-    let (wanted, size) = (bounds::replicas(&view.deployment), view.new_replicas());
+    let wanted = bounds::replicas(&view.deployment);
+    let size = view.new_replicas();
     if !bounds::is_rolling(&view.deployment) {
         return wanted;
     }

@@ -44,7 +44,8 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
 }
 
 fn waiting(view: &View, caches: &Caches) -> Option<RollingUpdateStatus> {
-    let (deployment, new) = (&view.deployment, view.new.as_ref()?);
+    let deployment = &view.deployment;
+    let new = view.new.as_ref()?;
     let wanted = bounds::replicas(deployment);
     if available(new) >= replicas(new) {
         return None;

@@ -41,7 +41,8 @@ impl Step {
 
     #[must_use]
     pub fn write(deployment: &Deployment, status: DeploymentStatus) -> Self {
-        let (metadata, spec) = (deployment.metadata.clone(), deployment.spec.clone());
+        let metadata = deployment.metadata.clone();
+        let spec = deployment.spec.clone();
         Self::Write(Arc::new(Deployment { metadata, spec, status: Some(status) }))
     }
 }

@@ -33,7 +33,8 @@ pub(super) struct Sync {
 
 impl Sync {
     pub(super) fn new(view: View, decision: Decision) -> Self {
-        let (steps, finish) = (decision.steps.into(), Some(decision.finish));
+        let steps = decision.steps.into();
+        let finish = Some(decision.finish);
         Self { view, steps, finish, running: None, fails: false, same_name: None }
     }
 

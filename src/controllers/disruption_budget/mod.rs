@@ -106,7 +106,8 @@ impl Controller for DisruptionController {
         };
         let Some(selector) = selector(budget) else { return Plan::none() };
         let (selection, changed) = self.selected.sync(key, &selector, caches);
-        let (pods, counts) = (&selection.pods, &mut selection.derived);
+        let pods = &selection.pods;
+        let counts = &mut selection.derived;
         changed.iter().filter_map(|change| change.old.as_ref()).for_each(|pod| counts.remove(pod));
         changed.iter().filter_map(|change| change.new.as_ref()).for_each(|pod| counts.add(pod));
         if pods.is_empty() {

@@ -36,7 +36,8 @@ impl Owners {
             }
             match kind_of(&owner.api_version, &owner.kind, caches) {
                 None => {
-                    let (version, kind) = (&owner.api_version, &owner.kind);
+                    let version = &owner.api_version;
+                    let kind = &owner.kind;
                     owners.fail(format!("no matches for kind \"{kind}\" in version \"{version}\""));
                 }
                 Some(kind) if !kind.info().subresources.contains(&"scale") => {
@@ -98,7 +99,8 @@ impl Owners {
 /// UID and `spec.replicas` of a cached workload; for a ReplicaSet of a Deployment those of the
 /// Deployment.
 fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(String, i32)> {
-    let (namespace, name) = (pod.metadata.namespace(), owner.name.as_str());
+    let namespace = pod.metadata.namespace();
+    let name = owner.name.as_str();
     let (uid, size) = match owner.kind.as_str() {
         "ReplicaSet" => {
             let set = caches.get::<ReplicaSet>(namespace, name)?;

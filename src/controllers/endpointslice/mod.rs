@@ -114,7 +114,8 @@ impl Controller for EndpointSliceController {
         }
         let (selection, changed) =
             self.selected.sync(key, &Selector::from_labels(selector), caches);
-        let (pods, state) = (&selection.pods, &mut selection.derived);
+        let pods = &selection.pods;
+        let state = &mut selection.derived;
         let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
         let node_changes = self.node_changes;
         if state.node_changes == node_changes
@@ -163,7 +164,8 @@ impl Controller for EndpointSliceController {
             }
             Err(status) if is_namespace_terminating(status) => Verdict::Continue,
             Err(status) => {
-                let (service, slice) = (key.namespaced_name(), &call.request.name);
+                let service = key.namespaced_name();
+                let slice = &call.request.name;
                 let what = match call.request.verb {
                     Verb::Create => {
                         format!("failed to create EndpointSlice for Service {service}: {status}")
@@ -292,7 +294,8 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     if services.peek().is_none() {
         return;
     }
-    let (old, new) = (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
+    let old = delta.old.as_ref().and_then(Pod::of);
+    let new = delta.new.as_ref().and_then(Pod::of);
     if let (Some(old), Some(new)) = (old, new)
         && !endpoint::differs(old, new)
         && old.metadata.has_same_labels(&new.metadata)

@@ -291,7 +291,8 @@ mod tests {
     #[test]
     fn skipping_verified_slices_changes_no_write() {
         let mut pods: BTreeSet<usize> = (0..250).collect();
-        let (mut kept, mut slices) = (wanted(0..250), Vec::new());
+        let mut kept = wanted(0..250);
+        let mut slices = Vec::new();
         for round in 1..60 {
             let pod = round * 37 % 400;
             if pods.remove(&pod) {
@@ -321,7 +322,8 @@ mod tests {
 
     #[test]
     fn a_change_leaves_the_other_slices_unread() {
-        let (mut kept, mut slices) = (wanted(0..500), Vec::new());
+        let mut kept = wanted(0..500);
+        let mut slices = Vec::new();
         apply(&mut slices, changes(&service(), &[], &mut kept));
         assert_eq!(changes(&service(), &slices, &mut kept), Changes::default());
         kept.remove("0250");

@@ -151,7 +151,8 @@ impl Controller for GarbageCollector {
             }
             (ACT, Ok(_)) => {}
             (OWNER.., Ok(response)) => {
-                let (index, found) = (call.tag - OWNER, response.object());
+                let index = call.tag - OWNER;
+                let found = response.object();
                 let owner = sync
                     .owner(index)
                     .zip(found)
@@ -263,7 +264,8 @@ impl GarbageCollector {
             if found.namespace.is_empty() || *found.namespace == *object.namespace() {
                 continue;
             }
-            let (namespace, version) = (object.namespace(), &owner.api_version);
+            let namespace = object.namespace();
+            let version = &owner.api_version;
             let text = format!(
                 "ownerRef [{version}/{}, namespace: {namespace}, name: {}, uid: {}] does not exist in namespace \
                  \"{namespace}\"",

@@ -68,14 +68,16 @@ impl Evaluation<'_> {
                 })
             }
             ("ContainerResource", _, Some(source)) => {
-                let (name_of, container) = (&source.name, &source.container);
+                let name_of = &source.name;
+                let container = &source.container;
                 let (proposal, current) =
                     self.resource(name_of, container, &source.target).map_err(|why| Failure {
                         reason: "FailedGetContainerResourceMetric",
                         why,
                         of: format!("failed to get {container} container metric value"),
                     })?;
-                let (name_of, container) = (name_of.clone(), container.clone());
+                let name_of = name_of.clone();
+                let container = container.clone();
                 let status = ContainerResourceMetricStatus { name: name_of, container, current };
                 let status = MetricStatus {
                     type_: spec.type_.clone(),
@@ -108,7 +110,9 @@ impl Evaluation<'_> {
         }
         let samples = samples(podmetrics, resource, container);
         let tolerances = Tolerances::of(self.behavior);
-        let (pods, current, now) = (self.pods, self.current, self.now);
+        let pods = self.pods;
+        let current = self.current;
+        let now = self.now;
         let calculation = Calculation { pods, resource, container, current, tolerances, now };
         let is_bytes = resource == "memory";
         let average = |milli: i64| {

@@ -91,8 +91,8 @@ impl ScaleHistory {
                 (stabilized, DOWN_STABILIZED, limit(stabilized, bounds))
             }
             Some(behavior) => {
-                let (up, down) =
-                    (rules(behavior.scale_up.as_ref()), rules(behavior.scale_down.as_ref()));
+                let up = rules(behavior.scale_up.as_ref());
+                let down = rules(behavior.scale_down.as_ref());
                 let stabilized = self.stabilize_with(desired, bounds.current, (&up, &down), now);
                 let able = if desired >= bounds.current { UP_STABILIZED } else { DOWN_STABILIZED };
                 (stabilized, able, self.limit_with(stabilized, bounds, (&up, &down), now))
@@ -203,7 +203,8 @@ impl ScaleHistory {
             let start = current
                 .wrapping_sub(changed(&self.ups, seconds))
                 .wrapping_add(changed(&self.downs, seconds));
-            let (start, value) = (i64::from(start), i64::from(policy.value));
+            let start = i64::from(start);
+            let value = i64::from(policy.value);
             let limit = match (policy.type_.as_str(), is_up) {
                 ("Pods", true) => start + value,
                 ("Pods", false) => start - value,

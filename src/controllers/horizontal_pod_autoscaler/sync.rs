@@ -71,7 +71,8 @@ impl Sync {
     ) {
         let message = "the HPA controller was able to get the target's current scale";
         self.condition("AbleToScale", true, "SucceededGetScale", message, ctx);
-        let (min, max) = (self.hpa.spec.min_replicas.unwrap_or(1), self.hpa.spec.max_replicas);
+        let min = self.hpa.spec.min_replicas.unwrap_or(1);
+        let max = self.hpa.spec.max_replicas;
         self.current = scale.spec_replicas;
         match self.current {
             0 if min != 0 => {
@@ -169,7 +170,8 @@ impl Sync {
         {
             let message = format!("the HPA was unable to compute the replica count: {}", first.why);
             self.condition("ScalingActive", false, first.reason, &message, ctx);
-            let (failed, all) = (failures.len(), specs.len());
+            let failed = failures.len();
+            let all = specs.len();
             let why = format!(
                 "invalid metrics ({failed} invalid out of {all}), first error is: {}: {}",
                 first.of, first.why

@@ -306,7 +306,8 @@ impl Sync {
     }
 
     fn set_succeeded(&self, status: &mut JobStatus) {
-        let (job, counts) = (&self.job, &self.counts);
+        let job = &self.job;
+        let counts = &self.counts;
         let is_indexed = indexes::is_indexed(job);
         status.succeeded =
             omit_zero(if is_indexed { counts.completed.len() } else { counts.counted_succeeded });

@@ -68,7 +68,8 @@ impl RemainingContent {
                 Some(("DiscoveryFailed", text))
             }
             "NamespaceDeletionContentFailure" if !self.errors.is_empty() => {
-                let (count, errors) = (self.errors.len(), self.errors.join(", "));
+                let count = self.errors.len();
+                let errors = self.errors.join(", ");
                 let errors = if count == 1 { errors } else { format!("[{errors}]") };
                 let text =
                     format!("Failed to delete all resource types, {count} remaining: {errors}");

@@ -216,7 +216,8 @@ impl Sync {
         } else if finalizers > 0 {
             self.remaining.estimate = self.remaining.estimate.max(FINALIZER_ESTIMATE);
         } else {
-            let (info, name) = (kind.info(), self.namespace.metadata.name());
+            let info = kind.info();
+            let name = self.namespace.metadata.name();
             let prefix = match kind {
                 Kind::Pod => format!("failed to delete pods for namespace: {name}, err: "),
                 _ => String::new(),
@@ -232,7 +233,8 @@ impl Sync {
     fn status_request(&self, ctx: &Ctx<'_>) -> Option<(Request, u64)> {
         // While Pods are left, the conditions only report errors.
         let waits_for_pods = self.remaining.objects.contains_key(&Kind::Pod);
-        let (errors, unserved) = (self.remaining.errors.clone(), self.remaining.unserved.clone());
+        let errors = self.remaining.errors.clone();
+        let unserved = self.remaining.unserved.clone();
         let errors = RemainingContent { errors, unserved, ..RemainingContent::default() };
         let updated = with_conditions(
             &self.namespace,

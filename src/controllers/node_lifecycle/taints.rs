@@ -72,7 +72,8 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
     let mut taints: Vec<Taint> = node.taints().iter().filter(stays).cloned().collect();
     let mut add = |key: &str, effect: &str| {
         if !taints.iter().any(|taint| taint.key == key && taint.effect == effect) {
-            let (key, effect) = (key.to_owned(), effect.to_owned());
+            let key = key.to_owned();
+            let effect = effect.to_owned();
             taints.push(Taint { key, effect, time_added: Some(time::time(now)), value: None });
         }
     };

@@ -197,8 +197,8 @@ pub fn handle_disruption(
 #[must_use]
 pub fn zone_of(node: &Node) -> String {
     let label = |key: &str| node.metadata.label(key).unwrap_or_default();
-    let (region, zone) =
-        (label("topology.kubernetes.io/region"), label("topology.kubernetes.io/zone"));
+    let region = label("topology.kubernetes.io/region");
+    let zone = label("topology.kubernetes.io/zone");
     if region.is_empty() && zone.is_empty() { String::new() } else { format!("{region}:{zone}") }
 }
 

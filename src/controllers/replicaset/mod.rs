@@ -209,8 +209,8 @@ impl ReplicaSetController {
     }
 
     fn on_pod(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        let (old, new) =
-            (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
+        let old = delta.old.as_ref().and_then(Pod::of);
+        let new = delta.new.as_ref().and_then(Pod::of);
         let flavor = self.flavor;
         let owner_of = |pod: &Pod| owner_key(flavor, pod, caches);
         match (old, new) {

@@ -218,7 +218,8 @@ fn younger_first(
     criterion: DeletionCriterion,
     now: SimTime,
 ) -> Option<(Ordering, DeletionCriterion)> {
-    let (first, second) = (since(one), since(two));
+    let first = since(one);
+    let second = since(two);
     if first == second {
         return None;
     }

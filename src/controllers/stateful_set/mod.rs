@@ -229,8 +229,8 @@ impl Sync {
         match step {
             Step::Create(ordinal) => {
                 if let Some(claim) = self.terminating_claim(*ordinal, caches) {
-                    let (pod, set) =
-                        (identity::pod_name(&self.set, *ordinal), self.set.metadata.name());
+                    let pod = identity::pod_name(&self.set, *ordinal);
+                    let set = self.set.metadata.name();
                     let text = format!(
                         "Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being deleted"
                     );
@@ -296,7 +296,8 @@ impl Sync {
         let pod = identity::pod_name(&self.set, ordinal);
         let mut calls = Vec::new();
         for claim in identity::claims(&self.set, ordinal) {
-            let (namespace, name) = (claim.metadata.namespace(), claim.metadata.name());
+            let namespace = claim.metadata.namespace();
+            let name = claim.metadata.name();
             if caches.get::<PersistentVolumeClaim>(namespace, name).is_none() {
                 self.claims.insert(name.into(), pod.clone());
                 calls.push(Call { request: ctx.request_with(Verb::Create, claim), tag: CLAIM });
@@ -343,8 +344,8 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        let (verb, name) =
-            (if call.tag == CREATE { "Create" } else { "Delete" }, &call.request.name);
+        let verb = if call.tag == CREATE { "Create" } else { "Delete" };
+        let name = &call.request.name;
         let set = self.set.metadata.name();
         match outcome {
             Ok(_) => {

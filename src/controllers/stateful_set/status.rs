@@ -21,7 +21,10 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
         conditions: old.conditions,
         ..StatefulSetStatus::default()
     };
-    let (mut ready, mut available, mut current, mut updated) = (0, 0, 0, 0);
+    let mut ready = 0;
+    let mut available = 0;
+    let mut current = 0;
+    let mut updated = 0;
     for pod in state.pods.values() {
         status.replicas += i32::from(!pod.phase().is_empty());
         let is_ready = pod.has_phase(PodPhase::Running) && pod.is_ready();

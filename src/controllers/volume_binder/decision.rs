@@ -298,7 +298,8 @@ fn undeletable(volume: &PersistentVolume) -> Option<String> {
 #[must_use]
 pub fn claim_to_finish(volume: &PersistentVolume, caches: &Caches) -> Option<ObjectKey> {
     let reference = volume.spec.as_ref()?.claim_ref.as_ref()?;
-    let (namespace, name) = (text(reference.namespace.as_ref()), text(reference.name.as_ref()));
+    let namespace = text(reference.namespace.as_ref());
+    let name = text(reference.name.as_ref());
     let claim = caches.get::<PersistentVolumeClaim>(namespace, name)?;
     let unfinished =
         claim.spec.as_ref().is_some_and(|spec| text(spec.volume_name.as_ref()).is_empty());

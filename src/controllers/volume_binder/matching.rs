@@ -213,7 +213,8 @@ mod tests {
 
     #[test]
     fn the_smallest_volume_with_the_fewest_access_modes_is_chosen() {
-        let (once, many) = ("ReadWriteOnce", "ReadWriteMany");
+        let once = "ReadWriteOnce";
+        let many = "ReadWriteMany";
         let volumes = [
             volume("large", "5Gi", &[once], None),
             volume("small", "2Gi", &[once], None),

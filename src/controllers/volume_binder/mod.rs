@@ -99,7 +99,8 @@ impl Controller for VolumeBinder {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
-        let (namespace, name) = (&key.namespace, &key.name);
+        let namespace = &key.namespace;
+        let name = &key.name;
         let decision = match key.kind {
             Kind::PersistentVolume => caches
                 .get::<PersistentVolume>("", name)
@@ -118,7 +119,8 @@ impl Controller for VolumeBinder {
             .as_ref()
             .filter(|_| decision.check_claim)
             .and_then(|volume| claim_of(volume));
-        let (pair, steps) = (decision.pair, decision.steps.into());
+        let pair = decision.pair;
+        let steps = decision.steps.into();
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
         match asked {
             Some(claim) => {
@@ -223,6 +225,7 @@ impl Sync {
 
 fn claim_of(volume: &PersistentVolume) -> Option<ObjectKey> {
     let reference = volume.spec.as_ref()?.claim_ref.as_ref()?;
-    let (namespace, name) = (reference.namespace.as_deref()?, reference.name.as_deref()?);
+    let namespace = reference.namespace.as_deref()?;
+    let name = reference.name.as_deref()?;
     Some(ObjectKey::new(Kind::PersistentVolumeClaim, namespace, name))
 }

@@ -61,7 +61,8 @@ impl Pair {
     #[must_use]
     pub fn request(&self, step: &Step, ctx: &Ctx<'_>) -> Option<Request> {
         let update = |object: Object| ctx.request_with(Verb::Update, object);
-        let (volume, claim) = (self.volume.as_deref(), self.claim.as_deref());
+        let volume = self.volume.as_deref();
+        let claim = self.claim.as_deref();
         match step {
             Step::BindVolume => Some(update(bind_volume(volume?, claim?)?.into())),
             Step::UnbindVolume => Some(update(unbind_volume(volume?)?.into())),

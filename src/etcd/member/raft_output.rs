@@ -101,7 +101,8 @@ impl<V: Value> Member<V> {
 
     /// Role, term or leader may have changed.
     pub(super) fn on_role_changed(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
-        let (role, leader) = (self.raft.role(), self.raft.leader());
+        let role = self.raft.role();
+        let leader = self.raft.leader();
         out.push(Effect::RoleChanged { role, term: self.raft.term(), leader });
         if role != self.role {
             self.role = role;

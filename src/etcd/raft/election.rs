@@ -135,7 +135,8 @@ impl<M: StateMachine> Raft<M> {
     fn request_votes(&mut self, now: SimTime, vote_kind: VoteKind, reason: CampaignReason) {
         self.votes = [(self.id, true)].into();
         let term = if vote_kind == VoteKind::PreVote { self.term.next() } else { self.term };
-        let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
+        let last_index = self.log.last_index();
+        let last_term = self.log.last_term();
         for to in self.configuration.voters.iter().copied().filter(|id| *id != self.id) {
             let body = Body::Vote { vote_kind, last_index, last_term, reason };
             self.outbox.push((to, MessageOf::<M> { term, body }));

@@ -105,7 +105,8 @@ impl<M: StateMachine> Raft<M> {
     /// Answers the reads whose round a quorum has confirmed.
     pub(super) fn confirm_reads(&mut self) {
         let Some(leadership) = &self.leadership else { return };
-        let (own_id, latest) = (self.id, leadership.read_round);
+        let own_id = self.id;
+        let latest = leadership.read_round;
         let confirmed =
             |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
         let quorum_round =

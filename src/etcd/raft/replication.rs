@@ -146,8 +146,8 @@ impl<M: StateMachine> Raft<M> {
     }
 
     pub(super) fn on_heartbeat_reply(&mut self, now: SimTime, from: MemberId, round: u64) {
-        let (last_index, snapshot_timeout) =
-            (self.log.last_index(), self.settings.election_timeout);
+        let last_index = self.log.last_index();
+        let snapshot_timeout = self.settings.election_timeout;
         let Some(progress) = self.progress_mut(from) else { return };
         progress.on_heartbeat_reply(last_index);
         progress.read_round = progress.read_round.max(round);

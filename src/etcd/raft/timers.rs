@@ -38,7 +38,8 @@ impl<M: StateMachine> Raft<M> {
 
     pub(super) fn send_heartbeats(&mut self) {
         let Some(leadership) = &self.leadership else { return };
-        let (round, commit) = (leadership.read_round, self.commit);
+        let round = leadership.read_round;
+        let commit = self.commit;
         let due: Vec<_> =
             leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
         for (to, commit) in due {
@@ -55,7 +56,8 @@ impl<M: StateMachine> Raft<M> {
         }
         leadership.quorum_check_due = now + self.settings.election_timeout;
         leadership.transferee = None;
-        let (own_id, progress) = (self.id, &mut leadership.progress);
+        let own_id = self.id;
+        let progress = &mut leadership.progress;
         let alive = self
             .configuration
             .has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));

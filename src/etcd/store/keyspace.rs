@@ -146,7 +146,8 @@ mod tests {
     fn entry(stem: &str, number: u64) -> Arc<KeyValue<u64>> {
         // Some keys are the beginning of others.
         let digits = format!("{number:04}");
-        let (revision, key) = (Revision(1), [stem, digits.trim_end_matches('0')].concat().into());
+        let revision = Revision(1);
+        let key = [stem, digits.trim_end_matches('0')].concat().into();
         Arc::new(KeyValue {
             key,
             create_revision: revision,
@@ -166,7 +167,8 @@ mod tests {
 
     fn compare_with_a_map(stem: &str) {
         let mut random = Seed(1).stream("keyspace");
-        let (mut keyspace, mut model) = (Keyspace::new(), BTreeMap::new());
+        let mut keyspace = Keyspace::new();
+        let mut model = BTreeMap::new();
         for _ in 0..20_000 {
             let entry = entry(stem, random.below(2_000));
             if random.below(3) == 0 {

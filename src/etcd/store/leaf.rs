@@ -38,7 +38,8 @@ pub(super) struct Leaf<V> {
 
 impl<V> Leaf<V> {
     pub(super) fn new(entries: Vec<Arc<KeyValue<V>>>) -> Self {
-        let (first_key, last_key) = (Arc::clone(&entries[0].key), &entries[entries.len() - 1].key);
+        let first_key = Arc::clone(&entries[0].key);
+        let last_key = &entries[entries.len() - 1].key;
         let prefix_len =
             first_key.bytes().zip(last_key.bytes()).take_while(|(one, other)| one == other).count();
         let entries = entries

@@ -174,7 +174,8 @@ fn with_the_alarm_on_only_reads_and_deletes_are_accepted() {
 #[test]
 fn a_revoked_lease_takes_its_keys_with_it() {
     let mut store = Store::new();
-    let (lease, other) = (LeaseId(7), LeaseId(8));
+    let lease = LeaseId(7);
+    let other = LeaseId(8);
     store.grant(lease, SimDuration::from_secs(60)).unwrap();
     store.grant(other, SimDuration::from_secs(60)).unwrap();
     assert_eq!(store.grant(lease, SimDuration::from_secs(1)), Err(EtcdError::LeaseExists));

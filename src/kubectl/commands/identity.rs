@@ -45,7 +45,8 @@ pub(super) fn select(
 
 fn impersonated(flags: &Flags) -> Result<Option<Arc<User>>, Failure> {
     let groups = flags.all("as-group").iter().map(|group| group.as_str().into()).collect();
-    let (name, uid) = (flags.text_or_empty("as"), flags.text_or_empty("as-uid"));
+    let name = flags.text_or_empty("as");
+    let uid = flags.text_or_empty("as-uid");
     let user = User { name: name.into(), groups, uid: uid.into(), ..User::default() };
     if name.is_empty() && user != User::default() {
         return Err(Failure::client(

@@ -41,7 +41,8 @@ impl FlagHelp {
 fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
     let covers =
         |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
-    let (mut entries, mut applies) = (Vec::new(), false);
+    let mut entries = Vec::new();
+    let mut applies = false;
     for line in TEXT.lines() {
         match line.strip_prefix('[') {
             Some(paths) => applies = paths.trim_end_matches(']').split(", ").any(covers),

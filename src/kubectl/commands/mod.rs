@@ -140,7 +140,8 @@ pub fn is_read_only(line: &str) -> bool {
 /// Splits into the words before the command's first flag, and the rest, which includes flags that
 /// precede the command.
 fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
-    let (mut path, mut flags) = (Vec::new(), Vec::new());
+    let mut path = Vec::new();
+    let mut flags = Vec::new();
     let mut words = words.iter();
     while let Some(word) = words.next() {
         if word.starts_with('-') && path.is_empty() {

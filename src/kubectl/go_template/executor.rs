@@ -28,7 +28,8 @@ struct Executor<'v> {
 
 /// The output up to the first error.
 pub(super) fn execute(template: &GoTemplate, root: &Value) -> (String, Option<Error>) {
-    let (root, allows_missing_keys) = (Cow::Borrowed(root), template.allows_missing_keys);
+    let root = Cow::Borrowed(root);
+    let allows_missing_keys = template.allows_missing_keys;
     let mut executor = Executor {
         output: String::new(),
         variables: vec![("$", root.clone())],
@@ -93,7 +94,8 @@ impl<'v> Executor<'v> {
         body: &'v [Node],
         over: &Datum<'v>,
     ) -> Result<(), Error> {
-        let (span, scope) = (&pipeline.commands[0][0].span, self.variables.len());
+        let span = &pipeline.commands[0][0].span;
+        let scope = self.variables.len();
         let entries: Box<dyn Iterator<Item = (Value, Datum<'v>)>> = match (&**over, over.as_i64()) {
             (Value::Array(items), _) => {
                 Box::new((0..items.len()).map(|index| (index.into(), member(over, index))))

@@ -145,7 +145,8 @@ fn query_escaped(byte: u8) -> String {
 }
 
 fn printf(mut format: &str, values: &[Datum<'_>]) -> String {
-    let (mut output, mut values) = (String::new(), values.iter());
+    let mut output = String::new();
+    let mut values = values.iter();
     while let Some((before, rest)) = format.split_once('%') {
         output += before;
         let Some((end, verb)) =
@@ -184,7 +185,8 @@ fn formatted(options: &str, verb: char, value: &Value) -> String {
         digits.trim_start_matches(['+', '-', '#', ' ']).parse::<u16>().ok().map(usize::from)
     };
     let (flags, precision) = options.split_once('.').unwrap_or((options, ""));
-    let (width, precision) = (number(flags).unwrap_or(0), number(precision));
+    let width = number(flags).unwrap_or(0);
+    let precision = number(precision);
     let inner = |value: &Value| formatted(options, verb, value);
     let text = match (verb, value, value.as_i64(), value.as_f64()) {
         ('T', ..) => type_name(value).to_owned(),

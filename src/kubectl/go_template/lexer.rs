@@ -19,7 +19,8 @@ pub(super) type Tokens<'s> = Vec<(Token<'s>, Range<usize>)>;
 
 /// An action has no opening token, and ends with the sign `}}`.
 pub(super) fn tokens(source: &str) -> Result<Tokens<'_>, Error> {
-    let (mut tokens, mut rest) = (Vec::new(), source);
+    let mut tokens = Vec::new();
+    let mut rest = source;
     let offset = |rest: &str| source.len() - rest.len();
     while let Some((text, action)) = rest.split_once("{{") {
         let trimmed =

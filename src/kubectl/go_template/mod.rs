@@ -68,7 +68,8 @@ impl GoTemplate {
         let (output, error) = executor::execute(self, value);
         session.out(&output);
         let Some(error) = error else { return Ok(()) };
-        let (source, (line, column)) = (&self.source, error.place(&self.source));
+        let source = &self.source;
+        let (line, column) = error.place(&self.source);
         let error = format!(
             "template: output:{line}:{column}: executing \"output\" at <{}>: {}",
             &source[error.span], error.message

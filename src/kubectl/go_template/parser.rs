@@ -103,7 +103,8 @@ impl<'s> Parser<'s> {
 
     /// The nodes up to `else`, `end` or the end of the template.
     fn list(&mut self, depth: usize) -> Result<Vec<Node>, Error> {
-        let (mut nodes, scope) = (Vec::new(), self.variables.len());
+        let mut nodes = Vec::new();
+        let scope = self.variables.len();
         while let Some(token) =
             self.peek(0).filter(|token| !matches!(token, Token::Word("else" | "end")))
         {
@@ -136,7 +137,8 @@ impl<'s> Parser<'s> {
         let scope = self.variables.len();
         let pipeline = self.pipeline(depth)?;
         self.close()?;
-        let (body, mut otherwise) = (self.list(depth)?, Vec::new());
+        let body = self.list(depth)?;
+        let mut otherwise = Vec::new();
         let has_else = self.skip(Token::Word("else"));
         if has_else && matches!(self.peek(0), Some(Token::Word("if" | "with"))) {
             otherwise.push(self.control(depth + 1)?);
@@ -179,7 +181,8 @@ impl<'s> Parser<'s> {
     }
 
     fn operand(&mut self, depth: usize) -> Result<Operand, Error> {
-        let (token, start) = (self.take(), self.span.start);
+        let token = self.take();
+        let start = self.span.start;
         let (term, fields) = match token {
             Some(Token::Literal(value)) => (Term::Literal(value), ""),
             Some(Token::Word(word)) => {

@@ -97,11 +97,13 @@ fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String>
             .map_err(|error| error.to_string())
     };
     let selector = |text: &str| Selector::parse(text).map_err(|error| error.to_string());
-    let (group, version, kind) =
-        (pattern(&target.group)?, pattern(&target.version)?, pattern(&target.kind)?);
-    let (name, namespace) = (pattern(&target.name)?, pattern(&target.namespace)?);
-    let (labels, annotations) =
-        (selector(&target.label_selector)?, selector(&target.annotation_selector)?);
+    let group = pattern(&target.group)?;
+    let version = pattern(&target.version)?;
+    let kind = pattern(&target.kind)?;
+    let name = pattern(&target.name)?;
+    let namespace = pattern(&target.namespace)?;
+    let labels = selector(&target.label_selector)?;
+    let annotations = selector(&target.annotation_selector)?;
     let matches = |resource: &Resource| {
         let pairs = |field: &str| {
             from_value::<Pairs>(resource.value["metadata"][field].clone()).unwrap_or_default()

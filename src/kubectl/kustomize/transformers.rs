@@ -102,7 +102,8 @@ fn add_labels(
     resource: &mut Resource,
     Labels { pairs, include_selectors, include_templates }: &Labels,
 ) {
-    let (kind, value) = (resource.kind().to_owned(), &mut resource.value);
+    let kind = resource.kind().to_owned();
+    let value = &mut resource.value;
     add_pairs(value, "/metadata/labels", pairs);
     if *include_selectors || *include_templates {
         templates(&kind)

@@ -44,8 +44,8 @@ impl<'r> Session<'r> {
         workspace: &'r Workspace,
         defaults: &'r Defaults,
     ) -> Self {
-        let (now, namespace) =
-            (journal.started, Arc::clone(&defaults.kubeconfig.current().namespace));
+        let now = journal.started;
+        let namespace = Arc::clone(&defaults.kubeconfig.current().namespace);
         Self {
             journal,
             workspace,

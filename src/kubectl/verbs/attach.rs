@@ -83,7 +83,8 @@ pub(super) fn to_container(
     let handle = session.send(request.part(Subresource::Attach).body(Body::Attach(options)));
     exec::stream_output(session, handle)?;
     if tty && !flags.is_true("quiet") {
-        let (name, namespace) = (pod.metadata.name(), pod.metadata.namespace());
+        let name = pod.metadata.name();
+        let namespace = pod.metadata.namespace();
         let command = format!("'kubectl attach {name} -c {container} -n {namespace} -i -t'");
         let is_ephemeral =
             pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container);

@@ -39,7 +39,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
              utilization or '500m' for milliCPU).",
         );
     }
-    let (min, max) = (flags.number("min").unwrap_or(-1), flags.number("max").unwrap_or(-1));
+    let min = flags.number("min").unwrap_or(-1);
+    let max = flags.number("max").unwrap_or(-1);
     if max < 1 {
         let message = format!("--max=MAXPODS is required and must be at least 1, max: {max}");
         return Err(Failure::client(message));

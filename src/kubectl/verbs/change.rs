@@ -118,7 +118,8 @@ pub fn patch_each(
     operation: &str,
     change: impl Fn(&mut Value) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
@@ -152,7 +153,8 @@ pub fn no_pod_spec_error(value: &Value) -> Failure {
     let text = |pointer: &str| {
         value.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned()
     };
-    let (kind, name) = (text("/kind").to_lowercase(), text("/metadata/name"));
+    let kind = text("/kind").to_lowercase();
+    let name = text("/metadata/name");
     Failure::client(format!(
         "error: {kind}s/{name} the object is not a pod or does not have a pod template: {}",
         text("/kind")

@@ -23,7 +23,8 @@ const KUSTOMIZE_VERSION: &str = "v5.8.1";
 pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
     let client_only = flags.is_true("client");
-    let (client, server) = (session.defaults().client_version, session.defaults().server_version);
+    let client = session.defaults().client_version;
+    let server = session.defaults().server_version;
     if !format.is_human() {
         let info = |version: Version| json!({"major": "1", "minor": version.minor.to_string(), "gitVersion": version.to_string()});
         let mut value =

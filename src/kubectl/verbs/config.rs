@@ -21,7 +21,8 @@ pub const SET_CREDENTIALS_FLAGS: &[&str] = &[":token", ":username", ":password"]
 /// # Errors
 /// For unsupported output formats.
 pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let (config, server) = (&session.defaults().kubeconfig, &*session.defaults().server);
+    let config = &session.defaults().kubeconfig;
+    let server = &*session.defaults().server;
     let shows_all = !flags.is_true("minify");
     let contexts = config.contexts.iter().filter(|(name, _)| shows_all || **name == config.current);
     let contexts = contexts.map(

@@ -49,7 +49,8 @@ pub fn choose(
         if exists(pod, wanted) {
             return Ok(wanted.to_owned());
         }
-        let (name, all) = (pod.metadata.name(), all_names(pod));
+        let name = pod.metadata.name();
+        let all = all_names(pod);
         return Err(Failure::client(format!(
             "container {wanted} is not valid for pod {name} out of: {all}"
         )));

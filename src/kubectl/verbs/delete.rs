@@ -225,7 +225,8 @@ pub fn wait_deleted(
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
-                    let (resource, name) = (key.kind.plural(), &key.name);
+                    let resource = key.kind.plural();
+                    let name = &key.name;
                     let message =
                         format!("timed out waiting for the condition on {resource}/{name}");
                     return Err(Failure::client(message));

@@ -103,7 +103,8 @@ fn drain_node(
     let pods = pods_to_evict(session, flags, node, true)?;
     if dry_run != DryRun::None {
         for pod in &pods {
-            let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
+            let namespace = pod.metadata.namespace();
+            let name = pod.metadata.name();
             session.line(&format!("evicting pod {namespace}/{name}{}", dry_run.suffix()));
         }
         return Ok(());
@@ -141,7 +142,9 @@ fn pods_to_evict(
     let fields = format!("spec.nodeName={node}");
     let labels = flags.text_or_empty("pod-selector").to_owned();
     let list = session.list(podlab_model::Kind::Pod, "", &labels, &fields)?;
-    let (mut to_evict, mut warned, mut refused) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+    let mut to_evict = Vec::new();
+    let mut warned = BTreeMap::new();
+    let mut refused = BTreeMap::new();
     for pod in list.items.iter().filter_map(Object::get::<Pod>) {
         let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
         let (notice, should_evict) = match drain_action(pod, flags) {
@@ -268,7 +271,8 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
                 matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll)
             };
             for eviction in evictions.extract_if(.., |eviction| waits(eviction)) {
-                let (name, namespace) = (&eviction.key.name, &eviction.key.namespace);
+                let name = &eviction.key.name;
+                let namespace = &eviction.key.namespace;
                 failures.push(Failure::client(format!(
                     "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: context deadline exceeded"
                 )));
@@ -315,7 +319,8 @@ fn advance(
     arrival: &Arrival,
     expired_timeout: Option<SimDuration>,
 ) -> Result<bool, Failure> {
-    let (name, namespace) = (eviction.key.name.clone(), eviction.key.namespace.clone());
+    let name = eviction.key.name.clone();
+    let namespace = eviction.key.namespace.clone();
     match (&eviction.stage, arrival) {
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => {
             return Ok(true);

@@ -245,7 +245,8 @@ fn indent(text: &str, depth: usize) -> String {
 /// Breaks lines at blanks where they grow longer than `width` (mitchellh/go-wordwrap).
 fn wrap(text: &str, width: usize) -> String {
     let wrapped = text.split('\n').map(|line| {
-        let (mut out, mut column) = (String::new(), 0);
+        let mut out = String::new();
+        let mut column = 0;
         for word in line.split_inclusive(' ').flat_map(|part| {
             [part.trim_end_matches(' '), &part[part.trim_end_matches(' ').len()..]]
         }) {

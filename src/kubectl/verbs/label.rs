@@ -96,7 +96,8 @@ fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(),
 }
 
 fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
-    let (mut set, mut removed) = (BTreeMap::new(), Vec::new());
+    let mut set = BTreeMap::new();
+    let mut removed = Vec::new();
     for pair in pairs {
         if let Some((key, value)) = pair.split_once('=') {
             if map == MetadataMap::Labels {
@@ -137,7 +138,8 @@ fn update_object(
     set: &BTreeMap<String, String>,
     removed: &[String],
 ) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let meta = item.object.meta();
     let existing = if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }
         .clone()

@@ -164,7 +164,8 @@ fn request(session: &Session<'_>, flags: &Flags, source: &LogSource) -> Request 
         since_time: flags.text("since-time").map(Arc::from),
         limit_bytes: flags.number("limit-bytes").and_then(|bytes| usize::try_from(bytes).ok()),
     };
-    let (namespace, name) = (source.pod.metadata.namespace(), source.pod.metadata.name());
+    let namespace = source.pod.metadata.namespace();
+    let name = source.pod.metadata.name();
     session
         .request(Verb::Get, Kind::Pod, namespace)
         .named(name)

@@ -52,7 +52,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if found.items.is_empty() && found.failures.is_empty() && manifests::has_file_flags(flags) {
         return Err(Failure::client("no objects passed to patch"));
     }
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let value = match dry_run {
@@ -74,7 +75,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Value, Failure> {
-    let (kind, value) = (object.kind(), printed::value(object));
+    let kind = object.kind();
+    let value = printed::value(object);
     let patched = match (type_, kind) {
         (PatchType::Json, _) => apply_json(&value, patch).map_err(|error| error.to_string()),
         (PatchType::Strategic, Kind::Custom(_)) => Err(format!(

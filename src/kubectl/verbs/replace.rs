@@ -45,7 +45,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let live = session.get(&key)?;
     let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();

@@ -67,7 +67,8 @@ fn scale_object(
     replicas: i32,
     current: i64,
 ) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let key = item.object.key();
     if !key.kind.info().subresources.contains(&"scale") {
         let message = "the server could not find the requested resource";

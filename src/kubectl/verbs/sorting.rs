@@ -89,16 +89,19 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
 
 /// Natural sort order: `web-2` before `web-10`.
 fn compare_natural(one: &str, other: &str) -> Ordering {
-    let (mut one, mut other) = (one, other);
+    let mut one = one;
+    let mut other = other;
     loop {
         let digits = |text: &str| {
             text.len() - text.trim_start_matches(|letter: char| letter.is_ascii_digit()).len()
         };
-        let (left, right) = (digits(one), digits(other));
+        let left = digits(one);
+        let right = digits(other);
         if left > 0 && right > 0 {
             let number =
                 |text: &str, length: usize| text[..length].trim_start_matches('0').to_owned();
-            let (first, second) = (number(one, left), number(other, right));
+            let first = number(one, left);
+            let second = number(other, right);
             let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(&second));
             if ordering != Ordering::Equal {
                 return ordering;

@@ -66,7 +66,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     };
     let found = resources::fetch_once(session, flags, &selection)?;
     let mut failures = found.failures.clone();
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         let operation = update_taints(&mut value, item.object.name(), flags, &added, &removed)?;

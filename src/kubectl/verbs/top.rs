@@ -84,8 +84,8 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
             capacity.map_or_else(String::new, |capacity| format!("{}%\t", percent(used, capacity)))
         };
-        let (cpu_percent, memory_percent) =
-            (share("cpu", node.usage.cpu), share("memory", node.usage.memory));
+        let cpu_percent = share("cpu", node.usage.cpu);
+        let memory_percent = share("memory", node.usage.memory);
         text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
     }
     for name in capacities.keys() {
@@ -113,10 +113,8 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let by_container = flags.is_true("containers");
     let mut text = String::new();
     if !flags.is_true("no-headers") {
-        let (namespace, pod) = (
-            if all_namespaces { "NAMESPACE\t" } else { "" },
-            if by_container { "POD\t" } else { "" },
-        );
+        let namespace = if all_namespaces { "NAMESPACE\t" } else { "" };
+        let pod = if by_container { "POD\t" } else { "" };
         text += &format!("{namespace}{pod}NAME\tCPU(cores)\tMEMORY(bytes)\t\n");
     }
     for pod in &measured {
@@ -182,7 +180,8 @@ fn fetch_metrics(
     if let Some(name) = flags.args.first() {
         return Ok(vec![session.get(&ObjectKey::new(kind, namespace, name.as_str()))?]);
     }
-    let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
+    let labels = flags.text_or_empty("selector");
+    let fields = flags.text_or_empty("field-selector");
     Ok(session.list(kind, namespace, labels, fields)?.items)
 }
 
@@ -190,7 +189,8 @@ fn fetch_metrics(
 /// `verifyEmptyMetrics`.
 fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let namespace = session.namespace();
-    let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
+    let labels = flags.text_or_empty("selector");
+    let fields = flags.text_or_empty("field-selector");
     let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
     for pod in &found {
         let created = podlab_model::Meta::creation_time(pod);

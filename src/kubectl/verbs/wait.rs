@@ -81,7 +81,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     session.each(&found.items, &mut failures, |session, item| {
         wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
-        let (format, value) = (Format::from_flags(flags)?, printed::value(&item.object));
+        let format = Format::from_flags(flags)?;
+        let value = printed::value(&item.object);
         output::print_changed(
             session,
             &format,
@@ -175,7 +176,8 @@ fn wait_for_all(
             WaitFor::Delete => wait_deleted(session, &object.key(), object.uid(), Some(deadline))?,
             other if timeout == SimDuration::ZERO => {
                 if !is_met(other, object) {
-                    let (kind, name) = (object.kind().plural(), object.name());
+                    let kind = object.kind().plural();
+                    let name = object.name();
                     return Err(Failure::client(format!("condition not met for {kind}/{name}")));
                 }
             }
@@ -204,7 +206,8 @@ fn wait_for_condition(
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
-                    let (resource, name) = (key.kind.plural(), &key.name);
+                    let resource = key.kind.plural();
+                    let name = &key.name;
                     let message =
                         format!("timed out waiting for the condition on {resource}/{name}");
                     return Err(Failure::client(message));

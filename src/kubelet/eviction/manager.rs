@@ -138,7 +138,8 @@ fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '
 }
 
 pub(super) fn termination(message: &str, grace: u64, is_disruption: bool) -> Termination {
-    let (reason, message) = ("Evicted".into(), message.into());
+    let reason = "Evicted".into();
+    let message = message.into();
     Termination { reason, message, grace: Some(grace), is_disruption, is_rejection: false }
 }
 

@@ -25,8 +25,8 @@ pub fn eviction_message(
         let wanted = threshold.amount.of(seen.capacity);
         // Percentages become quantities with binary suffixes, whatever they measure.
         let is_share = matches!(threshold.amount, Amount::Share(_));
-        let (wanted, left) =
-            (quantity(wanted, is_counted && !is_share), quantity(seen.available, is_counted));
+        let wanted = quantity(wanted, is_counted && !is_share);
+        let left = quantity(seen.available, is_counted);
         message += &format!("Threshold quantity: {wanted}, available: {left}. ");
     }
     if matches!(resource, Resource::Inodes | Resource::Pids) {

@@ -213,7 +213,8 @@ fn stop(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
 
 fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), String> {
     let container = find_container(context, id)?;
-    let (id, init) = (container.id, container.init);
+    let id = container.id;
+    let init = container.init;
     let cause = context
         .kernel
         .sandbox
@@ -230,7 +231,8 @@ fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), String>
 /// `About a minute ago`. Source: `HumanDuration` of docker/go-units.
 fn format_age(since: SimTime, now: SimTime) -> String {
     let seconds = now.since(since).as_secs();
-    let (minutes, hours) = (seconds / 60, (seconds + 1_800) / 3_600);
+    let minutes = seconds / 60;
+    let hours = (seconds + 1_800) / 3_600;
     let text = match () {
         () if seconds < 1 => "Less than a second".to_owned(),
         () if seconds == 1 => "1 second".to_owned(),
@@ -247,7 +249,8 @@ fn format_age(since: SimTime, now: SimTime) -> String {
 
 /// `72.1MB`: three significant digits, decimal units.
 fn format_size(bytes: u64) -> String {
-    let (mut unit, mut size) = (0, 1_u64);
+    let mut unit = 0;
+    let mut size = 1_u64;
     while unit < 4 && bytes / size >= 1_000 {
         unit += 1;
         size *= 1_000;

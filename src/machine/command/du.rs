@@ -28,7 +28,8 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
     };
     let here = [".".to_owned()];
     let operands = if arguments.operands.is_empty() { &here[..] } else { &arguments.operands };
-    let (mut status, mut total) = (0, 0);
+    let mut status = 0;
+    let mut total = 0;
     for operand in operands {
         let file = context.path(operand);
         let size_of_file: fn(&FileInfo) -> u64 =

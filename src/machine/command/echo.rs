@@ -9,7 +9,8 @@ use crate::shell::escape::unescape_with;
 pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     let mut args = &context.argv[1..];
     let is_dash = context.shell == Some(Dialect::Dash);
-    let (mut newline, mut escapes) = (true, is_dash);
+    let mut newline = true;
+    let mut escapes = is_dash;
     while let Some(arg) = args.first() {
         let letters = arg.strip_prefix('-').unwrap_or_default();
         let known = if is_dash { "n" } else { "neE" };

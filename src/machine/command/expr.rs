@@ -143,7 +143,8 @@ impl<'w> Parser<'w> {
     fn sum(&mut self) -> EvalResult {
         let mut left = self.product()?;
         while let Some(operator) = self.take(&["+", "-"]) {
-            let (one, other) = (parse_integer(&left)?, parse_integer(&self.product()?)?);
+            let one = parse_integer(&left)?;
+            let other = parse_integer(&self.product()?)?;
             let sum = if operator == "+" { one.checked_add(other) } else { one.checked_sub(other) };
             left = format_integer(sum)?;
         }
@@ -153,7 +154,8 @@ impl<'w> Parser<'w> {
     fn product(&mut self) -> EvalResult {
         let mut left = self.matching()?;
         while let Some(operator) = self.take(&["*", "/", "%"]) {
-            let (one, other) = (parse_integer(&left)?, parse_integer(&self.matching()?)?);
+            let one = parse_integer(&left)?;
+            let other = parse_integer(&self.matching()?)?;
             if other == 0 && operator != "*" {
                 return Err(ExprError::Value("division by zero"));
             }
@@ -213,7 +215,8 @@ impl<'w> Parser<'w> {
                 match_pattern(&text, &self.primary_expression()?)
             }
             "index" => {
-                let (text, characters) = (self.primary_expression()?, self.primary_expression()?);
+                let text = self.primary_expression()?;
+                let characters = self.primary_expression()?;
                 Ok(text
                     .chars()
                     .position(|c| characters.contains(c))
@@ -221,11 +224,9 @@ impl<'w> Parser<'w> {
                     .to_string())
             }
             "substr" => {
-                let (text, from, count) = (
-                    self.primary_expression()?,
-                    self.primary_expression()?,
-                    self.primary_expression()?,
-                );
+                let text = self.primary_expression()?;
+                let from = self.primary_expression()?;
+                let count = self.primary_expression()?;
                 let place = |text: &str| {
                     parse_integer(text)
                         .ok()

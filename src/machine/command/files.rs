@@ -86,7 +86,8 @@ pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
 /// `rm [-r] [-f] path…`
 pub fn rm(context: &mut Context<'_, '_>) -> i32 {
     let (letters, mut operands) = context.options();
-    let (is_recursive, is_forced) = (letters.contains(['r', 'R']), letters.contains('f'));
+    let is_recursive = letters.contains(['r', 'R']);
+    let is_forced = letters.contains('f');
     operands.retain(|operand| !is_forced || !operand.is_empty());
     for_each_path(
         &operands,

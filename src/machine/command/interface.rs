@@ -57,7 +57,8 @@ pub(super) fn in_subnet(address: Ipv4Addr, last: u8) -> Ipv4Addr {
 /// `eth0` is first.
 pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
     let Some(IpAddr::V4(own)) = kernel.sandbox.config.ip else { return Vec::new() };
-    let (mtu, bridge) = (kernel.shared.pod_mtu, kernel.shared.system.bridge);
+    let mtu = kernel.shared.pod_mtu;
+    let bridge = kernel.shared.system.bridge;
     let veth_index = |pod: Ipv4Addr| u32::from(pod.octets()[3]) + 3;
     if !kernel.sandbox.config.host_network {
         return vec![Interface {
@@ -65,7 +66,8 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
             ..Interface::new(2, "eth0", own, mtu)
         }];
     }
-    let (mut all, veths) = (vec![Interface::new(2, "eth0", own, ETHERNET_MTU)], kernel.veths());
+    let mut all = vec![Interface::new(2, "eth0", own, ETHERNET_MTU)];
+    let veths = kernel.veths();
     // The plugin creates the bridge for the first Pod.
     let first = veths.first().filter(|_| !bridge.is_empty());
     all.extend(first.map(|veth| Interface::new(3, bridge, in_subnet(veth.pod, 1), mtu)));

@@ -61,8 +61,8 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
         text += &format!("    inet 127.0.0.1/8 scope host lo\n{forever}");
     }
     for interface in interfaces(context.kernel) {
-        let (label, Interface { index, name, peer, master, mtu, mac, address }) =
-            (interface.label(), interface);
+        let label = interface.label();
+        let Interface { index, name, peer, master, mtu, mac, address } = interface;
         let master = if master.is_empty() { String::new() } else { format!("master {master} ") };
         let flags = if is_gnu || peer.is_none() { "" } else { ",M-DOWN" };
         let group = if peer.is_some() { group } else { "" };

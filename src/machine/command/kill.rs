@@ -108,8 +108,10 @@ fn parse_signal(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Sign
 /// The exit code, if the operand is invalid or names no process.
 fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) -> Result<(), i32> {
     let Some(caller) = context.kernel.sandbox.processes.get(&context.host) else { return Err(1) };
-    let (namespace, own_pid, own_host, cause) =
-        (caller.namespace, caller.pid, caller.host, caller.cause);
+    let namespace = caller.namespace;
+    let own_pid = caller.pid;
+    let own_host = caller.host;
+    let cause = caller.cause;
     let kind = dialect(context);
     let Ok(number) = operand.parse::<i64>() else {
         let (text, code) = match kind {

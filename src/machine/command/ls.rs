@@ -58,7 +58,9 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     let listing = Listing { letters, flavour: context.flavour, users, groups };
     let operands = if operands.is_empty() { vec!["."] } else { operands };
     let is_one_of_many = operands.len() > 1;
-    let (mut files, mut directories, mut status) = (Vec::new(), Vec::new(), 0);
+    let mut files = Vec::new();
+    let mut directories = Vec::new();
+    let mut status = 0;
     for operand in operands {
         let full = context.path(operand);
         match context.view().and_then(|view| {
@@ -220,12 +222,15 @@ impl Listing {
             Flavour::Gnu => cells.iter().map(|cells| cells[at].len()).max().unwrap_or(0),
             Flavour::Busybox => fixed,
         };
-        let (users, groups, sizes) =
-            (width(0, 8), width(1, 8), width(2, if self.has('h') { 7 } else { 9 }));
+        let users = width(0, 8);
+        let groups = width(1, 8);
+        let sizes = width(2, if self.has('h') { 7 } else { 9 });
         let links = if self.flavour == Flavour::Gnu { "1" } else { "   1" };
         let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
-            let (bits, time, name, target) =
-                (format_mode(row), format_mtime(row), &row.name, &row.target);
+            let bits = format_mode(row);
+            let time = format_mtime(row);
+            let name = &row.name;
+            let target = &row.target;
             format!(
                 "{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"
             )

@@ -7,7 +7,8 @@ use crate::image::executable::Flavour;
 /// A size such as `1.5G`. GNU rounds up; busybox always shows one decimal.
 pub(super) fn human_size(bytes: u64, is_gnu: bool) -> String {
     let bytes = u128::from(bytes);
-    let (mut unit, mut size) = (0, 1_u128);
+    let mut unit = 0;
+    let mut size = 1_u128;
     while bytes / size >= 1_024 {
         unit += 1;
         size <<= 10;
@@ -27,7 +28,8 @@ pub(super) fn human_size(bytes: u64, is_gnu: bool) -> String {
 pub fn free(context: &mut Context<'_, '_>) -> i32 {
     let (letters, _) = context.options();
     let is_gnu = context.flavour == Flavour::Gnu;
-    let (total, used) = (context.kernel.shared.memory_capacity, context.kernel.shared.memory_used);
+    let total = context.kernel.shared.memory_capacity;
+    let used = context.kernel.shared.memory_used;
     let left = total.saturating_sub(used);
     let show = |bytes: u64| match letters.chars().last() {
         Some('b') => bytes.to_string(),
@@ -52,7 +54,8 @@ pub fn free(context: &mut Context<'_, '_>) -> i32 {
 
 /// `23Gi`, `3.3Gi`: truncated, not rounded. Source: procps, `scale_size`.
 fn human_size_iec(bytes: u64) -> String {
-    let (mut unit, mut size) = (0, 1_u64);
+    let mut unit = 0;
+    let mut size = 1_u64;
     while unit < 5 && bytes / size >= 1_024 {
         unit += 1;
         size <<= 10;

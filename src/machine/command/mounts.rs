@@ -26,7 +26,8 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
 /// `df [-h] [path…]`
 pub fn df(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
-    let (is_human, is_gnu) = (letters.contains('h'), context.flavour == Flavour::Gnu);
+    let is_human = letters.contains('h');
+    let is_gnu = context.flavour == Flavour::Gnu;
     let mut shown: Vec<MountEntry> = mount_table(context.host, context.kernel)
         .into_iter()
         .filter(|row| row.space.is_some())

@@ -69,7 +69,8 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
         return super::ip::print_routes(context);
     }
     let is_busybox = context.flavour == Flavour::Busybox;
-    let (shows_listeners, shows_programs) = (letters.contains(['l', 'a']), letters.contains('p'));
+    let shows_listeners = letters.contains(['l', 'a']);
+    let shows_programs = letters.contains('p');
     let title = if letters.contains('a') {
         "servers and established"
     } else if shows_listeners {

@@ -34,8 +34,8 @@ fn x509(context: &mut Context<'_, '_>) -> Result<String, String> {
     let date = |name: &str, seconds: i64| {
         format!("{name}={}\n", format_time(seconds * 1_000, "%b %e %H:%M:%S %Y GMT"))
     };
-    let (start, end) =
-        (date("notBefore", certificate.valid.0), date("notAfter", certificate.valid.1));
+    let start = date("notBefore", certificate.valid.0);
+    let end = date("notAfter", certificate.valid.1);
     let field = |option: &&str| match *option {
         "-subject" => Ok(format!("subject={}\n", certificate.subject.replace('=', " = "))),
         "-issuer" => Ok(format!("issuer={}\n", certificate.issuer.replace('=', " = "))),

@@ -45,7 +45,8 @@ fn parse_owner(
         let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     };
-    let (users, groups) = (text("/etc/passwd"), text("/etc/group"));
+    let users = text("/etc/passwd");
+    let groups = text("/etc/group");
     let (user, group) =
         owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
     let has_own_group = group == Some("") && !user.is_empty();

@@ -176,11 +176,9 @@ fn format_start_time(seconds: i64) -> String {
 
 fn full_format_line(row: &ProcessRow) -> String {
     let percent = row.cpu_milli / 10;
-    let (start, time, command) = (
-        format_start_time(row.started_at),
-        format_cpu_time(row.cpu_micros),
-        mark_defunct(row, &row.command),
-    );
+    let start = format_start_time(row.started_at);
+    let time = format_cpu_time(row.cpu_micros);
+    let command = mark_defunct(row, &row.command);
     format!(
         "{:<8} {:>7} {:>7} {percent:>2} {start} ?        {time} {command}\n",
         short_user(row),
@@ -191,12 +189,12 @@ fn full_format_line(row: &ProcessRow) -> String {
 
 fn long_format_line(row: &ProcessRow) -> String {
     let ProcessRow { state, pid, parent, .. } = row;
-    let (user, percent, pages) = (short_user(row), row.cpu_milli / 10, row.memory / 4_096);
-    let (start, time, command) = (
-        format_start_time(row.started_at),
-        format_cpu_time(row.cpu_micros),
-        mark_defunct(row, &row.command),
-    );
+    let user = short_user(row);
+    let percent = row.cpu_milli / 10;
+    let pages = row.memory / 4_096;
+    let start = format_start_time(row.started_at);
+    let time = format_cpu_time(row.cpu_micros);
+    let command = mark_defunct(row, &row.command);
     format!(
         "4 {state} {user:<8} {pid:>7} {parent:>7} {percent:>2}  80   0 - {pages:>5} -      {start} ?        {time} {command}\n"
     )
@@ -209,8 +207,9 @@ fn short_user(row: &ProcessRow) -> String {
 
 fn user_format_line(row: &ProcessRow, total: u64) -> String {
     let share = |thousandths: u64| format!("{}.{}", thousandths / 10, thousandths % 10);
-    let (cpu, memory, kib) =
-        (share(row.cpu_milli), share(row.memory * 1_000 / total), row.memory / 1_024);
+    let cpu = share(row.cpu_milli);
+    let memory = share(row.memory * 1_000 / total);
+    let kib = row.memory / 1_024;
     let seconds = row.cpu_micros / 1_000_000;
     format!(
         "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} ?        {:<4} {} {:>3}:{:02} {}\n",

@@ -12,7 +12,9 @@ const SECTOR: u64 = 512;
 /// `stat [-c format] file…`
 pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     let mut args = context.argv[1..].iter();
-    let (mut format, mut files, mut follows) = (None, Vec::new(), false);
+    let mut format = None;
+    let mut files = Vec::new();
+    let mut follows = false;
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "-c" | "--format" => format = args.next().cloned(),

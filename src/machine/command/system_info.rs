@@ -78,8 +78,8 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
     else {
         return 1;
     };
-    let (users, known_groups) =
-        (user_names(container, context.kernel), group_names(container, context.kernel));
+    let users = user_names(container, context.kernel);
+    let known_groups = group_names(container, context.kernel);
     let Some((group, mut groups)) = context
         .kernel
         .sandbox

@@ -163,7 +163,8 @@ impl Parser<'_, '_> {
         if let (Some(operator), Some(right)) = (self.peek(1), self.peek(2))
             && is_binary(operator)
         {
-            let (operator, right) = (operator.to_owned(), right.to_owned());
+            let operator = operator.to_owned();
+            let right = right.to_owned();
             self.at += 3;
             return self.compare(&first, &operator, &right);
         }

@@ -106,7 +106,8 @@ mod tests {
 
     #[test]
     fn verification_checks_issuer_host_and_expiry() {
-        let (leaf, ca) = (certificate("CN=shop.example", "CN=ca"), certificate("CN=ca", "CN=ca"));
+        let leaf = certificate("CN=shop.example", "CN=ca");
+        let ca = certificate("CN=ca", "CN=ca");
         let now = SimTime::ZERO;
         assert_eq!(leaf.verify_error("shop.example", &[], now), Some(VerifyError::UnknownIssuer));
         assert_eq!(ca.verify_error("shop.example", &[], now), Some(VerifyError::SelfSigned));

@@ -150,8 +150,9 @@ impl<'k, 'm> ServerContext<'k, 'm> {
 
     pub(crate) fn view(&mut self) -> Result<View<'_>, Errno> {
         let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
-        let (container, user, umask) =
-            (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        let container = process.container.ok_or(Errno::NotFound)?;
+        let user = process.user;
+        let umask = process.umask;
         self.kernel.view(container, user).map(|view| View { umask, ..view }).ok_or(Errno::NotFound)
     }
 
@@ -177,7 +178,8 @@ impl<'k, 'm> ServerContext<'k, 'm> {
         scratch: &str,
         bytes: Vec<u8>,
     ) -> Result<(), Errno> {
-        let (file, scratch) = (self.absolute_path(file), self.absolute_path(scratch));
+        let file = self.absolute_path(file);
+        let scratch = self.absolute_path(scratch);
         let mut view = self.view()?;
         view.truncate(&scratch)?;
         let node = view.remove(&scratch)?;

@@ -50,7 +50,8 @@ impl View<'_> {
             meta.modified = now;
             return Ok(end);
         }
-        let (mut stored, mut zeros) = (Vec::new(), 0);
+        let mut stored = Vec::new();
+        let mut zeros = 0;
         overwrite(&mut stored, &mut zeros, start, bytes);
         self.set_bytes(&place, stored.into(), zeros)?;
         Ok(end)
@@ -100,7 +101,9 @@ impl View<'_> {
         bytes: Arc<Vec<u8>>,
         zeros: u64,
     ) -> Result<(), Errno> {
-        let (now, user, mode) = (self.now, self.user, 0o666 & !self.umask);
+        let now = self.now;
+        let user = self.user;
+        let mode = 0o666 & !self.umask;
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         if let Some(Node::File(file)) = tree.get_mut(&place.parts) {
             file.content = Content::Bytes(bytes, zeros);

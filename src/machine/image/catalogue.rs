@@ -71,7 +71,8 @@ struct Source {
 impl Source {
     fn new(spec: ImageSpec) -> Self {
         let spec = Arc::new(spec);
-        let (for_root, for_alpine) = (Arc::clone(&spec), Arc::clone(&spec));
+        let for_root = Arc::clone(&spec);
+        let for_alpine = Arc::clone(&spec);
         Self {
             spec,
             root: Lazy::new(move || build_root(&for_root)),

@@ -32,7 +32,8 @@ impl ImageSpec {
 
     /// The same image built on Alpine, if it has such a variant.
     pub(super) fn on_alpine(&self) -> Option<Self> {
-        let (shell, tools) = (Some(Dialect::Ash), Some(Flavour::Busybox));
+        let shell = Some(Dialect::Ash);
+        let tools = Some(Flavour::Busybox);
         (self.has_variant("alpine") && self.tools != tools).then(|| {
             let cmd =
                 if self.cmd == ["bash"] { vec!["/bin/sh".to_owned()] } else { self.cmd.clone() };

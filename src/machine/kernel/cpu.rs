@@ -158,7 +158,8 @@ mod tests {
 
     #[test]
     fn a_busy_loop_uses_all_elapsed_time() {
-        let (mut account, mut now) = (CpuAccount::default(), SimTime::from_secs(1));
+        let mut account = CpuAccount::default();
+        let mut now = SimTime::from_secs(1);
         for _ in 0..2_000 {
             now = account.charge(now, QUANTUM).unwrap();
         }

@@ -354,12 +354,14 @@ impl Kernel<'_> {
             }
             OpenKind::Text(..) | OpenKind::PipeRead(_) => Err(Errno::BadDescriptor),
             OpenKind::Log(container, stream) => {
-                let (container, stream) = (*container, *stream);
+                let container = *container;
+                let stream = *stream;
                 self.write_log(container, stream, bytes);
                 Ok(WriteOutcome::Bytes(bytes.len()))
             }
             OpenKind::Capture(exec, stream) => {
-                let (exec, stream) = (*exec, *stream);
+                let exec = *exec;
+                let stream = *stream;
                 if self
                     .sandbox
                     .execs

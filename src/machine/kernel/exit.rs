@@ -120,9 +120,14 @@ impl Kernel<'_> {
         let spent = process.cpu_spent(self.now, &self.sandbox.config.hostname);
         process.state = ProcessState::Zombie(status);
         process.cause = cause;
-        let (parent, namespace, exec) = (process.parent, process.namespace, process.exec);
-        let (memory, container) = (std::mem::take(&mut process.memory), process.container);
-        let (at, pid, argv) = (self.now, process.pid, Arc::clone(&process.argv));
+        let parent = process.parent;
+        let namespace = process.namespace;
+        let exec = process.exec;
+        let memory = std::mem::take(&mut process.memory);
+        let container = process.container;
+        let at = self.now;
+        let pid = process.pid;
+        let argv = Arc::clone(&process.argv);
         let end = || ProcessExit { at, pid, command: argv.join(" ").into(), code: status.code() };
         self.shared.memory_used = self.shared.memory_used.saturating_sub(memory);
         if let Some(container) = container.and_then(|id| self.sandbox.containers.get_mut(&id)) {

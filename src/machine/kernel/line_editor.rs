@@ -201,7 +201,8 @@ impl LineEditor {
         if index > self.history.len() || index == self.history_index {
             return Vec::new();
         }
-        let (old, cursor) = (self.line.len(), self.cursor);
+        let old = self.line.len();
+        let cursor = self.cursor;
         self.history_index = index;
         self.line = self.history.get(index).cloned().unwrap_or_default();
         self.cursor = self.line.len();

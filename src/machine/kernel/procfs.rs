@@ -41,8 +41,9 @@ impl Kernel<'_> {
         paths: &[impl AsRef<str>],
     ) -> Result<View<'_>, Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-        let (container, user, umask) =
-            (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        let container = process.container.ok_or(Errno::NotFound)?;
+        let user = process.user;
+        let umask = process.umask;
         let is_generated = |path: &str| {
             matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"))
         };
@@ -173,7 +174,8 @@ impl Kernel<'_> {
     }
 
     fn system_file(&self, name: &str) -> Option<String> {
-        let (total, used) = (self.shared.memory_capacity >> 10, self.shared.memory_used >> 10);
+        let total = self.shared.memory_capacity >> 10;
+        let used = self.shared.memory_used >> 10;
         let free = total.saturating_sub(used);
         let seconds = self.now.as_micros() / 10_000;
         Some(match name {

@@ -138,7 +138,8 @@ fn hosts(config: &SandboxConfig) -> String {
         "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n",
     );
     if let Some(ip) = config.ip {
-        let (host, domain) = (&config.hostname, &config.domain);
+        let host = &config.hostname;
+        let domain = &config.domain;
         let full = if domain.is_empty() { String::new() } else { format!("{host}.{domain}\t") };
         text += &format!("{ip}\t{full}{host}\n");
     }

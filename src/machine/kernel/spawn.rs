@@ -199,7 +199,9 @@ impl Kernel<'_> {
     ) -> Result<(ResolvedCommand, u32), Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
-        let (user, cwd, pid) = (process.user, Arc::clone(&process.cwd), process.pid);
+        let user = process.user;
+        let cwd = Arc::clone(&process.cwd);
+        let pid = process.pid;
         let search_path = env.get("PATH").map(String::as_str);
         let sizes = env.iter().map(|(name, value)| name.len() + value.len() + 2);
         if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
@@ -216,7 +218,9 @@ impl Kernel<'_> {
         name: &str,
     ) -> Option<String> {
         let process = self.sandbox.processes.get(&host)?;
-        let (container, user, cwd) = (process.container?, process.user, Arc::clone(&process.cwd));
+        let container = process.container?;
+        let user = process.user;
+        let cwd = Arc::clone(&process.cwd);
         self.find_executable(container, user, &cwd, search_path, name).ok().map(|(file, _)| file)
     }
 

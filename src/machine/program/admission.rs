@@ -111,8 +111,8 @@ impl Program {
 /// The file is read again for every review.
 fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<Rule>, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("the process is gone")?;
-    let (container, user) =
-        (process.container.ok_or("the process has no container")?, process.user);
+    let container = process.container.ok_or("the process has no container")?;
+    let user = process.user;
     let view = kernel.view(container, user).ok_or("the container has no files")?;
     let bytes = view.read(path).map_err(|error| format!("open {path}: {error}"))?;
     let text = String::from_utf8_lossy(&bytes);
@@ -136,8 +136,10 @@ fn apply_rules(
         .with("object", &request["object"])
         .with("oldObject", &request["oldObject"]);
     let mut latency = SimDuration::ZERO;
-    let (mut patch, mut warnings) = (Vec::new(), Vec::new());
-    let (mut rejection, mut is_allowed) = (None, false);
+    let mut patch = Vec::new();
+    let mut warnings = Vec::new();
+    let mut rejection = None;
+    let mut is_allowed = false;
     for rule in rules.iter().filter(|rule| rule.path.as_ref().is_none_or(|wanted| wanted == path)) {
         if let Some(condition) = &rule.when
             && !cel::evaluate_condition(condition, &scope)?
@@ -160,8 +162,8 @@ fn apply_rules(
             ));
         }
         if let Some(message) = &rule.deny {
-            let (code, reason) =
-                (rule.code.unwrap_or(403), rule.reason.as_deref().unwrap_or("Forbidden"));
+            let code = rule.code.unwrap_or(403);
+            let reason = rule.reason.as_deref().unwrap_or("Forbidden");
             rejection = Some(json!({"code": code, "reason": reason, "message": message}));
             break;
         }

@@ -17,7 +17,8 @@ impl Program {
         else {
             return ExitStatus::Code(1);
         };
-        let (pid, cause) = (caller.pid, caller.cause);
+        let pid = caller.pid;
+        let cause = caller.cause;
         let is_running_instance = |other: &&Process| {
             other.host != host
                 && other.is_alive()

@@ -60,7 +60,8 @@ impl Program {
                         return Err(Step::Wait(WaitReason::Response(request), Some(until)));
                     }
                     Resolution::Records(name, records) => {
-                        let (found, port) = (resolved_address(&name, &records), *port);
+                        let found = resolved_address(&name, &records);
+                        let port = *port;
                         let Some(address) = found else {
                             return Err(self.fail_dependency_check(host, kernel));
                         };

@@ -123,15 +123,21 @@ impl Program {
 
     /// Exits as soon as all in-flight requests have their responses.
     pub(super) fn exit_after_response(&mut self, code: i32, now: SimTime) {
-        let (earliest, latest, drains, last_log, log_to_stderr) =
-            (now, SimTime::MAX, true, Vec::new(), true);
+        let earliest = now;
+        let latest = SimTime::MAX;
+        let drains = true;
+        let last_log = Vec::new();
+        let log_to_stderr = true;
         self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
     }
 
     /// Exits at once, on behalf of the cluster component that the program stands for.
     pub fn quit(&mut self, now: SimTime, code: i32) {
-        let (earliest, latest, drains, last_log, log_to_stderr) =
-            (now, now, false, Vec::new(), true);
+        let earliest = now;
+        let latest = now;
+        let drains = false;
+        let last_log = Vec::new();
+        let log_to_stderr = true;
         self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
     }
 }

@@ -40,7 +40,9 @@ impl Scope {
         env: &Arc<Variables>,
         hostname: &Arc<str>,
     ) -> Self {
-        let (argv, env, hostname) = (Arc::clone(argv), Arc::clone(env), Arc::clone(hostname));
+        let argv = Arc::clone(argv);
+        let env = Arc::clone(env);
+        let hostname = Arc::clone(hostname);
         Self { argv, env, hostname, ..Self::default() }
     }
 

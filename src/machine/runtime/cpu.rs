@@ -129,10 +129,8 @@ fn cpu_time(micros: u64, milli: u64) -> u64 {
 fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
     // Ascending by demand per weight, cross-multiplied to avoid fractions.
     demands.sort_by(|one, two| {
-        let (one_side, two_side) = (
-            u128::from(one.micros) * u128::from(two.weight),
-            u128::from(two.micros) * u128::from(one.weight),
-        );
+        let one_side = u128::from(one.micros) * u128::from(two.weight);
+        let two_side = u128::from(two.micros) * u128::from(one.weight);
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
     });
     let mut weights: u64 = demands.iter().map(|demand| demand.weight).sum();

@@ -163,7 +163,8 @@ fn tar_takes_files_out_and_brings_them_in() {
     assert_eq!((archive.len(), &archive[..12]), (10_240, &b"etc/hostname"[..]));
     let argv = ["tar", "-xmf", "-", "-C", "/tmp"].map(str::to_owned).to_vec();
     let config = ExecConfig { argv, live: Some(live), ..Default::default() };
-    let (now, container) = (console.bench.now, console.container);
+    let now = console.bench.now;
+    let container = console.container;
     let exec = console.bench.machine.exec(now, container, config, CauseId::NONE);
     console.bench.machine.write_stdin(now, exec, &archive, CauseId::NONE);
     console.bench.machine.close_stdin(now, exec);

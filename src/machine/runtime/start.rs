@@ -64,8 +64,9 @@ impl Kernel<'_> {
         }
         let is_wrong_arch =
             container.image.spec.architecture.as_deref().is_some_and(|built| built != ARCHITECTURE);
-        let (argv, env, user) =
-            (Arc::clone(&container.argv), Arc::clone(&container.env), container.user());
+        let argv = Arc::clone(&container.argv);
+        let env = Arc::clone(&container.env);
+        let user = container.user();
         let cwd = working_dir(container);
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
             // runc creates the working directory (`prepareRootfs` in
@@ -265,8 +266,9 @@ impl Kernel<'_> {
             let error = RuntimeError::WrongState("CONTAINER_EXITED");
             return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
         };
-        let (env, user, cwd) =
-            (Arc::clone(&container.env), container.user(), working_dir(container));
+        let env = Arc::clone(&container.env);
+        let user = container.user();
+        let cwd = working_dir(container);
         let search = env.get("PATH").map(String::as_str);
         let is_expected =
             container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));

@@ -20,7 +20,8 @@ impl Machine {
         let Some(victim) = running.max_by_key(|container| (score(container), container.id)) else {
             return;
         };
-        let (container, sandbox) = (victim.id, victim.sandbox);
+        let container = victim.id;
+        let sandbox = victim.sandbox;
         let process = victim.argv.first().map_or("", |name| base_name(name)).into();
         self.with_kernel(now, sandbox, |kernel| {
             kernel.emit(CauseId::NONE, MachineEventKind::SystemOom { container, process });

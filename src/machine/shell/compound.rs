@@ -38,7 +38,8 @@ impl Shell {
                 self.push_compound(node, host, kernel)
             }
             Command::Compound(node, redirects) => {
-                let (node, redirects) = (Arc::clone(node), Arc::clone(redirects));
+                let node = Arc::clone(node);
+                let redirects = Arc::clone(redirects);
                 self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
                 Flow::Continue
             }
@@ -115,7 +116,9 @@ impl Shell {
     /// Continues a loop after its condition or body has run.
     pub fn step_loop(&mut self, node: Arc<Compound>, in_condition: bool, status: i32) {
         let Compound::Loop { is_until, condition, body, step } = &*node else { return };
-        let (condition, body, step) = (Arc::clone(condition), Arc::clone(body), step.clone());
+        let condition = Arc::clone(condition);
+        let body = Arc::clone(body);
+        let step = step.clone();
         self.cpu_micros += BUILTIN_COST / 4;
         if !in_condition {
             let status = self.state.status;

@@ -31,7 +31,8 @@ impl Pattern {
         let chars: Vec<char> = pattern.chars().collect();
         // A `[` after the last `]` is literal. Knowing this avoids a scan to the end for each one.
         let last = chars.iter().rposition(|c| *c == ']').unwrap_or(0);
-        let (mut elements, mut at) = (Vec::new(), 0);
+        let mut elements = Vec::new();
+        let mut at = 0;
         while let Some(c) = chars.get(at) {
             if *c == '*' {
                 elements.push(Element::Star);
@@ -67,7 +68,8 @@ impl Pattern {
         effort: &mut usize,
     ) -> Option<usize> {
         // NFA states: the reachable positions in the pattern, ascending.
-        let (mut states, mut next) = (Vec::new(), Vec::new());
+        let mut states = Vec::new();
+        let mut next = Vec::new();
         self.add_state(0, &mut states);
         let is_accepting = |states: &[usize]| states.last() == Some(&self.0.len());
         let mut found = is_accepting(&states).then_some(0);
@@ -138,7 +140,9 @@ pub fn escape(text: &str) -> String {
 
 /// Backtracks to the last star only, which is sufficient.
 fn match_whole(pattern: &[char], text: &[char]) -> bool {
-    let (mut p, mut t, mut effort) = (0, 0, 0);
+    let mut p = 0;
+    let mut t = 0;
+    let mut effort = 0;
     let mut star: Option<(usize, usize)> = None;
     while t < text.len() {
         effort += 1;

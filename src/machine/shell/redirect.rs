@@ -31,7 +31,8 @@ impl Expander<'_, '_> {
     pub fn expand_redirects(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
         let mut targets = Vec::new();
         for Redirect { descriptor, action } in redirects {
-            let (input, output) = (descriptor.unwrap_or(0), descriptor.unwrap_or(1));
+            let input = descriptor.unwrap_or(0);
+            let output = descriptor.unwrap_or(1);
             let new =
                 if self.state.options.noclobber { OpenMode::NoClobber } else { OpenMode::Write };
             targets.push(match action {

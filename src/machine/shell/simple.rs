@@ -186,7 +186,8 @@ impl Shell {
         }
         self.frames.push(Frame::Function { name, positional, locals: Shadowed::new(), source });
         if !function.redirects.is_empty() {
-            let (node, redirects) = (Arc::clone(&function.body), Arc::clone(&function.redirects));
+            let node = Arc::clone(&function.body);
+            let redirects = Arc::clone(&function.redirects);
             self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
             return Flow::Continue;
         }

@@ -103,7 +103,8 @@ pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize
         }
         at
     };
-    let (mut words, mut at) = (Vec::new(), skip(0));
+    let mut words = Vec::new();
+    let mut at = skip(0);
     while at < line.len() {
         let end = (at..line.len()).find(|at| is_separator(*at)).unwrap_or(line.len());
         let mut next = skip(end);

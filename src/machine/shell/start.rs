@@ -271,8 +271,9 @@ pub fn read_script(
 ) -> Result<String, crate::fs::Errno> {
     use crate::fs::Errno;
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let (container, user, cwd) =
-        (process.container.ok_or(Errno::NotFound)?, process.user, Arc::clone(&process.cwd));
+    let container = process.container.ok_or(Errno::NotFound)?;
+    let user = process.user;
+    let cwd = Arc::clone(&process.cwd);
     let view = kernel.view(container, user).ok_or(Errno::NotFound)?;
     let bytes = view.read(&path::absolute(&cwd, file))?;
     Ok(String::from_utf8_lossy(&bytes).into_owned())

@@ -367,7 +367,8 @@ impl State {
     /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
     #[must_use]
     pub fn format_error(&self, text: &str) -> String {
-        let (name, line) = (&self.name, self.line);
+        let name = &self.name;
+        let line = self.line;
         match (self.dialect, &self.source) {
             (Dialect::Dash, Some(file)) => format!("{name}: {line}: {file}: {text}\n"),
             (Dialect::Dash, None) => format!("{name}: {line}: {text}\n"),

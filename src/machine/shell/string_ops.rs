@@ -89,7 +89,9 @@ impl Replacement<'_> {
 
     fn by_pattern(self, value: &str, effort: &mut usize) -> String {
         let pattern = Pattern::new(self.pattern);
-        let (mut out, mut rest, limit) = (String::new(), value, *effort + EFFORT_MAX);
+        let mut out = String::new();
+        let mut rest = value;
+        let limit = *effort + EFFORT_MAX;
         while !rest.is_empty() && *effort < limit {
             match pattern
                 .match_prefix(rest.chars(), Extent::Longest, effort)

@@ -316,10 +316,8 @@ fn is_namespace(name: &str) -> bool {
 pub(super) fn format_error(source: &str, program: &Program, id: u64, message: &str) -> String {
     let at = program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
     let before = &source[..at.min(source.len())];
-    let (line, column) = (
-        before.matches('\n').count(),
-        before.rsplit('\n').next().unwrap_or_default().chars().count(),
-    );
+    let line = before.matches('\n').count();
+    let column = before.rsplit('\n').next().unwrap_or_default().chars().count();
     let text = source.lines().nth(line).unwrap_or_default();
     format!(
         "ERROR: <input>:{}:{}: {message}\n | {text}\n | {}^",

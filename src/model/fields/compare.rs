@@ -180,7 +180,8 @@ impl Walker {
         new: &[&Value],
         schema: MergeSchema<'_>,
     ) {
-        let (before, after) = (old.first().copied(), new.first().copied());
+        let before = old.first().copied();
+        let after = new.first().copied();
         match (old.len() > 1, new.len() > 1) {
             (false, false) => return self.descend(element, before, after, schema),
             (true, false) if after.is_some() => self.descend(element.clone(), None, after, schema),

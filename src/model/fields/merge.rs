@@ -46,8 +46,8 @@ fn merge_maps(
 ) -> Map<String, Value> {
     let names: BTreeSet<&String> = live.into_iter().chain(applied).flat_map(Map::keys).collect();
     let merged = names.into_iter().filter_map(|name| {
-        let (live, applied) =
-            (live.and_then(|map| map.get(name)), applied.and_then(|map| map.get(name)));
+        let live = live.and_then(|map| map.get(name));
+        let applied = applied.and_then(|map| map.get(name));
         Some((name.clone(), merge_values(live, applied, schema.field(name))?))
     });
     merged.collect()
@@ -82,13 +82,16 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
     let mut next = common.pop_front();
     let mut done: BTreeSet<&PathElement> = BTreeSet::new();
     let mut merged = Vec::new();
-    let (mut left, mut right) = (0, 0);
+    let mut left = 0;
+    let mut right = 0;
     let pair = |element: &PathElement| {
-        let (live, applied) = (live_by_key.get(element), applied_by_key.get(element));
+        let live = live_by_key.get(element);
+        let applied = applied_by_key.get(element);
         merge_values(live.copied().flatten(), applied.copied().flatten(), schema.elements())
     };
     while left < lefts.len() || right < rights.len() {
-        let (live_item, applied_item) = (lefts.get(left), rights.get(right));
+        let live_item = lefts.get(left);
+        let applied_item = rights.get(right);
         if let (Some((live_item, _)), Some((applied_item, _))) = (live_item, applied_item) {
             if live_item == applied_item {
                 done.insert(live_item);

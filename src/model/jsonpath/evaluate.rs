@@ -38,7 +38,8 @@ pub(super) fn template(parts: &[Part], object: &Value) -> Result<Vec<Vec<Value>>
 
 /// For each part that begins a range, the index of its `{end}`.
 fn range_ends(parts: &[Part]) -> Vec<Option<usize>> {
-    let (mut ends, mut open) = (vec![None; parts.len()], Vec::new());
+    let mut ends = vec![None; parts.len()];
+    let mut open = Vec::new();
     for (at, part) in parts.iter().enumerate() {
         let Part::Action(steps) = part else { continue };
         match steps.iter().rfind(|step| matches!(step, Step::Identifier(_))) {
@@ -100,7 +101,8 @@ fn eval_action<'v>(
     from: Values<'v>,
     depth: usize,
 ) -> Result<(Values<'v>, Control), ErrorMessage> {
-    let (mut values, mut control) = (from, Control::None);
+    let mut values = from;
+    let mut control = Control::None;
     for step in steps {
         match step {
             Step::Identifier(word) if word == "range" => control = Control::Range,
@@ -212,8 +214,8 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
         () if step <= 0 => Err("step must be > 0".into()),
         () => {
             let count = usize::try_from(to - from).unwrap_or_default();
-            let (skipped, step) =
-                (usize::try_from(from).unwrap_or_default(), usize::try_from(step).unwrap_or(1));
+            let skipped = usize::try_from(from).unwrap_or_default();
+            let step = usize::try_from(step).unwrap_or(1);
             Ok(children(value).into_iter().skip(skipped).take(count).step_by(step).collect())
         }
     }

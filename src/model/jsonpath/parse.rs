@@ -199,7 +199,9 @@ impl<'t> ActionParser<'t> {
 
 /// The offset of a filter's closing parenthesis, ignoring any inside the first quoted string.
 fn filter_end(text: &str) -> Option<usize> {
-    let (mut opened, mut closed, mut previous) = (None, false, ' ');
+    let mut opened = None;
+    let mut closed = false;
+    let mut previous = ' ';
     for (at, ch) in text.char_indices() {
         match (ch, opened) {
             ('\n', _) => return None,

@@ -58,7 +58,8 @@ impl Template {
     }
 
     pub(super) fn restore(&self, mut differences: &[u8]) -> Object {
-        let (mut own, mut values) = (self.values.iter(), Values::default());
+        let mut own = self.values.iter();
+        let mut values = Values::default();
         while !differences.is_empty() {
             let [equal, prefix, length] = std::array::from_fn(|_| read_number(&mut differences));
             own.by_ref().take(equal).for_each(|value| values.push(value));

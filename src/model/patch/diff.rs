@@ -35,7 +35,8 @@ pub fn three_way(
 ) -> Result<Value, PatchError> {
     let empty = Object::new();
     let original = if original.is_null() { &empty } else { as_object(original)? };
-    let (modified, current) = (as_object(modified)?, as_object(current)?);
+    let modified = as_object(modified)?;
+    let current = as_object(current)?;
     let delta = DiffOptions { changes: true, deletions: false }.diff_maps(
         current,
         modified,
@@ -170,7 +171,8 @@ impl DiffOptions {
         rule: PatchStrategy,
     ) -> Result<ListDiff, PatchError> {
         let merge_key = MergeKey(rule.merge_key());
-        let (mut patch, mut deleted) = (Vec::new(), Vec::new());
+        let mut patch = Vec::new();
+        let mut deleted = Vec::new();
         for pair in pair_by_key(before, after, merge_key)? {
             match pair {
                 (Some(before), Some(after)) => {
@@ -211,7 +213,8 @@ impl DiffOptions {
 
     fn diff_sets(self, before: &[Value], after: &[Value]) -> Result<ListDiff, PatchError> {
         let merge_key = MergeKey(None);
-        let (mut added, mut deleted) = (Vec::new(), Vec::new());
+        let mut added = Vec::new();
+        let mut deleted = Vec::new();
         for pair in pair_by_key(before, after, merge_key)? {
             match pair {
                 (None, Some(new)) if self.changes => added.push(new.clone()),
@@ -243,8 +246,8 @@ fn pair_by_key<'l>(
         named.sort_by(|one, other| one.0.cmp(&other.0));
         Ok(named)
     };
-    let (mut before, mut after) =
-        (sorted(before)?.into_iter().peekable(), sorted(after)?.into_iter().peekable());
+    let mut before = sorted(before)?.into_iter().peekable();
+    let mut after = sorted(after)?.into_iter().peekable();
     let mut pairs = Vec::new();
     loop {
         let order = match (before.peek(), after.peek()) {

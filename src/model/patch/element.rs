@@ -65,7 +65,8 @@ impl MergeKey {
         wanted: &[Value],
         live: &[Value],
     ) -> Result<Vec<Value>, PatchError> {
-        let (mut patch_items, mut live_only) = (Vec::new(), Vec::new());
+        let mut patch_items = Vec::new();
+        let mut live_only = Vec::new();
         for element in merged {
             let named = self.position(wanted, &element)?.is_some();
             if named { patch_items.push(element) } else { live_only.push(element) }

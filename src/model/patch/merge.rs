@@ -27,7 +27,9 @@ pub fn two_way(original: &Value, modified: &Value) -> Value {
 #[must_use]
 pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
     let map = |value: &Value| value.as_object().cloned().unwrap_or_default();
-    let (original, modified, current) = (map(original), map(modified), map(current));
+    let original = map(original);
+    let modified = map(modified);
+    let current = map(current);
     let added = filter_nulls(two_way_maps(&current, &modified), false);
     let removed = filter_nulls(two_way_maps(&original, &modified), true);
     let mut patch = Value::Object(removed);

@@ -242,7 +242,9 @@ fn apply_list_directives(
     patch: Vec<Value>,
     merge_key: MergeKey,
 ) -> Result<(Vec<Value>, Vec<Value>), PatchError> {
-    let (mut live, mut plain, mut replaces) = (live, Vec::new(), false);
+    let mut live = live;
+    let mut plain = Vec::new();
+    let mut replaces = false;
     for element in patch {
         match element.get(DIRECTIVE).map(|directive| directive.as_str()) {
             None => plain.push(element),

@@ -170,8 +170,8 @@ impl CompactStatus {
             .iter()
             .zip(STANDARD_CONDITIONS)
             .map(|(it, type_)| it.expand(type_, self.generation));
-        let (host_ip, pod_ip) =
-            (self.host_ip.to_string(), self.pod_ip.as_deref().map(str::to_owned));
+        let host_ip = self.host_ip.to_string();
+        let pod_ip = self.pod_ip.as_deref().map(str::to_owned);
         PodStatus {
             phase: Some(self.phase.into()),
             host_ip: Some(host_ip.clone()),
@@ -268,8 +268,8 @@ impl State {
         let mut state = ContainerState::default();
         match self {
             Self::Waiting { reason, message } => {
-                let (reason, message) =
-                    (Some((*reason).to_owned()), message.as_deref().map(str::to_owned));
+                let reason = Some((*reason).to_owned());
+                let message = message.as_deref().map(str::to_owned);
                 state.waiting = Some(ContainerStateWaiting { reason, message });
             }
             Self::Running { since } => {

@@ -52,7 +52,8 @@ fn running() -> CompactStatus {
 
 #[test]
 fn both_forms_give_the_same_answers_and_the_compact_one_stays_compact() {
-    let (compact, full) = (LazyPodStatus::from(running()), LazyPodStatus::from(running().expand()));
+    let compact = LazyPodStatus::from(running());
+    let full = LazyPodStatus::from(running().expand());
     for status in [&compact, &full] {
         assert_eq!((status.phase(), status.qos_class()), ("Running", Some("Burstable")));
         assert_eq!(

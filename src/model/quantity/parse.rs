@@ -142,7 +142,9 @@ fn parse_exact(parts: &Parts<'_>) -> Result<Quantity, QuantityError> {
 /// Returns the number, how many trailing digits were dropped, and whether any of those was
 /// non-zero.
 fn parse_digits(parts: &Parts<'_>) -> (i128, i32, bool) {
-    let (mut digits, mut dropped, mut is_inexact) = (0i128, 0, false);
+    let mut digits = 0i128;
+    let mut dropped = 0;
+    let mut is_inexact = false;
     for digit in
         parts.whole.bytes().chain(parts.fraction.bytes()).map(|byte| i128::from(byte - b'0'))
     {

@@ -82,8 +82,10 @@ impl<'t, 'r> Builder<'t, 'r> {
         let options =
             granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
-        let (anchors, duplicates, path, open) =
-            (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
+        let anchors = BTreeMap::new();
+        let duplicates = Vec::new();
+        let path = Vec::new();
+        let open = Vec::new();
         let mut builder = Self {
             reader,
             parser,
@@ -233,7 +235,9 @@ impl<'t, 'r> Builder<'t, 'r> {
     }
 
     fn sequence(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut end) = (Vec::new(), Vec::new(), opened.end);
+        let mut values = Vec::new();
+        let mut spans = Vec::new();
+        let mut end = opened.end;
         let mut size = Size::of_one_value(0);
         loop {
             let (event, marked) = self.next()?;
@@ -254,7 +258,9 @@ impl<'t, 'r> Builder<'t, 'r> {
     }
 
     fn mapping(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut end) = (Map::new(), Vec::new(), opened.end);
+        let mut values = Map::new();
+        let mut spans = Vec::new();
+        let mut end = opened.end;
         let mut size = Size::of_one_value(0);
         // Where each key was written first. Overriding a key that came from `<<` is not a
         // duplicate.

@@ -25,7 +25,8 @@ pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, Rea
 
 fn split_parts<'t>(text: &'t str, budget: &mut Budget) -> Result<Vec<Part<'t>>, ReadError> {
     let mut parts = Vec::new();
-    let (mut start, mut here) = (Place::START, Place::START);
+    let mut start = Place::START;
+    let mut here = Place::START;
     for line in text.split_inclusive('\n') {
         let next = Place { line: here.line + 1, column: 1, offset: here.offset + line.len() };
         if let Some(after) = line.strip_prefix(SEPARATOR).map(str::trim) {

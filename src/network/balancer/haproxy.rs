@@ -106,7 +106,8 @@ impl HttpBalancer for HaProxy {
                 format!("no Ingress has a rule for host {host} and path {path}"),
             );
         };
-        let (namespace, name) = (found.ingress.metadata.namespace(), found.ingress.metadata.name());
+        let namespace = found.ingress.metadata.namespace();
+        let name = found.ingress.metadata.name();
         if request.tls.is_none() && has_tls_for(&found.ingress, host) {
             let headers = vec![("location".to_owned(), https_url(request))];
             let reason = format!("Ingress {namespace}/{name} sends plain requests to https");

@@ -135,8 +135,8 @@ impl IngressNginx {
         request: &HttpRequest,
         request_number: usize,
     ) -> Option<IngressBackend> {
-        let (host, path) =
-            (header(request, "host").unwrap_or_default(), found.rule.as_ref()?.path.as_deref());
+        let host = header(request, "host").unwrap_or_default();
+        let path = found.rule.as_ref()?.path.as_deref();
         canaries
             .iter()
             .filter(|one| Annotations(one).selects_canary(request, request_number))
@@ -157,7 +157,8 @@ impl IngressNginx {
         request: &HttpRequest,
         request_number: usize,
     ) -> RoutingDecision {
-        let (ingress, annotations) = (&found.ingress, Annotations(&found.ingress));
+        let ingress = &found.ingress;
+        let annotations = Annotations(&found.ingress);
         let namespace = ingress.metadata.namespace();
         let Some(service) = &backend.service else { return not_found("the rule names no Service") };
         let port = port_of(service.port.as_ref());
@@ -373,8 +374,8 @@ fn rewrite_path(rule: &HTTPIngressPath, path: &str, target: &str) -> Option<Arc<
 }
 
 fn not_found(reason: &str) -> RoutingDecision {
-    let (response, upstream) =
-        (status_page(404, "404 Not Found"), "upstream-default-backend".to_owned());
+    let response = status_page(404, "404 Not Found");
+    let upstream = "upstream-default-backend".to_owned();
     RoutingDecision::Respond { response, upstream, reason: reason.to_owned() }
 }
 

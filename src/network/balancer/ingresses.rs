@@ -139,7 +139,8 @@ impl Ingresses {
             for one in rule.http.iter().flat_map(|http| &http.paths) {
                 let Some(rank) = match_path(ingress, one, path) else { continue };
                 if found.as_ref().is_none_or(|(known, _)| rank > *known) {
-                    let (ingress, backend) = (Arc::clone(ingress), one.backend.clone());
+                    let ingress = Arc::clone(ingress);
+                    let backend = one.backend.clone();
                     found = Some((rank, MatchedRule { ingress, rule: Some(one.clone()), backend }));
                 }
             }

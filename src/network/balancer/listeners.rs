@@ -150,7 +150,8 @@ impl GatewayContext<'_> {
         supported: &[&str],
         has_conflict: bool,
     ) -> Result<Vec<Certificate>, Vec<Condition>> {
-        let (port, protocol) = (listener.port, &listener.protocol);
+        let port = listener.port;
+        let protocol = &listener.protocol;
         let rejected =
             |reason, message: String| Err(vec![Condition::new("Accepted", false, reason, message)]);
         if supported.is_empty() {
@@ -174,10 +175,8 @@ impl GatewayContext<'_> {
             .filter(|one| !supported.contains(&one.kind.as_deref().unwrap_or_default()));
         let unknown: Vec<Condition> = unknown
             .map(|one| {
-                let (group, kind) = (
-                    one.group.as_deref().unwrap_or(GROUP),
-                    one.kind.as_deref().unwrap_or_default(),
-                );
+                let group = one.group.as_deref().unwrap_or(GROUP);
+                let kind = one.kind.as_deref().unwrap_or_default();
                 let message = format!(
                     "Listener protocol {protocol:?} does not support RouteGroupKind {group}/{kind}"
                 );
@@ -226,8 +225,8 @@ impl GatewayContext<'_> {
         reference: &Reference,
         own_namespace: &str,
     ) -> Result<Certificate, Condition> {
-        let (namespace, name) =
-            (reference.namespace.as_deref().unwrap_or(own_namespace), &reference.name);
+        let namespace = reference.namespace.as_deref().unwrap_or(own_namespace);
+        let name = &reference.name;
         let invalid = |reason, message| Condition::new("ResolvedRefs", false, reason, message);
         if !self.permits("Gateway", own_namespace, ("Secret", namespace, name)) {
             let message = format!(

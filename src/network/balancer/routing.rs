@@ -109,8 +109,10 @@ impl AccessLogEntry<'_> {
     pub fn combined_log_line(&self) -> String {
         let at =
             podlab_model::time::time(self.at).0.strftime("%d/%b/%Y:%H:%M:%S +0000").to_string();
-        let (HttpRequest { method, path, .. }, response) = (self.request, self.response);
-        let (from, size) = (self.client_ip(), response.body.len());
+        let HttpRequest { method, path, .. } = self.request;
+        let response = self.response;
+        let from = self.client_ip();
+        let size = response.body.len();
         format!(
             "{from} - - [{at}] \"{method} {path} HTTP/1.1\" {} {size} \"-\" \"-\"",
             response.status

@@ -211,8 +211,8 @@ impl Traefik {
         ctx: &mut Ctx<'_>,
     ) {
         let route_spec: HttpRouteSpec = spec(&Object::from(Arc::clone(route)));
-        let (namespace, generation) =
-            (route.metadata.namespace(), route.metadata.generation.unwrap_or_default());
+        let namespace = route.metadata.namespace();
+        let generation = route.metadata.generation.unwrap_or_default();
         let mut resolved_refs = Condition::new("ResolvedRefs", true, "ResolvedRefs", "");
         let name = format!("{namespace}/{}", route.metadata.name()).into();
         let mut checked = CheckedRoute { name, hostnames: route_spec.hostnames, rules: Vec::new() };
@@ -259,8 +259,8 @@ impl Traefik {
         context: &GatewayContext<'_>,
     ) -> Option<Condition> {
         let Reference { group, kind, namespace, name, port, .. } = &backend.to;
-        let (kind, namespace) =
-            (kind.as_deref().unwrap_or("Service"), namespace.as_deref().unwrap_or(route_namespace));
+        let kind = kind.as_deref().unwrap_or("Service");
+        let namespace = namespace.as_deref().unwrap_or(route_namespace);
         let group = group.as_deref().filter(|group| !group.is_empty()).unwrap_or("core");
         let unresolved = |reason, detail: String| {
             let message =

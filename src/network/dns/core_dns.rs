@@ -310,7 +310,8 @@ impl Component for CoreDns {
             return;
         };
         for delta in informer.handle(incoming, ctx) {
-            let (object, is_deleted) = (delta.object(), delta.is_removal());
+            let object = delta.object();
+            let is_deleted = delta.is_removal();
             if let Some(service) = Service::of(object) {
                 self.on_service(service, is_deleted, ctx.now);
             } else if let Some(slice) = EndpointSlice::of(object) {

@@ -57,8 +57,8 @@ fn bucket_of(micros: u64) -> u32 {
 
 /// The exclusive upper bound, in microseconds.
 fn bucket_end(bucket: u32) -> u64 {
-    let (power, sub_bucket) =
-        (bucket >> SUB_BUCKET_BITS, u64::from(bucket & ((1 << SUB_BUCKET_BITS) - 1)));
+    let power = bucket >> SUB_BUCKET_BITS;
+    let sub_bucket = u64::from(bucket & ((1 << SUB_BUCKET_BITS) - 1));
     ((1 << SUB_BUCKET_BITS) + sub_bucket + 1) << (power - SUB_BUCKET_BITS)
 }
 
@@ -74,8 +74,8 @@ mod tests {
             latency.record(SimDuration::from_millis(millis), 1);
         }
         for percent in [1, 50, 90, 99, 100] {
-            let (found, expected) =
-                (latency.percentile(percent).unwrap().as_micros(), percent * 10_000);
+            let found = latency.percentile(percent).unwrap().as_micros();
+            let expected = percent * 10_000;
             assert!(
                 (expected..=expected * 9 / 8 + 1).contains(&found),
                 "p{percent}: {found} for {expected}"

@@ -121,7 +121,8 @@ mod tests {
 
     #[test]
     fn a_full_table_accepts_entries_after_old_ones_expire() {
-        let (node, mut table) = (Arc::from("node-1"), Conntrack::new(2));
+        let node = Arc::from("node-1");
+        let mut table = Conntrack::new(2);
         let at = SimTime::from_secs;
         assert!(
             table.try_insert(&node, 1, at(0), TCP_TIMEOUT)

@@ -14,7 +14,8 @@ const INDEXES_MAX: usize = 50;
 const UNSET: &str = "<unset>";
 
 pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
-    let (meta, spec) = (&job.metadata, job.spec.clone().unwrap_or_default());
+    let meta = &job.metadata;
+    let spec = job.spec.clone().unwrap_or_default();
     let status = job.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -41,8 +42,9 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     let deadline = spec.active_deadline_seconds.map(|seconds| format!("{seconds}s"));
     text.optional(0, "Active Deadline Seconds", deadline.as_deref());
     let ready = status.ready.map_or_else(String::new, |ready| format!(" ({ready} Ready)"));
-    let (active, succeeded, failed) =
-        (status.active.unwrap_or(0), status.succeeded.unwrap_or(0), status.failed.unwrap_or(0));
+    let active = status.active.unwrap_or(0);
+    let succeeded = status.succeeded.unwrap_or(0);
+    let failed = status.failed.unwrap_or(0);
     text.field(
         0,
         "Pods Statuses",
@@ -74,7 +76,8 @@ fn write_times(text: &mut DescribeWriter, status: &JobStatus) {
 }
 
 pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
-    let (meta, spec) = (&job.metadata, &job.spec);
+    let meta = &job.metadata;
+    let spec = &job.spec;
     let number =
         |number: Option<i32>| number.map_or_else(|| UNSET.to_owned(), |number| number.to_string());
     text.header(meta);

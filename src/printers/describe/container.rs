@@ -159,7 +159,8 @@ fn probe_text(probe: &Probe) -> String {
     if let Some(get) = &probe.http_get {
         let scheme = get.scheme.as_deref().unwrap_or_default().to_lowercase();
         let scheme = if scheme.is_empty() { scheme } else { format!("{scheme}:") };
-        let (host, port) = (get.host.as_deref().unwrap_or_default(), int_or_string(&get.port));
+        let host = get.host.as_deref().unwrap_or_default();
+        let port = int_or_string(&get.port);
         return format!(
             "http-get {scheme}//{host}:{port}{} {timing}",
             get.path.as_deref().unwrap_or_default()

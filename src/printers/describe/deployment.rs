@@ -32,7 +32,8 @@ pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, relat
         let amount = |value: Option<IntOrString>| {
             value.as_ref().map_or_else(|| "<nil>".into(), int_or_string)
         };
-        let (unavailable, surge) = (amount(rolling.max_unavailable), amount(rolling.max_surge));
+        let unavailable = amount(rolling.max_unavailable);
+        let surge = amount(rolling.max_surge);
         text.field(
             0,
             "RollingUpdateStrategy",
@@ -58,9 +59,10 @@ fn write_replicas(text: &mut DescribeWriter, deployment: &Deployment) {
     let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
     let status = deployment.status.clone().unwrap_or_default();
     let count = |value: Option<i32>| value.unwrap_or(0);
-    let (updated, total) = (count(status.updated_replicas), count(status.replicas));
-    let (available, unavailable) =
-        (count(status.available_replicas), count(status.unavailable_replicas));
+    let updated = count(status.updated_replicas);
+    let total = count(status.replicas);
+    let available = count(status.available_replicas);
+    let unavailable = count(status.unavailable_replicas);
     let counts = format!(
         "{desired} desired | {updated} updated | {total} total | {available} available | {unavailable} unavailable"
     );

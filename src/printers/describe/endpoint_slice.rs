@@ -40,10 +40,8 @@ fn describe_endpoint(text: &mut DescribeWriter, endpoint: &Endpoint) {
     text.field(3, "Ready", ready.map_or_else(|| UNSET.into(), |ready| ready.to_string()));
     text.field(2, "Hostname", endpoint.hostname.as_deref().unwrap_or(UNSET));
     if let Some(target) = &endpoint.target_ref {
-        let (kind, name) = (
-            target.kind.as_deref().unwrap_or_default(),
-            target.name.as_deref().unwrap_or_default(),
-        );
+        let kind = target.kind.as_deref().unwrap_or_default();
+        let name = target.name.as_deref().unwrap_or_default();
         text.field(2, "TargetRef", format_args!("{kind}/{name}"));
     }
     text.field(2, "NodeName", endpoint.node_name.as_deref().unwrap_or(UNSET));

@@ -54,14 +54,18 @@ fn write_value_from(
             format_args!("{} ({})", resource_field(container, field), field.resource),
         );
     } else if let Some(secret) = &source.secret_key_ref {
-        let (key, from, optional) = (&secret.key, &secret.name, secret.optional.unwrap_or(false));
+        let key = &secret.key;
+        let from = &secret.name;
+        let optional = secret.optional.unwrap_or(false);
         text.field(
             3,
             name,
             format_args!("<set to the key '{key}' in secret '{from}'>\tOptional: {optional}"),
         );
     } else if let Some(map) = &source.config_map_key_ref {
-        let (key, from, optional) = (&map.key, &map.name, map.optional.unwrap_or(false));
+        let key = &map.key;
+        let from = &map.name;
+        let optional = map.optional.unwrap_or(false);
         text.field(
             3,
             name,

@@ -12,7 +12,8 @@ use podlab_model::metav1::WireQuantity;
 const UNKNOWN: &str = "<unknown>";
 
 pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscaler) {
-    let (meta, spec) = (&scaler.metadata, &scaler.spec);
+    let meta = &scaler.metadata;
+    let spec = &scaler.spec;
     let status = scaler.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -34,7 +35,8 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
         write_scaling_rules(text, "Scale Up", behavior.scale_up.as_ref());
         write_scaling_rules(text, "Scale Down", behavior.scale_down.as_ref());
     }
-    let (current, desired) = (status.current_replicas.unwrap_or(0), status.desired_replicas);
+    let current = status.current_replicas.unwrap_or(0);
+    let desired = status.desired_replicas;
     text.line(0, format_args!("{} pods:\t{current} current / {desired} desired", target.kind));
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {
@@ -42,8 +44,8 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
         text.line(1, "Type\tStatus\tReason\tMessage");
         text.line(1, "----\t------\t------\t-------");
         for one in conditions {
-            let (reason, message) =
-                (one.reason.unwrap_or_default(), one.message.unwrap_or_default());
+            let reason = one.reason.unwrap_or_default();
+            let message = one.message.unwrap_or_default();
             text.line(1, format_args!("{}\t{}\t{reason}\t{message}", one.type_, one.status));
         }
     }
@@ -163,7 +165,9 @@ fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPA
     );
     text.line(2, "Policies:");
     for policy in policies {
-        let (type_, value, period) = (&policy.type_, policy.value, policy.period_seconds);
+        let type_ = &policy.type_;
+        let value = policy.value;
+        let period = policy.period_seconds;
         text.line(3, format_args!("- Type: {type_}\tValue: {value}\tPeriod: {period} seconds"));
     }
 }

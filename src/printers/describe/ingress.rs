@@ -11,7 +11,8 @@ use podlab_model::discovery::EndpointSlice;
 use podlab_model::networking::{Ingress, IngressBackend, IngressClass};
 
 pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &Related<'_>) {
-    let (meta, spec) = (&ingress.metadata, ingress.spec.clone().unwrap_or_default());
+    let meta = &ingress.metadata;
+    let spec = ingress.spec.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.labels("Labels", meta.labels.as_ref());
     text.field(0, "Namespace", meta.namespace());
@@ -66,7 +67,8 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
         return format!("APIGroup: {group}, Kind: {}, Name: {}", resource.kind, resource.name);
     };
     let port = service_ref.port.clone().unwrap_or_default();
-    let (number, name) = (port.number.unwrap_or(0), port.name.unwrap_or_default());
+    let number = port.number.unwrap_or(0);
+    let name = port.name.unwrap_or_default();
     let label = if number == 0 {
         format!("{}:{name}", service_ref.name)
     } else {

@@ -20,8 +20,8 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         text.line(1, "----\t------\t------------------\t------\t-------");
         for condition in conditions {
             let at = rfc1123(condition.last_transition_time.as_ref());
-            let (reason, message) =
-                (condition.reason.unwrap_or_default(), condition.message.unwrap_or_default());
+            let reason = condition.reason.unwrap_or_default();
+            let message = condition.message.unwrap_or_default();
             text.line(
                 1,
                 format_args!(

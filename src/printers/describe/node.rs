@@ -77,7 +77,8 @@ fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
         let transition = rfc1123(condition.last_transition_time.as_ref());
         let reason = condition.reason.as_deref().unwrap_or_default();
         let message = condition.message.as_deref().unwrap_or_default();
-        let (type_, condition_status) = (&condition.type_, &condition.status);
+        let type_ = &condition.type_;
+        let condition_status = &condition.status;
         text.line(
             1,
             format_args!(

@@ -29,10 +29,11 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
         1,
         "---------\t----\t\t------------\t----------\t---------------\t-------------\t---",
     );
-    let (mut requested, mut limited) = (ResourceList::new(), ResourceList::new());
+    let mut requested = ResourceList::new();
+    let mut limited = ResourceList::new();
     for pod in pods {
-        let (requests, limits) =
-            (pod_resources(&pod.spec, REQUESTS), pod_resources(&pod.spec, LIMITS));
+        let requests = pod_resources(&pod.spec, REQUESTS);
+        let limits = pod_resources(&pod.spec, LIMITS);
         let cells = ["cpu", "memory"].map(|resource| {
             format!(
                 "{}\t{}",
@@ -41,7 +42,8 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
             )
         });
         let age = since(pod.metadata.creation_timestamp.as_ref(), text.now);
-        let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
+        let namespace = pod.metadata.namespace();
+        let name = pod.metadata.name();
         text.line(1, format_args!("{namespace}\t{name}\t\t{}\t{age}", cells.join("\t")));
         add(&mut requested, &requests);
         add(&mut limited, &limits);
@@ -55,10 +57,8 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
         .map(String::as_str)
         .filter(|resource| resource.starts_with("hugepages-"));
     for resource in ["cpu", "memory", "ephemeral-storage"].into_iter().chain(huge) {
-        let (requests, limits) = (
-            format_with_percent(&requested, &allocatable, resource),
-            format_with_percent(&limited, &allocatable, resource),
-        );
+        let requests = format_with_percent(&requested, &allocatable, resource);
+        let limits = format_with_percent(&limited, &allocatable, resource);
         text.line(1, format_args!("{resource}\t{requests}\t{limits}"));
     }
     for resource in allocatable.keys().filter(|resource| resource.contains('/')) {
@@ -89,7 +89,8 @@ fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
     for container in &spec.containers {
         add(&mut total, &container_resources(container, getter));
     }
-    let (mut sidecars, mut largest) = (ResourceList::new(), ResourceList::new());
+    let mut sidecars = ResourceList::new();
+    let mut largest = ResourceList::new();
     for container in spec.init_containers.iter().flatten() {
         let mut amounts = container_resources(container, getter);
         if container.restart_policy.as_deref() == Some("Always") {

@@ -139,8 +139,9 @@ pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, i
     }
     constraints.sort_by_key(|constraint| &constraint.topology_key);
     let line = |constraint: &podlab_model::core::TopologySpreadConstraint| {
-        let (key, action, skew) =
-            (&constraint.topology_key, &constraint.when_unsatisfiable, constraint.max_skew);
+        let key = &constraint.topology_key;
+        let action = &constraint.when_unsatisfiable;
+        let skew = constraint.max_skew;
         let selector = constraint.label_selector.as_ref();
         let selector = selector
             .map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));

@@ -70,7 +70,8 @@ fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &st
 }
 
 pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &NetworkPolicy) {
-    let (meta, spec) = (&policy.metadata, policy.spec.clone().unwrap_or_default());
+    let meta = &policy.metadata;
+    let spec = policy.spec.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     let created = meta

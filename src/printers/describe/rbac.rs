@@ -128,7 +128,8 @@ fn sort_key(rule: &PolicyRule) -> String {
 fn format_resource(rule: &PolicyRule) -> String {
     let first =
         |texts: &Option<Vec<String>>| texts.iter().flatten().next().cloned().unwrap_or_default();
-    let (group, resource) = (first(&rule.api_groups), first(&rule.resources));
+    let group = first(&rule.api_groups);
+    let resource = first(&rule.resources);
     if group.is_empty() {
         return resource;
     }

@@ -158,7 +158,8 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         _ => Vec::new(),
     };
     if super::has_events(object.kind()) {
-        let (kind, name) = (object.kind().name(), object.name());
+        let kind = object.kind().name();
+        let name = object.name();
         let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
         queries.push(list(Kind::Event, &namespace, String::new(), fields));
     }

@@ -25,8 +25,10 @@ pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Re
     );
     let count =
         |phase: &str| related.pods_of(&set.metadata).filter(|pod| pod.phase() == phase).count();
-    let (running, waiting) = (count("Running"), count("Pending"));
-    let (succeeded, failed) = (count("Succeeded"), count("Failed"));
+    let running = count("Running");
+    let waiting = count("Pending");
+    let succeeded = count("Succeeded");
+    let failed = count("Failed");
     let pods =
         format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
     text.field(0, "Pods Status", pods);

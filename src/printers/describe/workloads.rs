@@ -16,7 +16,8 @@ pub(super) fn describe_replication_controller(
     object: &ReplicationController,
     related: &Related<'_>,
 ) {
-    let (meta, spec) = (&object.metadata, object.spec.clone().unwrap_or_default());
+    let meta = &object.metadata;
+    let spec = object.spec.clone().unwrap_or_default();
     let status = object.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -47,7 +48,8 @@ pub(super) fn describe_stateful_set(
     set: &StatefulSet,
     related: &Related<'_>,
 ) {
-    let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
+    let meta = &set.metadata;
+    let spec = set.spec.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
@@ -98,7 +100,8 @@ pub(super) fn describe_daemon_set(
     set: &DaemonSet,
     related: &Related<'_>,
 ) {
-    let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
+    let meta = &set.metadata;
+    let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
     let nodes =
         spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
@@ -126,8 +129,10 @@ pub(super) fn describe_daemon_set(
 /// How many Pods of `owner` are in which phase.
 fn write_pods_status(text: &mut DescribeWriter, owner: &ObjectMeta, related: &Related<'_>) {
     let count = |phase: &str| related.pods_of(owner).filter(|pod| pod.phase() == phase).count();
-    let (running, waiting) = (count("Running"), count("Pending"));
-    let (succeeded, failed) = (count("Succeeded"), count("Failed"));
+    let running = count("Running");
+    let waiting = count("Pending");
+    let succeeded = count("Succeeded");
+    let failed = count("Failed");
     let pods =
         format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
     text.field(0, "Pods Status", pods);

@@ -156,8 +156,9 @@ impl DescribeWriter {
 
 fn toleration_line(toleration: &Toleration) -> String {
     let text = |field: &Option<String>| field.clone().unwrap_or_default();
-    let (key, value, effect) =
-        (text(&toleration.key), text(&toleration.value), text(&toleration.effect));
+    let key = text(&toleration.key);
+    let value = text(&toleration.value);
+    let effect = text(&toleration.effect);
     let mut line = key;
     if !value.is_empty() {
         line = format!("{line}={value}");

@@ -23,7 +23,8 @@ pub(super) const AUTOSCALER_COLUMNS: &[Column] = &[
 ];
 
 pub(super) fn autoscaler_cells(scaler: &HorizontalPodAutoscaler, now: SimTime) -> Vec<String> {
-    let (spec, status) = (&scaler.spec, scaler.status.clone().unwrap_or_default());
+    let spec = &scaler.spec;
+    let status = scaler.status.clone().unwrap_or_default();
     vec![
         name(&scaler.metadata),
         format!("{}/{}", spec.scale_target_ref.kind, spec.scale_target_ref.name),

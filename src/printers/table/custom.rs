@@ -16,7 +16,8 @@ use podlab_model::metrics::PodMetrics;
 pub(super) fn cells(object: &CustomObject, now: SimTime) -> Vec<String> {
     if let Some(pod) = PodMetrics::from_custom(object) {
         let usage = pod.total();
-        let (cpu, memory) = (usage.cpu.to_string(), usage.memory.to_string());
+        let cpu = usage.cpu.to_string();
+        let memory = usage.memory.to_string();
         return vec![name(&object.metadata), cpu, memory, pod.sample_window.window.to_string()];
     }
     let value = object.to_value();

@@ -10,7 +10,8 @@ pub(super) const COLUMNS: &[Column] =
 pub(super) fn cells(quota: &ResourceQuota, now: SimTime) -> Vec<String> {
     let status = quota.status.clone().unwrap_or_default();
     let used = status.used.unwrap_or_default();
-    let (mut requests, mut limits) = (Vec::new(), Vec::new());
+    let mut requests = Vec::new();
+    let mut limits = Vec::new();
     for (resource, hard) in status.hard.iter().flatten() {
         let used = used.get(resource).map_or("0", |used| used.0.as_str());
         let column = if resource.starts_with("limits.") { &mut limits } else { &mut requests };

@@ -161,7 +161,9 @@ impl fmt::Display for PartValue {
 /// The offsets of the characters outside quotes and brackets, and of the outermost opening
 /// brackets.
 fn top_level(source: &str) -> impl Iterator<Item = usize> {
-    let (mut depth, mut quote, mut is_escaped) = (0_usize, None, false);
+    let mut depth = 0_usize;
+    let mut quote = None;
+    let mut is_escaped = false;
     source.char_indices().filter_map(move |(offset, letter)| {
         let is_outside = depth == 0 && quote.is_none();
         match (quote, letter) {
@@ -178,7 +180,8 @@ fn top_level(source: &str) -> impl Iterator<Item = usize> {
 }
 
 fn split<'s>(source: &'s str, operators: &[&str]) -> Vec<&'s str> {
-    let (mut parts, mut start) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut start = 0;
     for offset in top_level(source) {
         if offset >= start
             && let Some(operator) =

@@ -71,7 +71,8 @@ impl Expression {
             let first = errors.errors.first();
             let (line, column) = first.map_or((1, 1), |error| error.pos);
             let place = |at: isize| usize::try_from(at).unwrap_or(1).max(1);
-            let (line, column) = (place(line), place(column));
+            let line = place(line);
+            let column = place(column);
             let (message, hint) = syntax_error(source, line, column);
             ExpressionError { message, line, column, hint: hint.map(str::to_owned) }
         })?;

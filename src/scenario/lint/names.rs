@@ -16,7 +16,8 @@ const IMPLICIT_NAMES: &str =
 
 impl Lint<'_> {
     pub(super) fn names(&mut self) {
-        let (spec, goals) = (self.scenario.spec(), self.scenario.goals());
+        let spec = self.scenario.spec();
+        let goals = self.scenario.goals();
         let scripts =
             spec.solutions.iter().map(|one| &one.run).chain(spec.wrong.iter().map(|one| &one.run));
         let addons: Vec<_> = spec.cluster.addons.iter().map(|addon| addon.manifest()).collect();

@@ -186,7 +186,8 @@ impl Scheduler {
 
     /// Counts the Pod on its node, and begins to bind it.
     fn assume_and_bind(&mut self, queued: QueuedPod, mut placement: Placement, ctx: &mut Ctx<'_>) {
-        let (pod, node) = (Arc::clone(&queued.info), Arc::clone(&placement.node));
+        let pod = Arc::clone(&queued.info);
+        let node = Arc::clone(&placement.node);
         if placement.scores.is_empty() {
             self.algorithm.reuse_buffers(&mut placement);
         }

@@ -60,7 +60,8 @@ impl EquivalenceClass {
             .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| !point.is_local()));
         let mut state = CycleState::default();
         let result = profile.pre_filter_of(non_local.complement(), &mut state, pod, snapshot);
-        let (mut absolute_scorers, mut relative) = (Vec::new(), Vec::new());
+        let mut absolute_scorers = Vec::new();
+        let mut relative = Vec::new();
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score().filter(|point| point.is_local()) else { continue };
             if point.pre_score(&mut state, pod, snapshot, &[]) {
@@ -126,7 +127,8 @@ impl EquivalenceClass {
     }
 
     fn evaluate_node(&mut self, profile: &Profile, snapshot: &Snapshot, node_index: usize) {
-        let (pod, node) = (&self.pod, snapshot.at(node_index));
+        let pod = &self.pod;
+        let node = snapshot.at(node_index);
         self.dry_runs.forget(node_index);
         let skipped = self.state.skip_filter.union(self.non_local);
         let answer =
@@ -159,8 +161,10 @@ impl EquivalenceClass {
 
 /// Whether local plugins treat two Pods in the same way.
 fn have_same_class(one: &PodInfo, other: &PodInfo) -> bool {
-    let (a, b) = (&one.pod.spec, &other.pod.spec);
-    let (first, second) = (&one.demand, &other.demand);
+    let a = &one.pod.spec;
+    let b = &other.pod.spec;
+    let first = &one.demand;
+    let second = &other.demand;
     let rules = |spec: &PodSpec| -> Vec<_> {
         let all = spec.containers.iter().chain(spec.init_containers.iter().flatten());
         all.filter_map(|container| container.restart_policy_rules.clone()).collect()

@@ -44,7 +44,8 @@ pub(super) fn choose(
 
 /// A random node among those with the highest total.
 pub(super) fn best(feasible: &[usize], totals: &[i64], random: &mut Stream) -> usize {
-    let (mut best, mut ties) = (i64::MIN, 0);
+    let mut best = i64::MIN;
+    let mut ties = 0;
     for total in totals {
         if *total > best {
             (best, ties) = (*total, 0);

@@ -103,7 +103,8 @@ impl Algorithm {
     ) -> Vec<usize> {
         let wanted = feasible_nodes_to_find(profile.percentage_of_nodes_to_score, candidates);
         let mut feasible = Vec::with_capacity(wanted);
-        let (mut examined, mut node_index) = (0, self.next_start % candidates.max(1));
+        let mut examined = 0;
+        let mut node_index = self.next_start % candidates.max(1);
         while examined < candidates && feasible.len() < wanted {
             if is_feasible(node_index) {
                 feasible.push(node_index);

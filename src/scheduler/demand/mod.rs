@@ -72,8 +72,10 @@ impl Demand {
     /// Whether a Pod has this demand.
     #[must_use]
     pub fn matches(&self, pod: &Pod) -> bool {
-        let (one, other) = (&*self.sample, pod);
-        let (a, b) = (&*one.spec, &*other.spec);
+        let one = &*self.sample;
+        let other = pod;
+        let a = &*one.spec;
+        let b = &*other.spec;
         (one.metadata.shares_common(&other.metadata)
             || have_same_group(&one.metadata, &other.metadata))
             && (Arc::ptr_eq(&one.spec, &other.spec) || have_same_demand(a, b))
@@ -104,7 +106,8 @@ fn have_same_demand(a: &PodSpec, b: &PodSpec) -> bool {
 }
 
 fn containers_have_same_demand(a: Option<&Vec<Container>>, b: Option<&Vec<Container>>) -> bool {
-    let (a, b) = (a.map_or(&[][..], Vec::as_slice), b.map_or(&[][..], Vec::as_slice));
+    let a = a.map_or(&[][..], Vec::as_slice);
+    let b = b.map_or(&[][..], Vec::as_slice);
     let same = |(one, other): (&Container, &Container)| {
         one.resources == other.resources
             && one.image == other.image

@@ -50,7 +50,8 @@ impl<'a> FitCheck<'a> {
 
     /// Whether the Pod fits on a node if another Pod is removed.
     pub(super) fn fits_without(&self, other: &PodInfo, node: &NodeInfo) -> bool {
-        let (mut state, mut without) = (self.pre_filter_state.state.clone(), node.clone());
+        let mut state = self.pre_filter_state.state.clone();
+        let mut without = node.clone();
         without.remove_pod(&other.uid);
         self.profile.remove_pod(&mut state, self.pod, other, &without);
         self.pre_filter_state.allows(node)

@@ -42,7 +42,9 @@ impl FitCheck<'_> {
 
     /// The reduction is in thousandths of the requests.
     fn with_smaller_requests_on(&self, node: &Arc<NodeInfo>) -> Option<Offer> {
-        let (mut smaller, mut amounts, mut given_up) = ((**self.pod).clone(), Vec::new(), 0);
+        let mut smaller = (**self.pod).clone();
+        let mut amounts = Vec::new();
+        let mut given_up = 0;
         let demand = Arc::make_mut(&mut smaller.demand);
         for shortage in shortages(self.pod, node) {
             if shortage.free <= 0 {

@@ -249,7 +249,8 @@ impl Profile {
             |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
         if nominated.iter().any(|other| matters(&other)) {
-            let (mut state, mut node) = (state.clone(), node.clone());
+            let mut state = state.clone();
+            let mut node = node.clone();
             for other in nominated.iter().filter(matters) {
                 node.add_pod(Arc::clone(other));
                 self.add_pod(&mut state, pod, other, &node);
@@ -287,7 +288,8 @@ impl Profile {
     /// messages.
     #[must_use]
     pub fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
-        let (mut texts, mut is_nomination_kept) = (Vec::new(), false);
+        let mut texts = Vec::new();
+        let mut is_nomination_kept = false;
         for (_, plugin) in self.plugins() {
             let Some(point) = plugin.as_post_filter() else { continue };
             match point.post_filter(context) {

@@ -134,7 +134,9 @@ pub fn shortages<'a>(pod: &'a PodInfo, node: &'a NodeInfo) -> impl Iterator<Item
 
 /// The common case, without an allocation.
 fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
-    let (wanted, has, used) = (&pod.demand.requests, &node.allocatable, &node.requested);
+    let wanted = &pod.demand.requests;
+    let has = &node.allocatable;
+    let used = &node.requested;
     let holds = |wanted: i64, free: i64| wanted == 0 || wanted <= free;
     (node.pods.len() as i64) < has.pods
         && holds(wanted.milli_cpu, has.milli_cpu - used.milli_cpu)

@@ -46,7 +46,8 @@ impl ScoringStrategy {
     /// The score of a node with the Pod on it.
     #[must_use]
     pub fn score(&self, pod: &PodInfo, node: &NodeInfo) -> i64 {
-        let (mut sum, mut weights) = (0, 0);
+        let mut sum = 0;
+        let mut weights = 0;
         for (resource, weight) in &self.resources {
             let (capacity, requested) = amounts(resource, pod, node);
             if capacity == 0 {
@@ -86,7 +87,8 @@ impl ScoringStrategy {
 /// small ones. An extended resource that the Pod does not request is ignored.
 fn amounts(resource: &str, pod: &PodInfo, node: &NodeInfo) -> (i64, i64) {
     let capacity = node.allocatable.amount(resource);
-    let (own, wanted) = (&node.non_zero, &pod.demand.non_zero);
+    let own = &node.non_zero;
+    let wanted = &pod.demand.non_zero;
     match resource {
         "cpu" => (capacity, own.milli_cpu.wrapping_add(wanted.milli_cpu)),
         "memory" => (capacity, own.memory.wrapping_add(wanted.memory)),

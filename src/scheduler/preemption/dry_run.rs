@@ -116,7 +116,8 @@ fn select_victims(
     fits(&state, &node).map_err(|(_, rejection)| rejection)?;
     lower.sort_by_key(|other| importance(other));
     let (violating, others) = context.snapshot.budgets.split(&lower);
-    let (mut victims, mut violations) = (Vec::new(), 0);
+    let mut victims = Vec::new();
+    let mut violations = 0;
     let protected = violating.len();
     for (index, other) in violating.into_iter().chain(others).enumerate() {
         node.add_pod(Arc::clone(&other));

@@ -67,7 +67,8 @@ pub fn preempt(
     let mut tried = context.dry_runs.unwrap_or(&own).borrow_mut();
     tried.resize(context.snapshot.len(), context.snapshot.budgets.epoch);
     let mut best: Option<(Cost, usize)> = None;
-    let (mut found, mut has_no_violation) = (0, false);
+    let mut found = 0;
+    let mut has_no_violation = false;
     let mut state = None;
     let (before, after) = potential.split_at(context.offset % potential.len().max(1));
     for node_index in after.iter().chain(before).copied() {

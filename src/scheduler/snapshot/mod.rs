@@ -228,7 +228,8 @@ impl Snapshot {
         self.count_terms(before, -1);
         self.count_terms(&pod, 1);
         Arc::make_mut(&mut self.slots[slot].info).replace_pod(before, Arc::clone(&pod));
-        let (old, new) = (&before.pod, &pod.pod);
+        let old = &before.pod;
+        let new = &pod.pod;
         if !Arc::ptr_eq(&before.demand, &pod.demand)
             || old.metadata.is_terminating() != new.metadata.is_terminating()
         {

@@ -26,8 +26,10 @@ pub(super) struct Action {
 
 /// The actions up to the solution of the lesson, and what had to be left out.
 pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
-    let (mut actions, mut omitted) = (Vec::new(), BTreeSet::new());
-    let (mut past, mut known_files) = (session.clone(), session.scenario.files().clone());
+    let mut actions = Vec::new();
+    let mut omitted = BTreeSet::new();
+    let mut past = session.clone();
+    let mut known_files = session.scenario.files().clone();
     let steps = session.lesson.steps();
     let mut answers = steps
         .iter()
@@ -102,7 +104,8 @@ fn was_refused(session: &Session, invocation: u64) -> bool {
 
 /// `cluster` is as it was when the command began.
 fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Option<Vec<String>> {
-    let (mut typed, mut edits) = (Vec::new(), Vec::new());
+    let mut typed = Vec::new();
+    let mut edits = Vec::new();
     for entry in session.learner_inputs() {
         match &entry.input {
             Input::Typed { invocation, bytes } if *invocation == number => typed.extend(bytes),
@@ -149,7 +152,8 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
 /// nothing.
 fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     let edited = yaml::read("edited", text).ok()?.into_iter().next()?.value;
-    let (version, name) = (edited["apiVersion"].as_str()?, edited["kind"].as_str()?);
+    let version = edited["apiVersion"].as_str()?;
+    let name = edited["kind"].as_str()?;
     let custom = podlab_cluster::discovery::custom_kinds(cluster);
     let kind = Kind::all().chain(custom).find(|kind| kind.info().matches_gvk(version, name))?;
     let meta = &edited["metadata"];

@@ -134,7 +134,8 @@ impl Attachment {
         }
         if *deadline <= ctx.now {
             *deadline = ctx.now + ATTACH_TIMEOUT;
-            let (driver, handle) = (&csi.driver, &csi.volume_handle);
+            let driver = &csi.driver;
+            let handle = &csi.volume_handle;
             let error = format!(
                 "timed out waiting for external-attacher of {driver} CSI driver to attach volume {handle}"
             );

@@ -44,8 +44,8 @@ pub fn apply_to_disk(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine
         .security_context
         .as_ref()
         .and_then(|context| context.fs_group_change_policy.as_deref());
-    let (root, bits) =
-        (machine.volume(handle).map(|volume| &volume.directory.meta), READ_WRITE | DIRECTORY_BITS);
+    let root = machine.volume(handle).map(|volume| &volume.directory.meta);
+    let bits = READ_WRITE | DIRECTORY_BITS;
     let root_matches =
         root.is_some_and(|root| Some(root.group) == group_of(request) && root.mode & bits == bits);
     if policy != Some("OnRootMismatch") || !root_matches {

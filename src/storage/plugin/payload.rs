@@ -56,10 +56,8 @@ pub fn build(
         };
         config_map(&selection, request, objects, &mut payload)
     } else if let Some(source) = &volume.secret {
-        let (name, mode) = (
-            source.secret_name.as_deref().unwrap_or_default(),
-            source.default_mode.unwrap_or(DEFAULT_MODE),
-        );
+        let name = source.secret_name.as_deref().unwrap_or_default();
+        let mode = source.default_mode.unwrap_or(DEFAULT_MODE);
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection { name, items, is_optional: source.optional == Some(true), mode };
         secret(&selection, request, objects, &mut payload)

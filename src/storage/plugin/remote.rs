@@ -50,8 +50,8 @@ pub fn set_up(
         fs_group::apply_to_disk(request, &handle, machine);
         disks.sync(machine);
     }
-    let (source, cleanup) =
-        (MountSource::Volume(handle.clone()), VolumeCleanup::Disk(handle, user));
+    let source = MountSource::Volume(handle.clone());
+    let cleanup = VolumeCleanup::Disk(handle, user);
     Ok(MountedVolume { source, read_only, is_live: false, device: device.map(Into::into), cleanup })
 }
 

@@ -97,7 +97,9 @@ impl Token {
 
     #[must_use]
     pub fn sign(&self) -> String {
-        let (source, issued, namespace) = (&self.source, self.issued, &*self.namespace);
+        let source = &self.source;
+        let issued = self.issued;
+        let namespace = &*self.namespace;
         let account = self
             .spec
             .service_account_name

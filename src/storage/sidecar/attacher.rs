@@ -20,7 +20,8 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         scope.disks.detach(&scope.key.name);
         return None;
     };
-    let (metadata, now) = (&attachment.metadata, scope.ctx.now);
+    let metadata = &attachment.metadata;
+    let now = scope.ctx.now;
     let finalizer = format!("external-attacher/{}", scope.driver.name().replace(['.', '/'], "-"));
     if !metadata.has_finalizer(&finalizer) {
         return (!metadata.is_terminating())
@@ -51,7 +52,8 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
 }
 
 fn attach(attachment: &VolumeAttachment, scope: &mut Scope<'_, '_>) -> Result<(), String> {
-    let (driver, node) = (scope.driver, &attachment.spec.node_name);
+    let driver = scope.driver;
+    let node = &attachment.spec.node_name;
     let volume = VolumeSpec::of_attachment(attachment, scope.caches).ok_or_else(|| {
         let name = attachment.spec.source.persistent_volume_name.as_deref().unwrap_or_default();
         format!("persistentvolume \"{name}\" not found")
@@ -65,7 +67,8 @@ fn attach(attachment: &VolumeAttachment, scope: &mut Scope<'_, '_>) -> Result<()
     if !scope.is_registered_on(node) {
         return Err(format!("CSINode {node} does not contain driver {}", driver.name()));
     }
-    let (disk, zone) = (driver.disk(handle), scope.zone_of(node));
+    let disk = driver.disk(handle);
+    let zone = scope.zone_of(node);
     scope.disks.open(&disk, volume.capacity(), zone);
     let is_read_only =
         volume.is_read_only() || volume.spec.access_modes.iter().flatten().eq(["ReadOnlyMany"]);

@@ -62,7 +62,8 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     if is_bound(claim) || claim.metadata.is_terminating() || waits || exists {
         return None;
     }
-    let (object, class_name) = (Object::from(Arc::clone(claim)), class.metadata.name());
+    let object = Object::from(Arc::clone(claim));
+    let class_name = class.metadata.name();
     let message = format!(
         "External provisioner is provisioning volume for claim \"{}\"",
         scope.key.namespaced_name()
@@ -146,7 +147,8 @@ fn create_volume(
     zone: Option<&str>,
     scope: &mut Scope<'_, '_>,
 ) -> Result<PersistentVolume, String> {
-    let (driver, spec) = (scope.driver, claim.spec.clone().unwrap_or_default());
+    let driver = scope.driver;
+    let spec = claim.spec.clone().unwrap_or_default();
     if let Some(error) =
         spec.access_modes.iter().flatten().find_map(|mode| driver.access_mode_error(mode))
     {
@@ -183,7 +185,8 @@ fn create_volume(
 /// A class with an in-tree provisioner still gets volumes of the in-tree type.
 fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentVolume {
     let mut annotations = BTreeMap::from([(PROVISIONED_BY.to_owned(), provisioner.to_owned())]);
-    let (mut spec, fs_type) = (PersistentVolumeSpec::default(), Some("ext4".to_owned()));
+    let mut spec = PersistentVolumeSpec::default();
+    let fs_type = Some("ext4".to_owned());
     if provisioner == driver.name() {
         let driver = provisioner.to_owned();
         spec.csi = Some(CSIPersistentVolumeSource {

@@ -119,8 +119,8 @@ fn create_content(
             format!("Failed to create snapshot content with error {error}"),
         )
     })?;
-    let (class, object) =
-        (class_of(snapshot, &driver, caches)?, Object::from(Arc::clone(snapshot)));
+    let class = class_of(snapshot, &driver, caches)?;
+    let object = Object::from(Arc::clone(snapshot));
     if text(snapshot, ".spec.volumeSnapshotClassName").is_none() {
         let spec = json!({"source": snapshot.get_path(".spec.source"), "volumeSnapshotClassName": class.metadata.name()});
         let mut defaulted = CustomObject::clone(snapshot);
@@ -208,7 +208,8 @@ fn report(
     {
         return Ok(Plan::none());
     }
-    let (object, name) = (Object::from(Arc::clone(snapshot)), content.metadata.name());
+    let object = Object::from(Arc::clone(snapshot));
+    let name = content.metadata.name();
     let mut status = json!({"boundVolumeSnapshotContentName": name, "readyToUse": is_ready(content), "error": null});
     if is_ready(content) {
         let size = content.get_path(".status.restoreSize").and_then(Value::as_u64);

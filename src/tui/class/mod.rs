@@ -208,7 +208,8 @@ impl App {
         let session = self.session_mut().expect("instructions go to a session that is played");
         let text = match instruction {
             Instruction::Fault(fault) => {
-                let (caption, target) = (fault::caption(&fault), fault.target());
+                let caption = fault::caption(&fault);
+                let target = fault.target();
                 // This seat's cluster may lack the target.
                 let Ok(()) = session.fault(fault) else { return };
                 self.locale.with(

@@ -41,7 +41,8 @@ impl Roster {
 }
 
 fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Need)) -> Vec<Cell> {
-    let (client, seat) = (&teacher.client, &teacher.client.seats[&id]);
+    let client = &teacher.client;
+    let seat = &teacher.client.seats[&id];
     let (state, meaning) = match need {
         Need::HandUp => ("class-need-hand", Meaning::Bad),
         Need::Stuck | Need::Working if seat.is_paused => ("class-need-paused", Meaning::Muted),
@@ -116,7 +117,8 @@ impl Screen for Roster {
                 .map_or_else(|| context.text("class-connecting"), |percent| format!("{percent} %"));
             return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
         };
-        let (client, ranking) = (&teacher.client, teacher.client.ranking());
+        let client = &teacher.client;
+        let ranking = teacher.client.ranking();
         let lesson = client
             .lessons
             .get(client.class.lesson)
@@ -135,8 +137,8 @@ impl Screen for Roster {
         text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
         let table =
             Rect { height: inside.height.saturating_sub(1), ..inside.inner(Margin::new(0, 1)) };
-        let (cursor, height) =
-            (Roster::cursor(self, &ranking), usize::from(table.height.saturating_sub(1)));
+        let cursor = Roster::cursor(self, &ranking);
+        let height = usize::from(table.height.saturating_sub(1));
         let first = scroll::first(cursor, ranking.len(), height);
         let rows: Vec<_> = ranking
             .iter()

@@ -13,7 +13,8 @@ pub(super) const AREA: Rect = Rect::new(0, 0, 80, 23);
 
 pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
     let row = |y: u16| {
-        let (mut pieces, mut x) = (Vec::<StyledText>::new(), area.x);
+        let mut pieces = Vec::<StyledText>::new();
+        let mut x = area.x;
         while x < area.right() {
             let cell = &buffer[(x, y)];
             let piece = StyledText(

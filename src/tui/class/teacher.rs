@@ -74,10 +74,8 @@ impl Teacher {
     }
 
     pub(super) fn status(&self, locale: &Locale, is_on_own_copy: bool) -> (String, Meaning) {
-        let (class, hands) = (
-            &self.client.class,
-            self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count(),
-        );
+        let class = &self.client.class;
+        let hands = self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count();
         let (id, meaning) = match self.watched() {
             _ if class.code.is_empty() => ("class-connecting", Meaning::Muted),
             _ if self.sharing.is_some() => ("class-sharing", Meaning::Warning),
@@ -128,7 +126,8 @@ impl App {
         let Some(Role::Teacher(teacher)) = self.class.as_mut().map(|link| &mut link.role) else {
             return;
         };
-        let (locale, session) = (&self.locale, self.active.as_ref().map(|active| &active.session));
+        let locale = &self.locale;
+        let session = self.active.as_ref().map(|active| &active.session);
         match command {
             ClassCommand::Menu => self.stack.push(Box::new(teacher_menus::main(
                 teacher,

@@ -37,7 +37,8 @@ pub(super) fn main(
         let question = locale.with(id, &[("name", teacher.targets_text(locale).into())]);
         UiCommand::Open(Box::new(Confirm::new(question, command)))
     };
-    let (is_watching, is_taken) = (teacher.watched().is_some(), teacher.has_taken_over());
+    let is_watching = teacher.watched().is_some();
+    let is_taken = teacher.has_taken_over();
     let is_sharing = teacher.sharing.is_some() || teacher.client.class.is_screen_shared;
     let own_lesson = teacher
         .client
@@ -111,8 +112,8 @@ pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
         .flat_map(|lesson| lesson.spec().cluster.worker_names())
         .take(NODES_OFFERED)
     {
-        let (down, up) =
-            (Fault::NodeDown { node: node.clone() }, Fault::NodeUp { node: node.clone() });
+        let down = Fault::NodeDown { node: node.clone() };
+        let up = Fault::NodeUp { node: node.clone() };
         faults.extend([down, up, Fault::Partition { nodes: vec![node] }]);
     }
     faults.extend([

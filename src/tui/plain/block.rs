@@ -53,7 +53,8 @@ impl fmt::Display for Block {
 
 /// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
 pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
-    let (mut blocks, mut text) = (Vec::new(), String::new());
+    let mut blocks = Vec::new();
+    let mut text = String::new();
     // The next numbers of the open lists; `None` for bullets.
     let mut lists: Vec<Option<u64>> = Vec::new();
     let flush = |text: &mut String| {

@@ -87,7 +87,8 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
 }
 
 pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -> Vec<Block> {
-    let (spec, language) = (lesson.scenario().spec(), context.language());
+    let spec = lesson.scenario().spec();
+    let language = context.language();
     let section = |heading: String, markdown: &str| {
         [vec![Block::Heading(heading)], from_markdown(markdown)].concat()
     };

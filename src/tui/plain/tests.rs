@@ -15,8 +15,8 @@ struct Learner {
 
 impl Learner {
     fn new() -> Self {
-        let (lessons, start) =
-            (LessonList::built_in(None).unwrap(), Start { seed: 1, speed: 1_000 });
+        let lessons = LessonList::built_in(None).unwrap();
+        let start = Start { seed: 1, speed: 1_000 };
         let mut app =
             App::new(lessons, Theme::detect(|_| None), Locale::new(Language::English), start);
         let mut plain = PlainMode::default();

@@ -80,7 +80,8 @@ fn states(cluster: &Cluster) -> States {
         }
     }
     for load in cluster.loads() {
-        let (sent, lost) = (load.total().total(), load.total().lost());
+        let sent = load.total().total();
+        let lost = load.total().lost();
         let meaning = if lost == 0 { Meaning::Good } else { Meaning::Bad };
         states.insert(
             format!("load/{}", load.spec.name),
@@ -189,7 +190,8 @@ impl Screen for Compare {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(active) = context.active else { return };
         let Some(other) = &active.other else { return };
-        let (here, there) = (states(active.session.cluster()), states(other.cluster()));
+        let here = states(active.session.cluster());
+        let there = states(other.cluster());
         let rows = Self::rows(&here, &there);
         let differs = rows.iter().filter(|(_, differs)| *differs).count();
         let text = context.locale.with("compare-count", &[("count", differs.into())]);
@@ -201,10 +203,8 @@ impl Screen for Compare {
         let right = Rect { x: left.right(), width: area.width - left.width, ..area };
         let caption =
             |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
-        let (a, b) = (
-            caption("A", if active.is_fork { other } else { &active.session }),
-            caption("B", if active.is_fork { &active.session } else { other }),
-        );
+        let a = caption("A", if active.is_fork { other } else { &active.session });
+        let b = caption("B", if active.is_fork { &active.session } else { other });
         let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };
         let focus =
             |is_here: bool| if is_here { pane::Focus::Here } else { pane::Focus::Elsewhere };

@@ -30,7 +30,8 @@ fn server(
         (true, false) => ("dns-unready", Meaning::Warning),
         (true, true) => ("dns-ready", Meaning::Good),
     };
-    let (done, wait) = (&state.effort, state.wait.as_millis());
+    let done = &state.effort;
+    let wait = state.wait.as_millis();
     let share = |part: u64| part * 100 / done.questions.max(1);
     let ellipsis = context.theme.pick("…", "~");
     let name = text::fit(&text::pod_name(&state.pod.name, NAME, ellipsis), NAME, "");

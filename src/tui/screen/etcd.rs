@@ -30,7 +30,8 @@ pub struct EtcdScreen {
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let control_planes = cluster.control_plane_nodes();
     let summary = cluster.etcd_summary();
-    let (has, quorum) = (summary.connected, summary.configuration.quorum());
+    let has = summary.connected;
+    let quorum = summary.configuration.quorum();
     let (meaning, id) = if has >= quorum {
         (Meaning::Good, "etcd-quorum")
     } else {
@@ -94,7 +95,8 @@ fn member(
     widths: &[usize],
 ) -> Line<'static> {
     let status = control_plane.etcd.status();
-    let (raft, configuration) = (&status.raft, cluster.etcd_summary().configuration);
+    let raft = &status.raft;
+    let configuration = cluster.etcd_summary().configuration;
     let (symbol, meaning, role) = if !configuration.contains(raft.id) {
         (context.theme.symbol(Meaning::Gone), Meaning::Gone, context.text("etcd-not-member"))
     } else if !control_plane.is_etcd_running() {

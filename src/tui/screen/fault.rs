@@ -293,7 +293,8 @@ fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut
         .into_iter()
         .filter(|state| is_listed(&state.node) && cluster.is_on(&state.node))
     {
-        let (component, node) = (state.component, Some(state.node.to_string()));
+        let component = state.component;
+        let node = Some(state.node.to_string());
         let target = format!("{} on {}", ComponentName::as_str(component), state.node);
         options.push(if state.is_up {
             FaultOption { fault: Fault::StopComponent { component, node }, target, mends: false }
@@ -305,8 +306,8 @@ fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut
 
 fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOption>) {
     for pod in pods {
-        let (namespace, name) =
-            (pod.metadata.namespace().to_owned(), pod.metadata.name().to_owned());
+        let namespace = pod.metadata.namespace().to_owned();
+        let name = pod.metadata.name().to_owned();
         for status in pod.container_statuses() {
             let is_running = status.state.as_ref().is_some_and(|state| state.running.is_some());
             if is_running {

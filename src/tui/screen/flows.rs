@@ -39,7 +39,8 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'
     let mut lines =
         vec![row(context, [level, String::new(), seats, waiting, "429".into()], Meaning::Muted)];
     for (name, level) in flow_control.levels() {
-        let (used, seats) = (level.seats_in_use(), level.seats());
+        let used = level.seats_in_use();
+        let seats = level.seats();
         let bar = gauge::bar(context.theme, used, seats, WIDTHS[1] - 1);
         let cells = [
             name.to_string(),
@@ -66,10 +67,8 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
     let mut users: Vec<_> = flow_control.usage().iter().collect();
     users.sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
     for (name, usage) in users {
-        let (name, tenths) = (
-            name.trim_start_matches("system:serviceaccount:").to_owned(),
-            usage.seat_time.as_millis() / 100,
-        );
+        let name = name.trim_start_matches("system:serviceaccount:").to_owned();
+        let tenths = usage.seat_time.as_millis() / 100;
         let cells = [
             name,
             usage.schema.to_string(),

@@ -52,8 +52,8 @@ fn wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
     let GoalState::Holding { since } = lesson.steps().get(lesson.current())?.goal else {
         return None;
     };
-    let (seconds, hold) =
-        (context.now().since(since).as_secs(), lesson.step()?.goal.as_ref()?.hold?.0.as_secs());
+    let seconds = context.now().since(since).as_secs();
+    let hold = lesson.step()?.goal.as_ref()?.hold?.0.as_secs();
     let is_slow = context.session().is_some_and(|session| session.pace().speed() <= 1_000);
     let is_long = is_slow && context.is_front && hold.saturating_sub(seconds) > LONG_WAIT_SECONDS;
     let id = if is_long { "lesson-do-hold-long" } else { "lesson-do-hold" };

@@ -190,8 +190,8 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
     let marks: Vec<u16> =
         actions.filter_map(|at| column_of(now.checked_sub(at.as_secs())?, axis)).collect();
     for ago in (LABEL_SECONDS..=axis.width).step_by(LABEL_SECONDS.into()) {
-        let (column, label) =
-            (axis.width - ago, format!("{} -{ago}s ", context.theme.pick("┴", "+")));
+        let column = axis.width - ago;
+        let label = format!("{} -{ago}s ", context.theme.pick("┴", "+"));
         if !marks.iter().any(|mark| (column..column + text::width(&label) as u16).contains(mark)) {
             put(column, &label, Meaning::Muted);
         }

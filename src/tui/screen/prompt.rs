@@ -207,8 +207,8 @@ impl Screen for Prompt {
         let typed_in =
             context.active.and_then(|active| active.console.shown().last()).map(|entry| entry.step);
         let has_gone_on = typed_in.is_some_and(|typed_in| Some(typed_in) != step);
-        let (least, most) =
-            ((body * 2 / 5).max(8), if has_gone_on { body / 2 } else { body * 3 / 4 });
+        let least = (body * 2 / 5).max(8);
+        let most = if has_gone_on { body / 2 } else { body * 3 / 4 };
         let columns = usize::from(context.body.width).saturating_sub(3);
         let lines = u16::try_from(
             Transcript::height_of_last(context, columns) + self.completion_rows(columns).len(),
@@ -293,8 +293,8 @@ impl Screen for Prompt {
             .is_some_and(|active| active.console.at_terminal(&active.session).is_some());
         let available =
             Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
-        let (columns, height) =
-            (usize::from(available.width).saturating_sub(1), usize::from(available.height));
+        let columns = usize::from(available.width).saturating_sub(1);
+        let height = usize::from(available.height);
         let transcript = Transcript::new(context, columns);
         if transcript.lines.len() - transcript.last > height {
             let more = format!(" {} ", context.text("prompt-more"));

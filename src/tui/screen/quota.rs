@@ -44,7 +44,8 @@ fn lines(
     let used = quota.status.as_ref().and_then(|status| status.used.as_ref());
     for (resource, limit) in hard.into_iter().flatten() {
         let spent = used.and_then(|used| used.get(resource));
-        let (have, most) = (milli(spent), milli(Some(limit)));
+        let have = milli(spent);
+        let most = milli(Some(limit));
         let meaning = gauge::meaning(have, most);
         let width = columns.saturating_sub(NAME + 2 * AMOUNT + 9).clamp(4, 50);
         lines.push(text::spans(vec![
@@ -115,7 +116,8 @@ impl Screen for QuotaScreen {
             &context.text("view-quota"),
             pane::Focus::Here,
         );
-        let (mut all, mut start) = (Vec::new(), 0);
+        let mut all = Vec::new();
+        let mut start = 0;
         for (index, quota) in quotas.iter().filter_map(ResourceQuota::of).enumerate() {
             if index == self.cursor {
                 start = all.len();

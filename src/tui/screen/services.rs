@@ -110,10 +110,8 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         });
     }
     let ellipsis = context.theme.pick("…", "~");
-    let (words, style) = (
-        words.join(" · "),
-        context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad }),
-    );
+    let words = words.join(" · ");
+    let style = context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad });
     let mut first = vec![
         (format!(" {} ", context.theme.symbol(meaning)), context.style(meaning)),
         (

@@ -103,7 +103,8 @@ fn row(
     is_selected: bool,
     cell: usize,
 ) -> Line<'static> {
-    let (theme, problem) = (context.theme, chain.problem());
+    let theme = context.theme;
+    let problem = chain.problem();
     let overall = problem.as_ref().map_or(Meaning::Good, meaning);
     let mut pieces = vec![(
         if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
@@ -184,7 +185,8 @@ impl StorageScreen {
         chain: &VolumeChain<'_>,
         columns: usize,
     ) -> Vec<Line<'static>> {
-        let (mut lines, selected) = (Vec::new(), self.selected_object(chain));
+        let mut lines = Vec::new();
+        let selected = self.selected_object(chain);
         for stage in Stage::ALL {
             lines.push(link_line(context, chain, stage, selected.as_ref(), columns));
             lines.extend(
@@ -240,7 +242,8 @@ impl Screen for StorageScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let (starts, title) = (starts(context), self.title(context));
+        let starts = starts(context);
+        let title = self.title(context);
         let cursor = self.cursor.min(starts.len().saturating_sub(1));
         let Some(selected) = starts.get(cursor).and_then(|start| chain(context, start)) else {
             let inside = pane::frame(buffer, area, context.theme, &title, pane::Focus::Here);

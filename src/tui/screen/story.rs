@@ -100,7 +100,8 @@ impl Story<'_> {
     }
 
     fn task(&self, index: usize, step: &Step, state: &StepProgress) -> Vec<Line<'static>> {
-        let (context, lesson) = (self.context, self.lesson);
+        let context = self.context;
+        let lesson = self.lesson;
         let mut lines =
             Vec::from_iter((!lesson.is_sandbox()).then(|| self.rule(index, lesson.steps().len())));
         lines.extend(self.markdown(step.say.get(context.language())));
@@ -148,7 +149,8 @@ impl Story<'_> {
         is_shown: bool,
         story: &mut RenderedStory,
     ) {
-        let (context, language) = (self.context, self.context.language());
+        let context = self.context;
+        let language = self.context.language();
         // A recorded attempt may have skipped the question.
         let is_revealed = answer.is_some() || !is_shown;
         let ask = story.add_paragraph(self.section(
@@ -221,7 +223,8 @@ impl Story<'_> {
     }
 
     fn debrief(&self) -> Vec<Line<'static>> {
-        let (context, lesson) = (self.context, self.lesson);
+        let context = self.context;
+        let lesson = self.lesson;
         let solved = solved_sentence(context, lesson);
         let mut lines = vec![
             text::line(
@@ -264,7 +267,8 @@ pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> 
     }
     let symbols: String =
         lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
-    let (step, count) = ((lesson.shown() + 1).min(lesson.steps().len()), lesson.steps().len());
+    let step = (lesson.shown() + 1).min(lesson.steps().len());
+    let count = lesson.steps().len();
     let short = format!(
         "{} {step}/{count}  {}{symbols}",
         context.text("lesson-step"),

@@ -52,7 +52,8 @@ fn exam_lines(
     active: &ActiveSession,
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let (spec, language) = (active.session.scenario().spec(), context.language());
+    let spec = active.session.scenario().spec();
+    let language = context.language();
     let say = spec.steps.get(active.task).map_or("", |step| step.say.get(language));
     let mut lines = markdown::lines(say, columns, context.theme);
     lines.resize(TASK_ROWS.max(lines.len() + 1), Line::default());
@@ -78,9 +79,10 @@ fn pager_lines(
     active: &ActiveSession,
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let (session, language) = (&active.session, context.language());
-    let (spec, render) =
-        (session.scenario().spec(), |text: &str| markdown::lines(text, columns, context.theme));
+    let session = &active.session;
+    let language = context.language();
+    let spec = session.scenario().spec();
+    let render = |text: &str| markdown::lines(text, columns, context.theme);
     let mut pages: Vec<_> =
         session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
     pages.sort_by_key(|(_, _, state)| **state != GoalState::Open);
@@ -136,7 +138,8 @@ impl Screen for TasksScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
-        let (kind, tasks) = (shown_kind(active), active.session.lesson().steps().len());
+        let kind = shown_kind(active);
+        let tasks = active.session.lesson().steps().len();
         if *action == Action::HandIn && kind.is_some() {
             let confirm =
                 Confirm::new(context.text("exam-hand-in"), UiCommand::Lesson(LessonAction::HandIn));
@@ -154,8 +157,8 @@ impl Screen for TasksScreen {
                 .into_iter()
                 .collect();
         }
-        let (count, height) =
-            (lines(context, active, context.body).len(), text_area(context.body).height.into());
+        let count = lines(context, active, context.body).len();
+        let height = text_area(context.body).height.into();
         let Some(top) = scroll::scrolled(self.top, action, count, height) else {
             return Vec::new();
         };

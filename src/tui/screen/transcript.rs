@@ -31,7 +31,8 @@ impl Transcript {
     #[must_use]
     pub fn new(context: &ScreenContext<'_>, columns: usize) -> Self {
         let Some(active) = context.active else { return Self::default() };
-        let (mut entries, mut count) = (Vec::new(), 0);
+        let mut entries = Vec::new();
+        let mut count = 0;
         for entry in active.console.shown().iter().rev() {
             let lines = entry_lines(context, active, entry, columns);
             count += lines.len();

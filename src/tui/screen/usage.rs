@@ -53,7 +53,8 @@ fn nodes(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
 fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for pod in context.objects(Kind::Pod).iter().filter_map(Pod::of) {
-        let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
+        let namespace = pod.metadata.namespace();
+        let name = pod.metadata.name();
         let mut samples: Vec<Sample> = Vec::new();
         for container in pod.container_statuses() {
             for sample in

@@ -67,7 +67,8 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
 
 /// User names, each with a namespace to ask about.
 fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
-    let (global, local) = (cluster.all::<ClusterRoleBinding>(), cluster.all::<RoleBinding>());
+    let global = cluster.all::<ClusterRoleBinding>();
+    let local = cluster.all::<RoleBinding>();
     let bindings = global
         .iter()
         .map(|it| (&it.subjects, "default"))
@@ -85,7 +86,8 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
         .iter()
         .filter(|it| !it.metadata.namespace().starts_with("kube-"))
     {
-        let (namespace, name) = (account.metadata.namespace(), account.metadata.name());
+        let namespace = account.metadata.namespace();
+        let name = account.metadata.name();
         found.insert(format!("system:serviceaccount:{namespace}:{name}"), namespace.to_owned());
     }
     found
@@ -278,10 +280,8 @@ impl Screen for UsersScreen {
         let identities = identities(cluster);
         let current =
             acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());
-        let (cursor, height) = (
-            self.cursor.min(identities.len() - 1),
-            usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1),
-        );
+        let cursor = self.cursor.min(identities.len() - 1);
+        let height = usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1);
         let shown = identities
             .iter()
             .enumerate()

@@ -161,7 +161,8 @@ impl Page<'_> {
     }
 
     fn chain(&mut self, chain: &[WhyLink], about: &ObjectKey) {
-        let (context, columns) = (self.context, self.columns);
+        let context = self.context;
+        let columns = self.columns;
         self.head("why-chain");
         if chain.is_empty() {
             self.lines

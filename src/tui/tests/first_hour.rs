@@ -68,7 +68,8 @@ fn a_recorded_answer_after_a_skipped_question_belongs_to_the_later_step() {
 
 #[test]
 fn a_question_waits_in_the_plain_mode_too() {
-    let (mut app, mut mode) = (hello(), PlainMode::default());
+    let mut app = hello();
+    let mut mode = PlainMode::default();
     let mut enter =
         |line| mode.enter(&mut app, line).iter().map(Block::to_string).collect::<String>();
     enter("run hello --image=nginx:1.27");

@@ -11,7 +11,8 @@ pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
         (u128::from(used) * columns as u128 * 8 / u128::from(hard)) as usize
     };
     let eighths = eighths.min(columns * 8);
-    let (full, rest) = (eighths / 8, eighths % 8);
+    let full = eighths / 8;
+    let rest = eighths % 8;
     let mut out = theme.pick("█", "#").repeat(full);
     if full < columns && rest > 0 {
         out.push_str(theme.pick(

@@ -14,7 +14,8 @@ const LINE_BYTES_MAX: usize = 32 * 1024;
 #[must_use]
 pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
     let lines: Vec<&str> = output.lines().collect();
-    let (mut rest, mut fitted) = (lines.as_slice(), Vec::new());
+    let mut rest = lines.as_slice();
+    let mut fitted = Vec::new();
     while !rest.is_empty() {
         let table = Table::parse(rest);
         let (block, after) = rest.split_at(table.as_ref().map_or(1, |table| table.rows.len()));
@@ -75,7 +76,8 @@ impl<'t> Table<'t> {
 
     fn lines(&self, columns: usize, locale: &Locale) -> Vec<String> {
         let header = &self.rows[0];
-        let (mut shown, mut hidden) = (Vec::from_iter(0..header.len()), Vec::new());
+        let mut shown = Vec::from_iter(0..header.len());
+        let mut hidden = Vec::new();
         let is_empty = |column: &usize| {
             *column > 0 && self.rows[1..].iter().all(|row| row[*column] == "<none>")
         };
@@ -88,7 +90,8 @@ impl<'t> Table<'t> {
             .iter()
             .position(|caption| matches!(*caption, "NAME" | "OBJECT" | "Reason"))
             .unwrap_or(0);
-        let (mut lines, mut part) = (Vec::new(), Vec::new());
+        let mut lines = Vec::new();
+        let mut part = Vec::new();
         for column in shown {
             let is_message =
                 column + 1 == header.len() && header[column].eq_ignore_ascii_case("message");

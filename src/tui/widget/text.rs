@@ -78,7 +78,8 @@ pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
         return cut(text, columns, ellipsis);
     }
     let available = columns - ellipsis.width();
-    let (head, tail) = (available - available / 2, available / 2);
+    let head = available - available / 2;
+    let tail = available / 2;
     let mut end: Vec<&str> = Vec::new();
     let mut used = 0;
     for grapheme in text.graphemes(true).rev() {

@@ -69,7 +69,8 @@ fn state(context: &ScreenContext<'_>, session: &Session) -> (&'static str, &'sta
 }
 
 fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffer: &mut Buffer) {
-    let (from, to) = (session.arrived_at(), session.present());
+    let from = session.arrived_at();
+    let to = session.present();
     let column = |at: SimTime| {
         let whole = to.since(from).as_micros().max(1);
         let part = at.since(from).as_micros().min(whole);

@@ -16,7 +16,8 @@ const PRESERVES_UNKNOWN: &str = "x-kubernetes-preserve-unknown-fields";
 #[must_use]
 pub fn custom(resources: &[(Resource, Value)]) -> Document {
     let mut all = definitions::built_in().clone();
-    let (mut paths, mut roots) = (Map::new(), vec![meta("ObjectMeta")]);
+    let mut paths = Map::new();
+    let mut roots = vec![meta("ObjectMeta")];
     for (resource, schema) in resources {
         let name = definition_name(resource);
         let object = object_schema(OpenApiVersion::V3, resource, schema);

@@ -109,15 +109,14 @@ fn no_order_lets_in_whom_the_first_decisive_authorizer_refuses() {
     let users = USERS.map(|name| Arc::new(User::new(name, &["system:nodes", User::AUTHENTICATED])));
     let mut overruled = 0;
     for seed in 0..200 {
-        let (mut server, random) = (fresh.clone(), &mut Seed(seed).stream("authorizers"));
+        let mut server = fresh.clone();
+        let random = &mut Seed(seed).stream("authorizers");
         let setup = Setup::random(random);
         setup.install(&mut server);
         for _ in 0..20 {
-            let (user, verb, namespace) = (
-                pick(&users.each_ref(), random),
-                pick(&[Verb::Get, Verb::Delete], random),
-                pick(&NAMESPACES, random),
-            );
+            let user = pick(&users.each_ref(), random);
+            let verb = pick(&[Verb::Get, Verb::Delete], random);
+            let namespace = pick(&NAMESPACES, random);
             let request = Standalone::request(verb, Kind::Service, namespace, "missing");
             let request = match random.below(3) {
                 0 => Request { impersonate: Some(Arc::clone(user)), ..request },

@@ -99,7 +99,8 @@ fn a_connection_is_admitted_whatever_its_method() {
 
 #[test]
 fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
-    let (mut server, kind) = (Standalone::new(SimTime::ZERO), Kind::CertificateSigningRequest);
+    let mut server = Standalone::new(SimTime::ZERO);
+    let kind = Kind::CertificateSigningRequest;
     let pem = b"-----BEGIN CERTIFICATE REQUEST-----\n-----END CERTIFICATE REQUEST-----";
     let pem = json!(podlab::model::ByteString(pem.to_vec()));
     for name in ["a", "b"] {

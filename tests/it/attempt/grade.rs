@@ -28,10 +28,8 @@ fn played(lesson: &str, commands: &[&str]) -> String {
 #[test]
 fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
     let folder = tempfile::tempdir().unwrap();
-    let (solved, idle) = (
-        played(LESSON, &["create secret generic flag", "create configmap flag"]),
-        played(LESSON, &["get pods"]),
-    );
+    let solved = played(LESSON, &["create secret generic flag", "create configmap flag"]);
+    let idle = played(LESSON, &["get pods"]);
     let (start, last) = idle.trim_end().rsplit_once("\"history\":").unwrap();
     let files = [
         ("ada/attempt.jsonl", solved.clone()),

@@ -95,8 +95,9 @@ impl AttemptStore for Disk {
 
 #[test]
 fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
-    let (folder, is_full, mut app) =
-        (tempfile::tempdir().unwrap(), Rc::new(Cell::new(false)), at_home());
+    let folder = tempfile::tempdir().unwrap();
+    let is_full = Rc::new(Cell::new(false));
+    let mut app = at_home();
     let store = || AttemptFolder::new(folder.path().to_owned());
     let commands =
         || replay(&store().latest("hello-pod").unwrap().unwrap()).learner_actions().count();
@@ -112,7 +113,8 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
 }
 
 fn assert_survives_kills(count: usize) {
-    let (folder, mut random) = (tempfile::tempdir().unwrap(), Seed(18).stream("kills"));
+    let folder = tempfile::tempdir().unwrap();
+    let mut random = Seed(18).stream("kills");
     let clock = regex::Regex::new(r"(\d+):(\d\d)\.(\d\d\d)").unwrap();
     let millis = |screen: &str| {
         let [minutes, seconds, millis] = clock

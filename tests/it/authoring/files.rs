@@ -43,7 +43,8 @@ fn the_command_line_reads_folders_from_the_disk() {
 #[test]
 fn an_overlay_is_built_as_by_kustomize() {
     let overlay = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/authoring/kustomize/prod");
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     podlab::cli::main(
         ["podlab", "kubectl", "--", "kustomize", overlay].map(Into::into),
         &mut out,

@@ -54,7 +54,8 @@ impl Folder {
             .into_iter()
             .chain(line.split(' '))
             .map(|word| OsString::from(word.replace('@', &folder)));
-        let (mut out, mut err) = (Vec::new(), Vec::new());
+        let mut out = Vec::new();
+        let mut err = Vec::new();
         let code = podlab::cli::main(words, &mut out, &mut err);
         format!(
             "{}[exit {code}]",

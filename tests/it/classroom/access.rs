@@ -24,7 +24,8 @@ pub(super) fn seated(server: &Server, name: &str) -> String {
 fn a_seat_reads_neither_another_seat_nor_the_teachers_pages() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(folder.path(), &[]);
-    let (ada, eve) = (seated(&server, "Ada"), seated(&server, "<img src=x>"));
+    let ada = seated(&server, "Ada");
+    let eve = seated(&server, "<img src=x>");
     let note = "{\"at\":1,\"input\":{\"note\":\"of Ada\"}}\n";
     assert!(server.request("api/seat", &ada, upload(0, 0, note, json!({}))).1.contains("of Ada"));
     let have = json!({"id": {"seat": 1, "number": 0}, "position": {"generation": 0, "bytes": 0}, "disclosed": {}});
@@ -81,7 +82,9 @@ fn a_seat_gets_no_answer_that_is_not_on_its_record_and_no_grade_for_a_claim() {
 fn too_much_gets_a_refusal_and_the_class_goes_on() {
     let folder = tempfile::tempdir().unwrap();
     let server = Server::start(folder.path(), &["--seats", "2"]);
-    let (ada, eve, client) = (seated(&server, "Ada"), seated(&server, "Eve"), server.client());
+    let ada = seated(&server, "Ada");
+    let eve = seated(&server, "Eve");
+    let client = server.client();
     let join =
         |code: &str, name: &str| RUNTIME.block_on(client.join(code, name)).unwrap_err().to_string();
     assert!(join(server.printed("Code"), "Third").starts_with("All 2 seats are taken"));
@@ -118,7 +121,8 @@ fn too_much_gets_a_refusal_and_the_class_goes_on() {
 fn a_removed_seat_is_forgotten_and_a_class_is_deleted_when_its_time_is_over() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = Server::start(folder.path(), &[]);
-    let (eve, ada) = (seated(&server, "Eve"), seated(&server, "Ada"));
+    let eve = seated(&server, "Eve");
+    let ada = seated(&server, "Ada");
     let remove = json!({"order": {"serial": 1, "seats": [1], "order": "remove"}});
     for order in [remove, json!("end")] {
         assert_eq!(server.request("api/teacher", server.teacher_secret(), action(order)).0, 200);

@@ -58,7 +58,8 @@ fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
     {
         let text =
             ClassLesson::try_from(whole.text.to_string()).unwrap().handout(&Disclosed::default());
-        let (mut handout, whole) = (load("handout", &text).unwrap().spec().clone(), whole.spec());
+        let mut handout = load("handout", &text).unwrap().spec().clone();
+        let whole = whole.spec();
         assert!(handout.solutions.is_empty() && !text.contains("```\\nkubectl -n"));
         assert!(
             handout

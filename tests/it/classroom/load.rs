@@ -45,10 +45,8 @@ impl Actor {
             .then(|| json!({"id": attempt["id"], "position": position, "disclosed": {}}));
         for failures in 0.. {
             let since = view["version"].as_u64().filter(|_| failures == 0).unwrap_or(0);
-            let (body, start) = (
-                json!({"client": 1, "since": since, "have": have, "action": action}),
-                Instant::now(),
-            );
+            let body = json!({"client": 1, "since": since, "have": have, "action": action});
+            let start = Instant::now();
             if let Ok((200, answer)) =
                 self.client.request(path, &self.secret, Some(body.to_string())).await
             {
@@ -70,13 +68,11 @@ impl Actor {
     async fn play(self, index: usize, mut view: Value) {
         sleep(INPUT_INTERVAL * (index as u32 % 1_000) / 1_000).await;
         loop {
-            let (at, keep) =
-                (self.seen.lock().unwrap().began.elapsed().as_micros(), stored_bytes(&view));
+            let at = self.seen.lock().unwrap().began.elapsed().as_micros();
+            let keep = stored_bytes(&view);
             let input = json!({"atTerminal": {"invocation": keep, "line": "describe pod -l app=web", "files": {}}});
-            let (text, base) = (
-                format!("{}\n", json!({"at": at, "input": input})),
-                &view["attempt"]["delta"]["rest"]["revision"],
-            );
+            let text = format!("{}\n", json!({"at": at, "input": input}));
+            let base = &view["attempt"]["delta"]["rest"]["revision"];
             let splice = json!({"base": base, "keep": keep, "text": text, "clock": format!("{{\"at\":{at}}}\n")});
             view = self
                 .call(
@@ -101,8 +97,8 @@ impl Actor {
             let start = Instant::now();
             view = self.call("api/teacher", &view, Value::Null).await;
             for line in view["attempt"]["delta"]["rest"]["inputs"].as_str().unwrap().lines() {
-                let (mut seen, line) =
-                    (self.seen.lock().unwrap(), serde_json::from_str::<Value>(line).unwrap());
+                let mut seen = self.seen.lock().unwrap();
+                let line = serde_json::from_str::<Value>(line).unwrap();
                 let delay =
                     seen.began.elapsed() - Duration::from_micros(line["at"].as_u64().unwrap());
                 seen.delays.push(delay);
@@ -126,7 +122,8 @@ struct Load {
 impl Load {
     /// Seats join thirty at a time. Each has its own two TLS connections.
     async fn start(server: &Server, socket: &str, seats: usize) -> Self {
-        let (began, mut tasks) = (Instant::now(), JoinSet::new());
+        let began = Instant::now();
+        let mut tasks = JoinSet::new();
         let seen = Observations {
             began,
             last_acknowledged: vec![began; seats],
@@ -232,7 +229,8 @@ async fn kill_the_server(seats: usize, time: Duration) {
 fn balancer(sockets: [String; 3]) -> String {
     let socket = TcpSocket::new_v4().unwrap();
     socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
-    let (address, listener) = (socket.local_addr().unwrap(), socket.listen(8192).unwrap());
+    let address = socket.local_addr().unwrap();
+    let listener = socket.listen(8192).unwrap();
     tokio::spawn(async move {
         let mut sockets: [std::net::SocketAddr; 3] = sockets.map(|socket| socket.parse().unwrap());
         while let Ok((mut client, _)) = listener.accept().await {

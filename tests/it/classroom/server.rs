@@ -38,8 +38,8 @@ impl Server {
             .args(&arguments)
             .env("PODLAB_DATA", folder);
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
-        let (mut output, mut greeting) =
-            (BufReader::new(child.stdout.take().unwrap()), String::new());
+        let mut output = BufReader::new(child.stdout.take().unwrap());
+        let mut greeting = String::new();
         while !greeting.contains("are deleted in") {
             assert!(output.read_line(&mut greeting).unwrap() > 0, "{greeting}");
         }

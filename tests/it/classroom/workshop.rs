@@ -29,14 +29,16 @@ impl Room {
 
     pub(super) fn with(arguments: &[&str]) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let (server, mut teacher) = (Server::start(folder.path(), arguments), at_home());
+        let server = Server::start(folder.path(), arguments);
+        let mut teacher = at_home();
         let transport = server.client().into_transport(RUNTIME.handle().clone());
         teacher.teach_class(TeacherClient::new(transport, 1, server.teacher_secret().to_owned()));
         Self { server, apps: vec![teacher], saved: Rc::default(), folder }
     }
 
     pub(super) fn sit_down(&mut self, saved: SavedSeat) -> usize {
-        let (mut app, device) = (at_home(), Rc::clone(&self.saved));
+        let mut app = at_home();
+        let device = Rc::clone(&self.saved);
         let client = SeatClient::new(
             self.server.client().into_transport(RUNTIME.handle().clone()),
             random_number(),
@@ -67,8 +69,8 @@ impl Room {
     /// Presses keys, and lets time pass for everybody until the screen matches.
     #[track_caller]
     pub(super) fn does(&mut self, app: usize, keys: &str, pattern: &str) -> String {
-        let (mut screen, regex) =
-            (press(&mut self.apps[app], keys), regex::Regex::new(pattern).unwrap());
+        let mut screen = press(&mut self.apps[app], keys);
+        let regex = regex::Regex::new(pattern).unwrap();
         for _ in 0..1_000 {
             if regex.is_match(&screen) {
                 return screen;
@@ -84,7 +86,8 @@ impl Room {
 #[test]
 fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     let mut room = Room::open();
-    let (bob, ada) = (room.join("Bob"), room.join("Ada"));
+    let bob = room.join("Bob");
+    let ada = room.join("Ada");
     room.does(ada, "down enter", "SECRET reason");
     room.does(ada, "enter h", "SECRET nudge");
     room.does(ada, "; 'create secret generic flag' enter esc", "SECRET mistake");
@@ -114,7 +117,8 @@ fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     // The hints and the first answer count, although the rewind has removed the hints from the
     // inputs.
     room.does(TEACHER, "esc ctrl-o end enter enter", "The class has ended");
-    let (server, csv) = (&room.server, room.server.page("Results", "results.csv"));
+    let server = &room.server;
+    let csv = room.server.page("Results", "results.csv");
     assert!(
         regex::Regex::new(
             r"Bob,flag,false,0,1.*\nAda,flag,true,1,1,2,The flag exists,reached,\d+,2,1,0,"

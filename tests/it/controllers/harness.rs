@@ -178,9 +178,12 @@ impl Harness {
     }
 
     fn with_manager(&mut self, call: impl FnOnce(&mut ControllerManager, &mut Ctx<'_>)) {
-        let (now, incarnation) = (self.server.now(), self.incarnation);
-        let (random, trace) = (&mut self.random, &mut self.trace);
-        let (identity, effects) = (&self.identity, &mut self.effects);
+        let now = self.server.now();
+        let incarnation = self.incarnation;
+        let random = &mut self.random;
+        let trace = &mut self.trace;
+        let identity = &self.identity;
+        let effects = &mut self.effects;
         call(
             &mut self.manager,
             &mut Ctx { now, cause: CauseId::NONE, random, trace, identity, desk: effects },
@@ -258,7 +261,8 @@ impl Harness {
             .iter()
             .all(|container| container.image.as_deref() != Some(self.broken_image));
         self.next_ip += 1;
-        let (now, ip) = (time::time(self.server.now()), format!("10.244.0.{}", self.next_ip));
+        let now = time::time(self.server.now());
+        let ip = format!("10.244.0.{}", self.next_ip);
         let status = pod.status_mut();
         status.phase = Some("Running".into());
         status.pod_ip = Some(ip);

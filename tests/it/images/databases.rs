@@ -35,10 +35,8 @@ fn mysql_keeps_tables_and_accounts() {
 #[test]
 fn a_mysql_replica_begins_with_a_backup_and_follows_its_source() {
     let mut run = Transcript::new();
-    let (tools, data) = (
-        "image: 'gcr.io/google-samples/xtrabackup:1.0'",
-        "volumeMounts: [{name: v, mountPath: /var/lib/mysql}]",
-    );
+    let tools = "image: 'gcr.io/google-samples/xtrabackup:1.0'";
+    let data = "volumeMounts: [{name: v, mountPath: /var/lib/mysql}]";
     let server = |options| {
         format!(
             "image: 'mysql:5.7', args: [{options}], env: [{{name: MYSQL_ALLOW_EMPTY_PASSWORD, value: '1'}}], {data}"

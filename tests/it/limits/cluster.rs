@@ -174,7 +174,8 @@ fn a_log_of_100000_lines_keeps_them_all() {
 fn after_a_rotation_logs_shows_the_new_file_and_a_follower_reads_on() {
     let mut cluster =
         running("sleep 5; yes $(printf %010000d 0) | head -n 1100; sleep 60; echo after; sleep 1d");
-    let (invocation, line) = (1, "logs -f box".to_owned());
+    let invocation = 1;
+    let line = "logs -f box".to_owned();
     cluster.submit(Input::Kubectl { invocation, line, files: Arc::default(), stdin: None });
 
     wait(&mut cluster, 50);

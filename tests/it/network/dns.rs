@@ -297,8 +297,8 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
     // Only the server that answered has received a query.
     let busy = cluster.name_servers().into_iter().find(|one| one.effort.questions > 0).unwrap().pod;
     let proxy = |is_up: bool| {
-        let (node, component) =
-            (Some(node.as_str().into()), podlab::cluster::ComponentName::KubeProxy);
+        let node = Some(node.as_str().into());
+        let component = podlab::cluster::ComponentName::KubeProxy;
         if is_up {
             Fault::StartComponent { node, component }
         } else {

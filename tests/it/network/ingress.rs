@@ -221,7 +221,8 @@ fn an_ingress_without_a_class_is_nobodys_and_one_with_a_certificate_redirects() 
 pub(super) fn tls_secret(name: &str, hosts: &[&str]) -> String {
     let hosts: Vec<String> = hosts.iter().map(|host| (*host).to_owned()).collect();
     let generated = rcgen::generate_simple_self_signed(hosts).unwrap();
-    let (certificate, key) = (generated.cert.pem(), generated.signing_key.serialize_pem());
+    let certificate = generated.cert.pem();
+    let key = generated.signing_key.serialize_pem();
     let lines = |text: &str| text.lines().map(|line| format!("    {line}\n")).collect::<String>();
     format!(
         "apiVersion: v1\nkind: Secret\ntype: kubernetes.io/tls\nmetadata: {{name: {name}}}\nstringData:\n  tls.crt: |\n{}  tls.key: |\n{}",

@@ -90,7 +90,8 @@ impl Observer {
 
     /// The predicted numbers of refused requests and of requests cut off by their server's exit.
     fn expected(&self) -> (f64, f64) {
-        let (mut refused, mut cut) = (0.0, 0.0);
+        let mut refused = 0.0;
+        let mut cut = 0.0;
         for (at, ready) in &self.endpoints_over_time {
             for shutdown in ready.iter().filter_map(|ip| self.shutdowns.get(ip)) {
                 let share = 1.0 / ready.len() as f64;

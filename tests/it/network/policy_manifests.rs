@@ -35,8 +35,8 @@ fn rules(title: &str, peers_field: &str, rules: Option<&Vec<Rule>>) -> String {
             PolicyPort::Name(name) => format!("{{port: {name}}}"),
             PolicyPort::Udp(number) => format!("{{port: {number}, protocol: UDP}}"),
         });
-        let (peers, ports) =
-            (peers.collect::<Vec<_>>().join(", "), ports.collect::<Vec<_>>().join(", "));
+        let peers = peers.collect::<Vec<_>>().join(", ");
+        let ports = ports.collect::<Vec<_>>().join(", ");
         let peers =
             if peers.is_empty() { String::new() } else { format!("{peers_field}: [{peers}]") };
         let ports = if ports.is_empty() { String::new() } else { format!("ports: [{ports}]") };

@@ -154,7 +154,8 @@ fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
     let ip = |cluster: &mut Cluster, name: &str| {
         kubectl(cluster, &format!("get service {name} -o jsonpath={{.spec.clusterIP}}"))
     };
-    let (web, late) = (ip(&mut cluster, "web"), ip(&mut cluster, "late"));
+    let web = ip(&mut cluster, "web");
+    let late = ip(&mut cluster, "late");
     assert!(
         end(&cluster, "node-1", &web).starts_with("arrives at pod/web-"),
         "{}",
@@ -228,7 +229,8 @@ fn questions_that_race_cost_five_seconds_unless_they_go_one_by_one() {
             })
             .collect()
     };
-    let (hasty, careful) = (took("visitor"), took("careful"));
+    let hasty = took("visitor");
+    let careful = took("careful");
     assert!(hasty.iter().any(|secs| (5..7).contains(secs)) && hasty.contains(&0), "{hasty:?}");
     assert!(careful.iter().all(|secs| *secs == 0), "{careful:?}");
 }
@@ -295,7 +297,8 @@ fn a_server_sees_the_client_only_where_no_node_stands_in_between() {
 
 #[test]
 fn iptables_grow_with_the_cluster_and_the_others_with_the_change() {
-    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let code = podlab::cli::main(
         ["podlab", "proxies"].into_iter().map(std::ffi::OsString::from),
         &mut out,

@@ -193,7 +193,8 @@ fn a_pod_that_is_made_again_has_another_address_and_a_node_has_so_many_to_give()
         kubectl(cluster, "delete pod one --now");
         ip
     };
-    let (first, second) = (ip(&mut cluster), ip(&mut cluster));
+    let first = ip(&mut cluster);
+    let second = ip(&mut cluster);
     assert!(first.starts_with("10.244.0.") && first != second, "{first} and {second}");
     kubectl(
         &mut cluster,

@@ -181,6 +181,7 @@ fn a_crowd_fares_the_same_whether_it_is_sent_one_by_one_or_in_bundles() {
         turned_away > 20 && turned_away.abs_diff(turned_away_bundled) <= 5,
         "{turned_away}% and {turned_away_bundled}%"
     );
-    let (one, other) = (median.as_millis(), median_bundled.as_millis());
+    let one = median.as_millis();
+    let other = median_bundled.as_millis();
     assert!(one.abs_diff(other) <= 10, "{median} and {median_bundled}");
 }

@@ -7,10 +7,8 @@ const GROW: &str = r#"patch pvc data -p '{"spec":{"resources":{"requests":{"stor
 #[test]
 fn a_full_disk_grows_while_it_is_mounted() {
     for (addon, class) in [("default-storage-class", "standard"), ("aws-ebs-csi", "gp3")] {
-        let (mut lab, fill) = (
-            lab_with_claim(addon, class),
-            "exec one -- dd if=/dev/zero of=/data/big bs=1M count=1500",
-        );
+        let mut lab = lab_with_claim(addon, class);
+        let fill = "exec one -- dd if=/dev/zero of=/data/big bs=1M count=1500";
         lab.assert_shows(fill, "No space left on device");
         lab.run(GROW);
         lab.wait(65);

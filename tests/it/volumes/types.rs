@@ -59,7 +59,8 @@ fn a_cloud_disk_attaches_to_one_node_of_its_zone() {
 
 #[test]
 fn several_nodes_may_read_a_persistent_disk() {
-    let (mut lab, source) = (Lab::new(CLOUDS), GCE.replace('}', ", readOnly: true}"));
+    let mut lab = Lab::new(CLOUDS);
+    let source = GCE.replace('}', ", readOnly: true}");
     lab.apply(&(pod("one", "a-1", &source) + &pod("two", "a-2", &source)));
     assert_eq!([lab.read("one"), lab.read("two")], ["google", "google"]);
     assert!(lab.write("two", "x").contains("Read-only file system"));
@@ -93,8 +94,8 @@ fn an_iscsi_target_serves_only_its_luns() {
 
 #[test]
 fn nodes_that_share_an_export_keep_each_others_files() {
-    let (mut lab, nfs) =
-        (Lab::new("disks: [{type: nfs, name: 'files:/srv'}]"), "nfs: {server: files, path: /srv}");
+    let mut lab = Lab::new("disks: [{type: nfs, name: 'files:/srv'}]");
+    let nfs = "nfs: {server: files, path: /srv}";
     lab.apply(
         &[
             pod("one", "a-1", nfs),

@@ -192,7 +192,8 @@ fn too_much_is_refused() {
     let status = assert_status(&reply, "a body of 4 MiB");
     assert_eq!((reply.code, &status["reason"]), (413, &json!("RequestEntityTooLarge")));
     for depth in [1_000, 100_000] {
-        let (open, close) = ("[".repeat(depth), "]".repeat(depth));
+        let open = "[".repeat(depth);
+        let close = "]".repeat(depth);
         let json = format!("{{\"kind\":\"Pod\",\"metadata\":{open}{close}}}");
         let flow = format!("{open}{close}");
         let block = (0..depth.min(1_500))
@@ -286,7 +287,8 @@ fn mangled(seed: &[u8], random: &mut Stream) -> Vec<u8> {
     let mut bytes = seed.to_vec();
     let mut below = |bound: usize| random.below(bound.max(1) as u64) as usize;
     for _ in 0..=below(3) {
-        let (at, length) = (below(bytes.len()), 1 + below(8));
+        let at = below(bytes.len());
+        let length = 1 + below(8);
         let end = (at + length).min(bytes.len());
         match below(6) {
             0 => drop(bytes.drain(at..end)),

@@ -9,7 +9,8 @@ use super::{ServedCluster, kubectl};
 
 /// Leaves the key in the file `name`.key.
 fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
-    let (key, mut params) = (KeyPair::generate().unwrap(), CertificateParams::default());
+    let key = KeyPair::generate().unwrap();
+    let mut params = CertificateParams::default();
     params.distinguished_name.push(DnType::CommonName, name);
     params.distinguished_name.push(DnType::OrganizationName, group);
     std::fs::write(served.folder.path().join(format!("{name}.key")), key.serialize_pem()).unwrap();

@@ -100,7 +100,8 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
         ));
     }
     for (frame, reader) in readers {
-        let (bytes, normal_close) = (reader.join().unwrap(), b"\x88\x02\x03\xe8");
+        let bytes = reader.join().unwrap();
+        let normal_close = b"\x88\x02\x03\xe8";
         assert!(
             bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()),
             "{}",

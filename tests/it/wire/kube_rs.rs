@@ -154,14 +154,16 @@ fn a_foreign_library_runs_commands_follows_logs_and_forwards() {
             .exec("counter", ["sh", "-c", "echo out; exit 3"], &AttachParams::default())
             .await
             .unwrap();
-        let (mut text, status) = (String::new(), ran.take_status().unwrap());
+        let mut text = String::new();
+        let status = ran.take_status().unwrap();
         ran.stdout().unwrap().read_to_string(&mut text).await.unwrap();
         let status = status.await.unwrap();
         assert_eq!((text.as_str(), status.reason.as_deref()), ("out\n", Some("NonZeroExitCode")));
 
         let mut ran =
             pods.exec("counter", ["cat"], &AttachParams::default().stdin(true)).await.unwrap();
-        let (mut stdin, mut stdout) = (ran.stdin().unwrap(), ran.stdout().unwrap());
+        let mut stdin = ran.stdin().unwrap();
+        let mut stdout = ran.stdout().unwrap();
         stdin.write_all(b"back and forth\n").await.unwrap();
         let mut output = [0; 15];
         stdout.read_exact(&mut output).await.unwrap();

@@ -58,9 +58,11 @@ fn both_kubectls_print_the_same() {
     served.run_until("rollout status deployment/web --timeout=60s", "successfully rolled out");
     let mut differences = Vec::new();
     for line in COMMANDS {
-        let (real, own) = (served.run(line), served.run_builtin(line));
+        let real = served.run(line);
+        let own = served.run_builtin(line);
         if without_ages(&real.out) != without_ages(&own.out) || real.code != own.code {
-            let (real, own) = (without_ages(&real.out), without_ages(&own.out));
+            let real = without_ages(&real.out);
+            let own = without_ages(&own.out);
             differences.push(format!("=== kubectl {line}\n--- real\n{real}\n--- podlab\n{own}"));
         }
     }

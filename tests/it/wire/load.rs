@@ -123,7 +123,8 @@ async fn run_against(plan: LoadPlan, server: &Server) -> Report {
     // Each watch counts the events in its namespace until it is stopped.
     let seen = Arc::new(AtomicUsize::new(0));
     let (stop, stopped) = watch::channel(());
-    let (opened, ready) = (Arc::new(AtomicUsize::new(0)), plan.watches);
+    let opened = Arc::new(AtomicUsize::new(0));
+    let ready = plan.watches;
     let watches: Vec<_> = (0..plan.watches)
         .map(|number| {
             let (configs, seen, opened, mut stopped): (Api<ConfigMap>, _, _, _) = (
@@ -136,7 +137,8 @@ async fn run_against(plan: LoadPlan, server: &Server) -> Report {
                 let from = configs.list(&ListParams::default()).await.unwrap().metadata.resource_version.unwrap();
                 let mut events = configs.watch(&WatchParams::default(), &from).await.unwrap().boxed();
                 opened.fetch_add(1, Ordering::SeqCst);
-                let (mut last, mut failures) = (0, Vec::new());
+                let mut last = 0;
+                let mut failures = Vec::new();
                 loop {
                     let event = tokio::select! { event = events.next() => event, _ = stopped.changed() => break };
                     match event {

@@ -255,7 +255,8 @@ fn forwarded_ports_carry_other_protocols() {
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
         for (sent, wanted) in dialogue {
             stream.write_all(sent.as_bytes()).unwrap();
-            let (mut received, mut byte) = (Vec::new(), [0]);
+            let mut received = Vec::new();
+            let mut byte = [0];
             while !received.ends_with(wanted.as_bytes()) {
                 assert!(
                     stream.read_exact(&mut byte).is_ok(),

@@ -24,8 +24,8 @@ impl ServedCluster {
         command.cwd(self.folder.path());
         let mut child = pair.slave.spawn_command(command).unwrap();
         drop(pair.slave);
-        let (mut output, mut input) =
-            (pair.master.try_clone_reader().unwrap(), pair.master.take_writer().unwrap());
+        let mut output = pair.master.try_clone_reader().unwrap();
+        let mut input = pair.master.take_writer().unwrap();
         let (sender, chunks) = mpsc::channel();
         std::thread::spawn(move || {
             let mut chunk = [0; 4096];
@@ -35,7 +35,9 @@ impl ServedCluster {
                 }
             }
         });
-        let (started, mut out, mut seen) = (Instant::now(), String::new(), 0);
+        let started = Instant::now();
+        let mut out = String::new();
+        let mut seen = 0;
         let mut keys = keys.iter();
         let mut next = keys.next();
         loop {

@@ -51,7 +51,8 @@ const APPARMOR_ANNOTATION_PREFIX: &str = "container.apparmor.security.beta.kuber
 
 /// At the `restricted` level, checks that have a stricter version there are skipped.
 pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Violation> {
-    let (version, restricted) = (level.version, level.level == Level::Restricted);
+    let version = level.version;
+    let restricted = level.level == Level::Restricted;
     let containers = all_containers(spec);
     let unless_overridden = |replaced: bool, violation: Option<Violation>| {
         violation.filter(|_| !(restricted && replaced))
@@ -125,7 +126,8 @@ fn app_armor(
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut values = BTreeSet::new();
     for one in containers {
         let added = one
             .context
@@ -170,7 +172,8 @@ fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
 }
 
 fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let (mut bad, mut ports) = (Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut ports = BTreeSet::new();
     for one in containers {
         let taken: Vec<_> =
             one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
@@ -181,8 +184,8 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     }
     let detail = || {
         let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
-        let (uses, noun) =
-            (plural("uses", "use", bad.len()), plural("hostPort", "hostPorts", ports.len()));
+        let uses = plural("uses", "use", bad.len());
+        let noun = plural("hostPort", "hostPorts", ports.len());
         format!("{} {uses} {noun} {list}", format_containers(&bad))
     };
     (!bad.is_empty()).then(|| Violation::new("hostPort", detail()))
@@ -198,7 +201,8 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             .chain(tcp.and_then(|one| one.host.as_deref()))
             .filter(|host| !host.is_empty())
     }
-    let (mut bad, mut values) = (BTreeSet::new(), BTreeSet::new());
+    let mut bad = BTreeSet::new();
+    let mut values = BTreeSet::new();
     for one in containers {
         let probes = one
             .probes
@@ -217,10 +221,8 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
     }
     let detail = || {
         let names: Vec<_> = bad.iter().copied().collect();
-        let (uses, noun) = (
-            plural("uses", "use", bad.len()),
-            plural("probe or lifecycle host", "probe or lifecycle hosts", values.len()),
-        );
+        let uses = plural("uses", "use", bad.len());
+        let noun = plural("probe or lifecycle host", "probe or lifecycle hosts", values.len());
         format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values))
     };
     (!bad.is_empty()).then(|| Violation::new("probe or lifecycle host", detail()))
@@ -245,7 +247,8 @@ pub(super) fn proc_mount(
     if relaxed && spec.host_users == Some(false) {
         return None;
     }
-    let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut values = BTreeSet::new();
     for one in containers {
         let mount = one.context.and_then(|context| context.proc_mount.as_deref());
         if let Some(mount) = mount.filter(|mount| *mount != "Default") {
@@ -268,7 +271,9 @@ fn se_linux(
     containers: &[ContainerView<'_>],
     version: Version,
 ) -> Option<Violation> {
-    let (mut types, mut user, mut role) = (BTreeSet::new(), false, false);
+    let mut types = BTreeSet::new();
+    let mut user = false;
+    let mut role = false;
     let mut is_bad = |options: &SELinuxOptions| {
         let kind = options.type_.clone().unwrap_or_default();
         let is_known =
@@ -315,7 +320,8 @@ fn seccomp(
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
-    let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut values = BTreeSet::new();
     values.extend(pod_level);
     for one in containers {
         let profile = one.context.and_then(|context| context.seccomp_profile.as_ref());

@@ -179,7 +179,8 @@ fn validate_namespace(
         return Err(Box::new(errors.into_status(Kind::Namespace, namespace.metadata.name())));
     }
     let Some((before, _)) = before else { return Ok(()) };
-    let (new, old) = (policy.enforce, before.enforce);
+    let new = policy.enforce;
+    let old = before.enforce;
     let is_relaxed = new.version == old.version && new.level <= old.level;
     if new == old || new.level == Level::Privileged || is_relaxed {
         return Ok(());

@@ -65,7 +65,9 @@ fn privilege_escalation(containers: &[ContainerView<'_>]) -> Option<Violation> {
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let (mut missing_drop_all, mut adding, mut added) = (Vec::new(), Vec::new(), BTreeSet::new());
+    let mut missing_drop_all = Vec::new();
+    let mut adding = Vec::new();
+    let mut added = BTreeSet::new();
     for one in containers {
         let capabilities = one.context.and_then(|context| context.capabilities.as_ref());
         let dropped = capabilities.and_then(|one| one.drop.as_deref()).unwrap_or_default();
@@ -88,7 +90,8 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
         ));
     }
     if !adding.is_empty() {
-        let (offenders, what) = (format_containers(&adding), quoted_set(&added));
+        let offenders = format_containers(&adding);
+        let what = quoted_set(&added);
         details.push(format!(
             "{offenders} must not include {what} in securityContext.capabilities.add"
         ));
@@ -97,7 +100,8 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
 }
 
 fn volumes(spec: &PodSpec) -> Option<Violation> {
-    let (mut bad, mut kinds) = (Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut kinds = BTreeSet::new();
     for volume in spec.volumes.iter().flatten() {
         let kind = volume_type(volume);
         if !ALLOWED_VOLUME_TYPES.contains(&kind.as_str()) {
@@ -107,8 +111,8 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
     }
     let detail = || {
         let kinds: Vec<&str> = kinds.iter().map(String::as_str).collect();
-        let (volumes, uses) =
-            (plural("volume", "volumes", bad.len()), plural("uses", "use", bad.len()));
+        let volumes = plural("volume", "volumes", bad.len());
+        let uses = plural("uses", "use", bad.len());
         let noun = plural("restricted volume type", "restricted volume types", kinds.len());
         format!("{volumes} {} {uses} {noun} {}", quoted(&bad), quoted(&kinds))
     };
@@ -158,7 +162,9 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str());
-    let (mut bad, mut unset, mut values) = (Vec::new(), Vec::new(), BTreeSet::new());
+    let mut bad = Vec::new();
+    let mut unset = Vec::new();
+    let mut values = BTreeSet::new();
     values.extend(pod_level.filter(|kind| !is_good(kind)));
     for one in containers {
         match one

@@ -81,7 +81,8 @@ fn apply_validation_actions(
     attrs: &Attributes<'_>,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Option<Box<Status>> {
-    let (binding_name, message) = (binding.metadata.name(), &denial.message);
+    let binding_name = binding.metadata.name();
+    let message = &denial.message;
     let mut rejection = None;
     for action in &binding.spec.validation_actions {
         match action.as_str() {
@@ -220,7 +221,8 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
 
 /// Adds `variables` to the scope; also returns the name and error of each one that failed.
 fn with_variables(variables: &[Variable], scope: Scope) -> (Scope, Vec<(String, String)>) {
-    let (mut values, mut variable_errors) = (serde_json::Map::new(), Vec::new());
+    let mut values = serde_json::Map::new();
+    let mut variable_errors = Vec::new();
     for variable in variables {
         let partial_scope = scope.clone().with("variables", &Value::Object(values.clone()));
         match cel::evaluate(&variable.expression, &partial_scope) {

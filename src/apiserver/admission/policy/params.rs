@@ -21,8 +21,8 @@ pub(super) fn collect(
 ) -> Result<Vec<Value>, String> {
     let Some(kind) = kind else { return Ok(vec![Value::Null]) };
     let Some(reference) = reference else { return Ok(vec![Value::Null]) };
-    let (version, name) =
-        (kind.api_version.as_deref().unwrap_or_default(), kind.kind.as_deref().unwrap_or_default());
+    let version = kind.api_version.as_deref().unwrap_or_default();
+    let name = kind.kind.as_deref().unwrap_or_default();
     let known = Kind::from_gvk(version, name)
         .or_else(|| custom_resources::find_served_kind(version, name, store));
     let Some(kind) = known else {

@@ -47,7 +47,8 @@ pub(super) fn mutate(
         return Ok(());
     }
     // A reinvocable webhook runs again only if the object changed after it was called.
-    let (mut reinvocable, mut to_reinvoke) = (Vec::new(), Vec::new());
+    let mut reinvocable = Vec::new();
+    let mut to_reinvoke = Vec::new();
     let mut is_changed = false;
     for (index, hook) in hooks.iter().enumerate() {
         let Some(has_changed) = call_mutating_hook(object, old, hook, 0, ctx)? else { continue };

@@ -112,8 +112,8 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
         return Ok(review["status"].clone());
     }
     let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
-    let (version, kind) =
-        (review["apiVersion"].as_str().unwrap_or("/"), review["kind"].as_str().unwrap_or_default());
+    let version = review["apiVersion"].as_str().unwrap_or("/");
+    let kind = review["kind"].as_str().unwrap_or_default();
     let [sent_version, sent_kind] =
         ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
     if (version, kind) != (sent_version, sent_kind) {

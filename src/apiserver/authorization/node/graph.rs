@@ -31,7 +31,8 @@ impl Graph {
     }
 
     pub(in crate::authorization) fn on_pod_event(&mut self, event: &Event<Stored>) {
-        let (before, after) = (node_of(&event.previous), node_of(&event.current));
+        let before = node_of(&event.previous);
+        let after = node_of(&event.current);
         if before == after {
             return;
         }
@@ -104,7 +105,8 @@ fn bound_claim(volume: &str, store: &Store<Stored>) -> Option<(String, String)> 
     let entry = store.get(&storage_key::for_object(Kind::PersistentVolume, "", volume))?;
     let volume = Stored::read_as::<podlab_model::core::PersistentVolume>(entry)?;
     let claim = volume.spec.as_ref()?.claim_ref.as_ref()?;
-    let (namespace, name) = (claim.namespace.clone()?, claim.name.clone()?);
+    let namespace = claim.namespace.clone()?;
+    let name = claim.name.clone()?;
     let entry =
         store.get(&storage_key::for_object(Kind::PersistentVolumeClaim, &namespace, &name))?;
     let claim = Stored::read_as::<PersistentVolumeClaim>(entry)?;

@@ -57,7 +57,8 @@ impl Index {
             index.add(None, text, &binding.role_ref, binding.subjects.as_deref(), store);
         });
         for_each_object(store, Kind::RoleBinding, |binding: &Arc<RoleBinding>| {
-            let (name, namespace) = (binding.metadata.name(), binding.metadata.namespace());
+            let name = binding.metadata.name();
+            let namespace = binding.metadata.namespace();
             let text = format!("RoleBinding \"{name}/{namespace}\"");
             index.add(
                 Some(namespace.into()),
@@ -136,7 +137,8 @@ impl Index {
     /// Everything that a user may do in a namespace, and the roles that are missing.
     #[must_use]
     pub fn rules_for(&self, user: &User, namespace: &str) -> (Vec<&PolicyRule>, Vec<String>) {
-        let (mut found, mut errors) = (Vec::new(), Vec::new());
+        let mut found = Vec::new();
+        let mut errors = Vec::new();
         for position in self.binding_positions(user) {
             let binding = &self.bindings[position];
             if binding.namespace.as_ref().is_some_and(|own| **own != *namespace) {

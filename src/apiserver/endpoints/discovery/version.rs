@@ -11,8 +11,9 @@ pub const GIT_VERSION: &str = "v1.36.2-podlab";
 /// **Simplified:** the commit and build date are fixed placeholders.
 #[must_use]
 pub fn version(release: Version) -> String {
-    let (major, minor, previous) =
-        ("1", &*release.minor.to_string(), (release.minor - 1).to_string());
+    let major = "1";
+    let minor = &*release.minor.to_string();
+    let previous = (release.minor - 1).to_string();
     let git_version = format!("{release}-podlab");
     let fields = [
         ("major", major),

@@ -126,7 +126,8 @@ impl Context<'_> {
         payload: Payload<'_>,
     ) -> Result<(String, Value), DecodeError> {
         let Payload::Bytes(bytes) = payload else { return Err(payload.unexpected(name)) };
-        let (mut key, mut value) = (String::new(), None);
+        let mut key = String::new();
+        let mut value = None;
         let mut reader = Reader::new(bytes);
         while let Some((number, payload)) = reader.next_field()? {
             match (number, payload) {

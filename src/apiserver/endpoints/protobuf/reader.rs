@@ -53,7 +53,8 @@ impl<'b> Reader<'b> {
             return Ok(None);
         }
         let tag = self.varint()?;
-        let (number, wire_type) = (tag >> 3, tag & 7);
+        let number = tag >> 3;
+        let wire_type = tag & 7;
         let illegal = DecodeError::IllegalTag { number, wire_type };
         let Some(short) = u32::try_from(number).ok().filter(|number| *number > 0) else {
             return Err(illegal);

@@ -63,7 +63,8 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     if bytes.is_empty() {
         return Ok(Value::Null);
     }
-    let (mut seconds, mut nanos) = (0, 0);
+    let mut seconds = 0;
+    let mut nanos = 0;
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
@@ -98,7 +99,9 @@ fn quantity(bytes: &[u8]) -> Result<Value, DecodeError> {
 }
 
 fn int_or_string(bytes: &[u8]) -> Result<Value, DecodeError> {
-    let (mut is_text, mut int, mut text) = (false, 0, String::new());
+    let mut is_text = false;
+    let mut int = 0;
+    let mut text = String::new();
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
@@ -161,7 +164,8 @@ fn schema_or_list(
     bytes: &[u8],
     depth: usize,
 ) -> Result<Value, DecodeError> {
-    let (mut single, mut list) = (Value::Null, Vec::new());
+    let mut single = Value::Null;
+    let mut list = Vec::new();
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         let bytes = expect_bytes(payload, "Schema")?;
@@ -184,7 +188,8 @@ fn schema_or_bool(
     bytes: &[u8],
     depth: usize,
 ) -> Result<Value, DecodeError> {
-    let (mut allows, mut single) = (false, None);
+    let mut allows = false;
+    let mut single = None;
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {

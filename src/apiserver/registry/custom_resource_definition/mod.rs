@@ -97,7 +97,8 @@ impl Strategy for CustomResourceDefinition {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         const IMMUTABLE: &str = "field is immutable";
-        let (new, old) = (&self.spec, &old.spec);
+        let new = &self.spec;
+        let old = &old.spec;
         if new.group != old.group {
             errors.invalid("spec.group", new.group.as_str(), IMMUTABLE);
         }

@@ -25,7 +25,8 @@ const COLUMN_TYPES: [&str; 5] = ["boolean", "date", "integer", "number", "string
 const SELECTABLE_FIELDS_MAX: i64 = 8;
 
 pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Errors) {
-    let (spec, names) = (&definition.spec, &definition.spec.names);
+    let spec = &definition.spec;
+    let names = &definition.spec.names;
     // The name is immutable, so it is checked only on creation.
     let is_new = definition.metadata.resource_version.is_none();
     if is_new && definition.metadata.name() != format!("{}.{}", names.plural, spec.group) {
@@ -141,10 +142,8 @@ fn validate_group(group: &str, errors: &mut Errors) {
 }
 
 fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
-    let (has_schema, has_columns) = (
-        !all_versions_share(spec, |version| &version.schema),
-        !all_versions_share(spec, |version| &version.additional_printer_columns),
-    );
+    let has_schema = !all_versions_share(spec, |version| &version.schema);
+    let has_columns = !all_versions_share(spec, |version| &version.additional_printer_columns);
     for (index, version) in spec.versions.iter().enumerate() {
         let field = format!("spec.versions[{index}]");
         errors.all_invalid(
@@ -272,8 +271,8 @@ fn validate_selectable_fields(
     };
     let mut seen = BTreeSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
-        let (at, path) =
-            (format!("{field}.selectableFields[{index}].jsonPath"), one.json_path.as_str());
+        let at = format!("{field}.selectableFields[{index}].jsonPath");
+        let path = one.json_path.as_str();
         let schema = path
             .strip_prefix('.')
             .and_then(|steps| steps.split('.').try_fold(root, custom_schema::field));

@@ -21,17 +21,13 @@ pub(super) fn validate(affinity: &Affinity, field: Path<'_>, errors: &mut Errors
         validate_node_affinity(nodes, field.child("nodeAffinity"), errors);
     }
     if let Some(pods) = &affinity.pod_affinity {
-        let (required, preferred) = (
-            pods.required_during_scheduling_ignored_during_execution.as_deref(),
-            pods.preferred_during_scheduling_ignored_during_execution.as_deref(),
-        );
+        let required = pods.required_during_scheduling_ignored_during_execution.as_deref();
+        let preferred = pods.preferred_during_scheduling_ignored_during_execution.as_deref();
         validate_pod_affinity(required, preferred, field.child("podAffinity"), errors);
     }
     if let Some(pods) = &affinity.pod_anti_affinity {
-        let (required, preferred) = (
-            pods.required_during_scheduling_ignored_during_execution.as_deref(),
-            pods.preferred_during_scheduling_ignored_during_execution.as_deref(),
-        );
+        let required = pods.required_during_scheduling_ignored_during_execution.as_deref();
+        let preferred = pods.preferred_during_scheduling_ignored_during_execution.as_deref();
         validate_pod_affinity(required, preferred, field.child("podAntiAffinity"), errors);
     }
 }

@@ -79,7 +79,8 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
 }
 
 fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
-    let (readiness, scheduling) = (field.child("readinessGates"), field.child("schedulingGates"));
+    let readiness = field.child("readinessGates");
+    let scheduling = field.child("schedulingGates");
     for (index, gate) in spec.readiness_gates.iter().flatten().enumerate() {
         let type_ = &gate.condition_type;
         errors.all_invalid(

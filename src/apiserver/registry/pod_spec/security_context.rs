@@ -91,7 +91,8 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
     };
     let mut seen = BTreeSet::new();
     for (index, sysctl) in sysctls.iter().enumerate() {
-        let (name, item) = (sysctl.name.as_str(), field.index(index));
+        let name = sysctl.name.as_str();
+        let item = field.index(index);
         if name.is_empty() {
             errors.required(item.child("name"), "");
         } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_segment) {

@@ -17,8 +17,10 @@ pub(in crate::registry) fn validate(
     for (index, toleration) in tolerations.iter().enumerate() {
         let field = field.index(index);
         let text = |value: &'_ Option<String>| value.clone().unwrap_or_default();
-        let (key, value) = (text(&toleration.key), text(&toleration.value));
-        let (operator, effect) = (text(&toleration.operator), text(&toleration.effect));
+        let key = text(&toleration.key);
+        let value = text(&toleration.value);
+        let operator = text(&toleration.operator);
+        let effect = text(&toleration.effect);
         if !key.is_empty() {
             errors.all_invalid(field.child("key"), &key, names::label_key(&key));
         } else if operator != "Exists" {

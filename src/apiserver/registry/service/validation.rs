@@ -89,7 +89,8 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
 }
 
 fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
-    let (list, mut seen) = (Path::new("spec.ports"), BTreeSet::new());
+    let list = Path::new("spec.ports");
+    let mut seen = BTreeSet::new();
     for (index, port) in ports.iter().enumerate() {
         let field = list.index(index);
         match port.name.as_deref().unwrap_or_default() {

@@ -209,7 +209,8 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
             let host = |port: &ContainerPort| {
                 (port.host_ip.clone().unwrap_or_default(), port.host_port.unwrap_or(0))
             };
-            let (mine, theirs) = (host(&port), host(other));
+            let mine = host(&port);
+            let theirs = host(other);
             if mine == theirs {
                 warnings.push(format!("{path}: duplicate port definition with {other_path}"));
             } else if mine.1 == 0 || theirs.1 == 0 {

@@ -33,7 +33,8 @@ struct Options<'a> {
 
 impl<'a> Options<'a> {
     fn parse(args: &[&'a str]) -> Option<Self> {
-        let (mut options, mut args) = (Self::default(), args.iter().copied());
+        let mut options = Self::default();
+        let mut args = args.iter().copied();
         while let Some(arg) = args.next() {
             let (name, value) =
                 arg.split_once('=').map_or((arg, None), |(name, value)| (name, Some(value)));

@@ -31,7 +31,8 @@ impl Upgrade {
     }
 
     fn fatal_errors(&self) -> Vec<String> {
-        let (Self { cluster, target, kubeadm, .. }, mut errors) = (self, Vec::new());
+        let Self { cluster, target, kubeadm, .. } = self;
+        let mut errors = Vec::new();
         if target.minor.abs_diff(cluster.minor) > 1 {
             let (verb, height) =
                 if target > cluster { ("upgrade", "high") } else { ("downgrade", "low") };
@@ -46,7 +47,8 @@ impl Upgrade {
     }
 
     fn skippable_errors(&self) -> Vec<String> {
-        let (Self { target, kubeadm, kubelets, .. }, mut errors) = (self, Vec::new());
+        let Self { target, kubeadm, kubelets, .. } = self;
+        let mut errors = Vec::new();
         if target > kubeadm {
             errors.push(format!(
                 "Specified version to upgrade to \"{target}\" is higher than the kubeadm version \"{kubeadm}\". Upgrade \

@@ -55,7 +55,8 @@ impl Cluster {
     /// Every Service's DNS name with the result of an A query.
     #[must_use]
     pub fn service_names(&self) -> Vec<(String, DnsOutcome)> {
-        let (domain, table) = (&self.spec.dns.domain, self.networking.services.table());
+        let domain = &self.spec.dns.domain;
+        let table = self.networking.services.table();
         let plugin = Kubernetes::for_domain(domain);
         let existing = table.iter().filter(|(_, version)| version.service.is_some());
         let names =

@@ -76,8 +76,11 @@ impl NameServers for Lookup<'_> {
 
 impl<'a> Lookup<'a> {
     fn new(cluster: &'a Cluster, sender: &Sender) -> Self {
-        let (sender, random) = (sender.clone(), cluster.networking.random.clone());
-        let (elapsed, exchanges, routed) = (SimDuration::ZERO, Vec::new(), Vec::new());
+        let sender = sender.clone();
+        let random = cluster.networking.random.clone();
+        let elapsed = SimDuration::ZERO;
+        let exchanges = Vec::new();
+        let routed = Vec::new();
         Self { cluster, sender, elapsed, exchanges, depth: 0, random, routed }
     }
 

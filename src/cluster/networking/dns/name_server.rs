@@ -54,7 +54,8 @@ impl NameServer {
             "skydns" => ServerKind::SkyDns,
             _ => ServerKind::CoreDns,
         };
-        let (core, binds) = (CoreDns::default(), binds.unwrap_or_default());
+        let core = CoreDns::default();
+        let binds = binds.unwrap_or_default();
         Self { core, kind, binds, accounted_at: SimTime::ZERO, memory_bytes: 0 }
     }
 
@@ -183,11 +184,13 @@ impl Cluster {
 
     /// Loads the Corefile at startup (`is_first`) or reloads it.
     pub(crate) fn read_corefile(&mut self, index: AddonIndex, is_first: bool) {
-        let (now, (node_index, container)) = (self.now, self.networking.addons.location(index));
+        let now = self.now;
+        let (node_index, container) = self.networking.addons.location(index);
         let machine = &mut self.nodes[node_index].machine;
         let Some(running) = machine.container(container) else { return };
-        let (argv, env, sandbox) =
-            (Arc::clone(&running.argv), running.env.clone(), running.sandbox);
+        let argv = Arc::clone(&running.argv);
+        let env = running.env.clone();
+        let sandbox = running.sandbox;
         let file = argv.iter().position(|arg| arg == "-conf").and_then(|index| argv.get(index + 1));
         let file = file.map_or("Corefile", String::as_str);
         // The node-local cache generates its Corefile from a template.
@@ -230,7 +233,8 @@ impl Cluster {
         let now = self.now;
         for exchange in &lookup.exchanges {
             let Some(index) = exchange.addon_index else { continue };
-            let (server_ip, cpu_milli) = (self.addon_sender(index).ip, self.addon_cpu_milli(index));
+            let server_ip = self.addon_sender(index).ip;
+            let cpu_milli = self.addon_cpu_milli(index);
             let Some(server) = self.networking.addons.name_server_mut(index) else { continue };
             server.core.usage.enqueue(now, cpu_milli);
             server.core.record_query(&exchange.query, &exchange.reply, server_ip, now);
@@ -253,7 +257,8 @@ impl Cluster {
     }
 
     fn charge_addon_usage(&mut self, index: AddonIndex, memory_bytes: u64, cpu_time: SimDuration) {
-        let (now, (node_index, container)) = (self.now, self.networking.addons.location(index));
+        let now = self.now;
+        let (node_index, container) = self.networking.addons.location(index);
         let machine = &mut self.nodes[node_index].machine;
         machine.charge_component_cpu(now, container, cpu_time);
         machine.set_component_memory(now, container, memory_bytes);

@@ -229,7 +229,8 @@ impl Calculation<'_> {
     }
 
     fn request(&self, pod: &Pod) -> Result<i64, String> {
-        let (resource, name) = (self.resource, pod.metadata.name());
+        let resource = self.resource;
+        let name = pod.metadata.name();
         let amount = |requests: Option<&BTreeMap<String, _>>| {
             Quantity::try_from(requests?.get(resource)?).ok().map(Quantity::milli_value)
         };

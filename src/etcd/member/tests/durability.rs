@@ -36,8 +36,10 @@ impl Round {
     }
 
     fn disturb(&mut self) {
-        let (one, other) = (self.any_member(), self.any_member());
-        let (group, fsync) = (&mut self.group, ms(self.random.below(3_000)));
+        let one = self.any_member();
+        let other = self.any_member();
+        let group = &mut self.group;
+        let fsync = ms(self.random.below(3_000));
         let new = id(group.members.len() as u64 + 1);
         match self.random.below(16) {
             0 | 1 => group.crash(one),
@@ -85,7 +87,8 @@ impl Round {
 
     fn play(&mut self, number: u64) {
         for step in 0..STEPS {
-            let (member, key) = (self.any_member(), format!("/{number}/{step}"));
+            let member = self.any_member();
+            let key = format!("/{number}/{step}");
             self.writes.insert(self.group.put(member, &key), key);
             // Often the write is still under way.
             self.group.run(self.random.below(6));
@@ -130,10 +133,11 @@ impl Round {
 fn no_acknowledged_write_is_lost() {
     let mut coverage = Coverage::default();
     for seed in 0..SEEDS {
-        let (mut store, mut promised) = (Store::new(), BTreeMap::new());
+        let mut store = Store::new();
+        let mut promised = BTreeMap::new();
         for number in 0..ROUNDS {
-            let (group, random) =
-                (Group::with_store(3, seed, &store), Seed(seed).stream(&format!("round {number}")));
+            let group = Group::with_store(3, seed, &store);
+            let random = Seed(seed).stream(&format!("round {number}"));
             let mut round = Round { group, random, writes: BTreeMap::new(), snapshot: store };
             round.play(number);
             round.check(&mut promised, &mut coverage, seed);

@@ -62,7 +62,8 @@ fn a_lease_that_is_kept_alive_lives_on() {
 #[test]
 fn a_new_leader_resets_lease_ttls() {
     let mut group = Group::new(3, 3);
-    let (leader, follower) = (group.leader(), group.followers()[0]);
+    let leader = group.leader();
+    let follower = group.followers()[0];
     grant(&mut group, follower, ms(5_000));
     group.run(20);
     group.propose(follower, Txn::create("/event", 1, Some(LEASE)));

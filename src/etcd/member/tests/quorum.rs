@@ -9,7 +9,8 @@ fn clients_do_not_notice_one_stopped_follower() {
     let follower = group.followers()[0];
     group.crash(follower);
     for n in 0..20 {
-        let (start, leader) = (group.now, group.leader());
+        let start = group.now;
+        let leader = group.leader();
         let put = group.put(leader, &format!("/{n}"));
         let read = group.read(leader);
         group.run(50);
@@ -40,7 +41,8 @@ fn when_the_leader_stops_reads_fail_once_and_writes_resume_after_an_election() {
         let stall = group.now.since(start);
         assert!(stall >= ms(900), "seed {seed}: {stall}");
         assert_eq!(group.failure(read, start).unwrap().1, "etcdserver: leader changed");
-        let (put, read) = (group.put(survivor, "/a"), group.read(survivor));
+        let put = group.put(survivor, "/a");
+        let read = group.read(survivor);
         group.run(100);
         assert!(group.done[&put].1.is_ok() && group.done[&read].1.is_ok());
     }
@@ -49,7 +51,8 @@ fn when_the_leader_stops_reads_fail_once_and_writes_resume_after_an_election() {
 #[test]
 fn a_write_to_a_crashed_leader_times_out_with_leader_failure() {
     let mut group = Group::new(3, 2);
-    let (leader, follower) = (group.leader(), group.followers()[0]);
+    let leader = group.leader();
+    let follower = group.followers()[0];
     group.crash(leader);
     let start = group.now;
     let put = group.put(follower, "/a");
@@ -61,14 +64,16 @@ fn a_write_to_a_crashed_leader_times_out_with_leader_failure() {
 #[test]
 fn without_a_quorum_requests_time_out_after_seven_seconds() {
     let mut group = Group::new(3, 3);
-    let (leader, followers) = (group.leader(), group.followers());
+    let leader = group.leader();
+    let followers = group.followers();
     followers.iter().for_each(|follower| group.crash(*follower));
     group.run(3_000);
     let member = &group.members[&leader];
     assert_eq!((member.leader(), member.health()), (None, Health::NoLeader));
     assert_eq!(member.health().body(), r#"{"health":"false","reason":"RAFT NO LEADER"}"#);
     let start = group.now;
-    let (put, read) = (group.put(leader, "/a"), group.read(leader));
+    let put = group.put(leader, "/a");
+    let read = group.read(leader);
     group.run(8_000);
     for request in [put, read] {
         assert_eq!(
@@ -110,7 +115,8 @@ fn a_timeout_after_a_partition_names_its_cause() {
 #[test]
 fn a_write_that_waited_for_a_leader_is_done_once_there_is_one() {
     let mut group = Group::new(3, 5);
-    let (leader, followers) = (group.leader(), group.followers());
+    let leader = group.leader();
+    let followers = group.followers();
     followers.iter().for_each(|follower| group.crash(*follower));
     group.run(3_000);
     let start = group.now;
@@ -178,7 +184,8 @@ fn unsafe_membership_changes_are_rejected() {
 #[test]
 fn a_leader_moves_without_a_stall() {
     let mut group = Group::new(3, 9);
-    let (old, new) = (group.leader(), group.followers()[0]);
+    let old = group.leader();
+    let new = group.followers()[0];
     let refused = group.with_member(new, |member, now, out| member.move_leader(now, old, out));
     assert_eq!(refused, Err(EtcdError::NotLeader));
     group.with_member(old, |member, now, out| member.move_leader(now, new, out)).unwrap();

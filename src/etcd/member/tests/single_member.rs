@@ -140,7 +140,8 @@ fn a_checkpoint_shares_what_it_can() {
     let checkpoint = store.clone();
     store.txn(&Txn::delete("/77", Revision(79)), &mut Vec::new()).unwrap();
     assert_eq!((checkpoint.key_count(), store.key_count()), (10_000, 9_999));
-    let (before, after) = (checkpoint.get("/5000").unwrap(), store.get("/5000").unwrap());
+    let before = checkpoint.get("/5000").unwrap();
+    let after = store.get("/5000").unwrap();
     assert!(std::sync::Arc::ptr_eq(before, after));
 }
 

@@ -30,7 +30,8 @@ fn a_full_database_takes_no_writes_until_it_is_compacted_defragmented_and_disarm
     let put = group.put(leader, "/a");
     group.run(20);
     assert_eq!(group.done[&put].1, Err(EtcdError::NoSpace));
-    let (compact, disarm) = (group.next_request_id(), group.next_request_id());
+    let compact = group.next_request_id();
+    let disarm = group.next_request_id();
     let revision = group.members[&leader].store().revision();
     group.with_member(leader, |member, now, out| member.compact(now, compact, revision, out));
     group.run(200);

@@ -88,7 +88,8 @@ fn a_leader_hands_over_when_asked() {
     let mut network = Network::new(3, 5);
     let leader = network.elect();
     network.run_ms(500);
-    let (to, term) = (network.followers()[1], network.nodes[&leader].term());
+    let to = network.followers()[1];
+    let term = network.nodes[&leader].term();
     network.with_node(leader, |node, now, out| node.transfer_leadership(now, to, out));
     let number = network.propose(leader);
     network.run_ms(50);
@@ -119,7 +120,8 @@ fn a_vote_is_not_forgotten_in_a_crash() {
 #[test]
 fn nobody_votes_twice_in_a_term_not_even_after_a_crash() {
     let mut follower = follower();
-    let (now, mut out) = (SimTime::from_secs(1), Vec::new());
+    let now = SimTime::from_secs(1);
+    let mut out = Vec::new();
     let body = Body::Vote {
         vote_kind: VoteKind::Vote,
         last_index: 1,
@@ -144,7 +146,8 @@ fn nobody_votes_twice_in_a_term_not_even_after_a_crash() {
 #[test]
 fn a_leader_commits_older_entries_only_with_one_of_its_own() {
     let mut node = follower();
-    let (mut now, mut out) = (SimTime::from_secs(1), Vec::new());
+    let mut now = SimTime::from_secs(1);
+    let mut out = Vec::new();
     let entries = (2..=3)
         .map(|index| Arc::new(Entry { term: Term(2), index, payload: Payload::Command(index) }));
     let body = Body::Append {

@@ -119,7 +119,8 @@ impl Network {
         let node = self.nodes.get_mut(&id).unwrap();
         action(node, self.now, &mut out);
         self.checker.check(node);
-        let (applied, next) = (node.applied(), node.next_wake());
+        let applied = node.applied();
+        let next = node.next_wake();
         for output in out {
             match output {
                 Output::Send(to, message) => self.send(id, to, &message),

@@ -9,7 +9,8 @@ fn a_read_waits_for_a_round_trip_of_the_leader() {
     let leader = network.elect();
     network.run_ms(500);
     for member in [leader, network.followers()[0]] {
-        let (now, number) = (network.now, network.read(member));
+        let now = network.now;
+        let number = network.read(member);
         network.run_ms(50);
         let took = network.readable[&number].since(now);
         assert!(

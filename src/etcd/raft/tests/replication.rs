@@ -125,7 +125,8 @@ fn a_slow_disk_of_one_follower_holds_up_nobody_else() {
     network.run_ms(1_000);
     let slow = network.followers()[0];
     network.with_node(slow, |node, _, _| node.set_fsync(SimDuration::from_millis(300)));
-    let (now, number) = (network.now, network.propose(leader));
+    let now = network.now;
+    let number = network.propose(leader);
     network.run_ms(1_000);
     assert!(network.applied_at[&number].since(now) < SimDuration::from_millis(8));
     assert_eq!(network.nodes[&slow].applied(), network.nodes[&leader].applied());
@@ -164,7 +165,8 @@ fn the_disk_of_a_group_of_one_may_be_instant() {
 /// The acknowledgement of entries beyond the snapshot may still be in flight to the leader.
 #[test]
 fn a_late_snapshot_does_not_take_back_what_was_acknowledged() {
-    let (leader, term) = (id(2), Term(2));
+    let leader = id(2);
+    let term = Term(2);
     let configuration = Configuration::from_voters([id(1), leader, id(3)]);
     let random = Seed(1).stream("test");
     let mut follower = Raft::bootstrap(
@@ -174,7 +176,8 @@ fn a_late_snapshot_does_not_take_back_what_was_acknowledged() {
         Settings::default(),
         random,
     );
-    let (now, mut out) = (SimTime::from_secs(1), Vec::new());
+    let now = SimTime::from_secs(1);
+    let mut out = Vec::new();
     follower.start(SimTime::ZERO, &mut out);
     let entries = (2..=6)
         .map(|index| Arc::new(Entry { term, index, payload: Payload::Command(index) }))

@@ -46,7 +46,8 @@ fn resource(rule: &PolicyRule) -> String {
     let first = |texts: &Option<Vec<String>>| {
         texts.as_ref().and_then(|texts| texts.first().cloned()).unwrap_or_default()
     };
-    let (resource, group) = (first(&rule.resources), first(&rule.api_groups));
+    let resource = first(&rule.resources);
+    let group = first(&rule.api_groups);
     let (name, subresource) = resource
         .split_once('/')
         .map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));

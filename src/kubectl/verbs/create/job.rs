@@ -40,7 +40,8 @@ pub const CRON_JOB_FLAGS: &[&str] = &[
 /// `kubectl create job`.
 pub fn job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create job")?;
-    let (image, from) = (flags.text_or_empty("image"), flags.text_or_empty("from"));
+    let image = flags.text_or_empty("image");
+    let from = flags.text_or_empty("from");
     if image.is_empty() == from.is_empty() {
         return Err(Failure::client("either --image or --from must be specified"));
     }

@@ -88,11 +88,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::not_modelled(&format!("create --{unsupported}")));
         }
     }
-    let (format, dry_run, validation) = (
-        Format::from_flags(flags)?,
-        DryRun::from_flags(flags)?,
-        manifests::field_validation(flags)?,
-    );
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
+    let validation = manifests::field_validation(flags)?;
     let (manifests, mut failures) = manifests::read(session, flags)?;
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to create"));

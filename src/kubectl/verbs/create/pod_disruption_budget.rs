@@ -31,7 +31,8 @@ pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if selector.is_empty() {
         return Err(Failure::client("a selector must be specified"));
     }
-    let (min, max) = (flags.text_or_empty("min-available"), flags.text_or_empty("max-unavailable"));
+    let min = flags.text_or_empty("min-available");
+    let max = flags.text_or_empty("max-unavailable");
     let int_or_string =
         |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
     let mut spec = match (min, max) {
@@ -62,7 +63,8 @@ pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 
 /// Source: `metav1.ParseToLabelSelector`.
 fn to_label_selector(selector: &Selector) -> Value {
-    let (mut labels, mut expressions) = (Map::new(), Vec::new());
+    let mut labels = Map::new();
+    let mut expressions = Vec::new();
     for requirement in selector.requirements() {
         let operator = match requirement.operator() {
             Operator::Equals | Operator::DoubleEquals => {

@@ -74,7 +74,8 @@ pub fn role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create clusterrole")?;
     let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
-    let (urls, aggregation) = (flags.list("non-resource-url"), flags.list("aggregation-rule"));
+    let urls = flags.list("non-resource-url");
+    let aggregation = flags.list("aggregation-rule");
     if !aggregation.is_empty() {
         if !flags.list("verb").is_empty() || !urls.is_empty() || !flags.list("resource").is_empty()
         {

@@ -68,8 +68,8 @@ pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 /// `kubectl create secret docker-registry`.
 pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create secret docker-registry")?;
-    let (user, password) =
-        (flags.text_or_empty("docker-username"), flags.text_or_empty("docker-password"));
+    let user = flags.text_or_empty("docker-username");
+    let password = flags.text_or_empty("docker-password");
     for (flag, value) in [("docker-username", user), ("docker-password", password)] {
         if value.is_empty() {
             let message = format!(

@@ -59,7 +59,9 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
         }
     }
     let text = |name: &str| flags.text_or_empty(&format!("bound-object-{name}"));
-    let (kind, name, uid) = (text("kind"), text("name"), text("uid"));
+    let kind = text("kind");
+    let name = text("name");
+    let uid = text("uid");
     if kind.is_empty() {
         for (value, flag) in [(name, "name"), (uid, "uid")] {
             if !value.is_empty() {

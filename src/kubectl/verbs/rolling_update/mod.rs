@@ -83,7 +83,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     session.err_line(DEPRECATION_NOTICE);
     session.err_line(REMOVAL_NOTICE);
     validate(flags)?;
-    let (old_name, keeps_name) = (flags.args[0].as_str(), flags.args.len() == 1);
+    let old_name = flags.args[0].as_str();
+    let keeps_name = flags.args.len() == 1;
     let old = match Controller::get(session, old_name) {
         Err(failure) if failure.is(Reason::NotFound) && flags.has("image") && keeps_name => {
             // An interrupted rename: the new controller exists, the old one does not.
@@ -127,7 +128,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 fn validate(flags: &Flags) -> Result<(), Failure> {
     let mut errors = Vec::new();
     let mut reject = |text: &str| errors.push(Failure::usage("rolling-update", text));
-    let (files, image) = (flags.list("filename"), flags.text_or_empty("image"));
+    let files = flags.list("filename");
+    let image = flags.text_or_empty("image");
     if flags.text("deployment-label-key") == Some("") {
         reject("--deployment-label-key can not be empty");
     }

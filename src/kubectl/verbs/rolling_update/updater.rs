@@ -31,7 +31,8 @@ pub(super) fn update(
         ))
     })?;
     let mut old = record_original_replicas(session, old)?;
-    let (min_available, max_pods) = (desired.max(0), desired + MAX_SURGE);
+    let min_available = desired.max(0);
+    let max_pods = desired + MAX_SURGE;
     session.line(&format!(
         "Scaling up {} from {} to {desired}, scaling down {} from {} to 0 (keep {min_available} pods available, don't exceed {max_pods} pods)",
         new.name(),

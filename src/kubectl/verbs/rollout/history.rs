@@ -91,10 +91,8 @@ fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, R
     }
     let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
         let cause = change_cause(&revision.metadata).to_owned();
-        let (template, value) = (
-            controller_revision::template_of(&revision)?,
-            controller_revision::with_revision(object, &revision),
-        );
+        let template = controller_revision::template_of(&revision)?;
+        let value = controller_revision::with_revision(object, &revision);
         Ok((number, Revision { kind: object.kind(), value, cause, template }))
     };
     controller_revision::revisions(session, object)?.into_iter().map(to_revision).collect()

@@ -32,7 +32,8 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
     };
     let found = fetch_targets(session, flags)?;
     let mut failures = found.failures.clone();
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
         let Some(deployment) = item.object.get::<Deployment>() else {

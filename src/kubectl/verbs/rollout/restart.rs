@@ -31,7 +31,8 @@ const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = fetch_targets(session, flags)?;
     let mut failures = found.failures.clone();
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let now = time(session.now()).0.to_string();
     session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());

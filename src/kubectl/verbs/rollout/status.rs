@@ -131,8 +131,9 @@ fn deployment_status(
         return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
     }
     let count = |value: Option<i32>| value.unwrap_or(0);
-    let (updated, available, all) =
-        (count(status.updated_replicas), count(status.available_replicas), count(status.replicas));
+    let updated = count(status.updated_replicas);
+    let available = count(status.available_replicas);
+    let all = count(status.replicas);
     let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
     let waiting = |rest: String| {
         (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false)
@@ -167,8 +168,8 @@ fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
         (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false)
     };
     let desired = status.desired_number_scheduled;
-    let (updated, available) =
-        (status.updated_number_scheduled.unwrap_or(0), status.number_available.unwrap_or(0));
+    let updated = status.updated_number_scheduled.unwrap_or(0);
+    let available = status.number_available.unwrap_or(0);
     Ok(if updated < desired {
         waiting(format!("{updated} out of {desired} new pods have been updated..."))
     } else if available < desired {
@@ -191,8 +192,8 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
         return Ok(("Waiting for statefulset spec update to be observed...".into(), false));
     }
     let replicas = spec.replicas.unwrap_or(1);
-    let (ready, updated) =
-        (status.ready_replicas.unwrap_or(0), status.updated_replicas.unwrap_or(0));
+    let ready = status.ready_replicas.unwrap_or(0);
+    let updated = status.updated_replicas.unwrap_or(0);
     let revision = |name: &Option<String>| name.clone().unwrap_or_default();
     Ok(if ready < replicas {
         (format!("Waiting for {} pods to be ready...", replicas - ready), false)
@@ -216,8 +217,8 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
             false,
         )
     } else {
-        let (current, at) =
-            (status.current_replicas.unwrap_or(0), revision(&status.current_revision));
+        let current = status.current_replicas.unwrap_or(0);
+        let at = revision(&status.current_revision);
         (format!("statefulset rolling update complete {current} pods at revision {at}..."), true)
     })
 }

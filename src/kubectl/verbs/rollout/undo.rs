@@ -62,7 +62,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             }
             Err(failure) => Err(failure),
         };
-        let (operation, format) = (rolled?, Format::from_flags(flags)?);
+        let operation = rolled?;
+        let format = Format::from_flags(flags)?;
         let value = printed::value(&item.object);
         output::print_changed(session, &format, kind, &value, &operation, DryRun::from_flags(flags)?)
     })?;

@@ -37,7 +37,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if resources.is_empty() && !manifests::has_file_flags(flags) {
         return Err(change::no_resources_error());
     }
-    let (mut set, mut removed) = (Vec::new(), Vec::new());
+    let mut set = Vec::new();
+    let mut removed = Vec::new();
     for pair in pairs.iter().chain(flags.all("env")) {
         match pair.split_once('=') {
             Some((name, value)) => set.push(json!({"name": name, "value": value})),

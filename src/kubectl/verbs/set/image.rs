@@ -42,10 +42,12 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client("at least one image update is required"));
     }
     let found = change::fetch_targets(session, flags, resources)?;
-    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    let format = Format::from_flags(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     Failure::aggregate(found.failures.clone())?;
     let failures = session.try_each(&found.items, |session, item| {
-        let (mut value, mut failures) = (printed::value(&item.object), Vec::new());
+        let mut value = printed::value(&item.object);
+        let mut failures = Vec::new();
         // A container that is not there does not keep the others from being changed.
         set_images(&mut value, &images, &mut failures);
         match change::send_diff(session, &item.object, &value, dry_run) {

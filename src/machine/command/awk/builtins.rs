@@ -22,7 +22,9 @@ pub(super) fn power(base: f64, exponent: f64) -> f64 {
     whole.map_or_else(
         || libm::pow(base, exponent),
         |whole| {
-            let (mut result, mut factor, mut left) = (1.0, base, whole.unsigned_abs());
+            let mut result = 1.0;
+            let mut factor = base;
+            let mut left = whole.unsigned_abs();
             while left > 0 {
                 if left & 1 == 1 {
                     result *= factor;
@@ -137,7 +139,8 @@ impl Awk {
 
     /// `substr(text, from, length)`. Both numbers are truncated to integers.
     fn substring(&self, text: &str, from: f64, length: Option<f64>) -> String {
-        let (begin, mut count) = (to_integer(from), length.map_or(i64::MAX, to_integer));
+        let begin = to_integer(from);
+        let mut count = length.map_or(i64::MAX, to_integer);
         if self.flavour == Flavour::Gnu && begin < 0 {
             // With a negative start, Debian's mawk increases the length instead of reducing it.
             count = count.saturating_sub(begin);
@@ -185,8 +188,10 @@ impl Awk {
 
     pub(super) fn substitute(&mut self, is_global: bool, target: Target) -> Result<(), Interrupt> {
         let key = (!matches!(target, Target::Variable(_))).then(|| self.pop());
-        let (replacement, pattern) = (self.pop(), self.pop());
-        let (replacement, pattern) = (self.text(&replacement), self.text(&pattern));
+        let replacement = self.pop();
+        let pattern = self.pop();
+        let replacement = self.text(&replacement);
+        let pattern = self.text(&pattern);
         let pattern = self.regexes.get(&pattern, self.flavour).map_err(Interrupt::RuntimeError)?;
         if let Some(key) = &key {
             self.push(key.clone());

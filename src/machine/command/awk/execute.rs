@@ -126,7 +126,8 @@ impl Awk {
 
     /// `$0`
     pub(super) fn record_text(&mut self) -> Arc<str> {
-        let (ofs, format) = (self.global_text(slot::OFS), self.global_text(slot::CONVFMT));
+        let ofs = self.global_text(slot::OFS);
+        let format = self.global_text(slot::CONVFMT);
         self.record.text(&ofs, self.flavour, &format)
     }
 
@@ -173,8 +174,10 @@ impl Awk {
     }
 
     fn binary(&mut self, operator: Operator) -> ExecResult {
-        let (right, left) = (self.pop(), self.pop());
-        let (one, two) = (left.number(), right.number());
+        let right = self.pop();
+        let left = self.pop();
+        let one = left.number();
+        let two = right.number();
         let result = match operator {
             Operator::Concatenate => {
                 let text = self.text(&left).to_string() + &self.text(&right);
@@ -211,8 +214,10 @@ impl Awk {
     }
 
     fn matches(&mut self, is_negated: bool) -> ExecResult {
-        let (pattern, text) = (self.pop(), self.pop());
-        let (pattern, text) = (self.text(&pattern), self.text(&text));
+        let pattern = self.pop();
+        let text = self.pop();
+        let pattern = self.text(&pattern);
+        let text = self.text(&text);
         let pattern = self.regexes.get(&pattern, self.flavour).map_err(Interrupt::RuntimeError)?;
         self.charge_string(&text)?;
         self.push(Value::from_bool(pattern.is_match(&text) != is_negated));
@@ -230,11 +235,13 @@ impl Awk {
                 self.push(Value::from_text(key));
             }
             Instruction::In(slot) => {
-                let (key, array) = (self.pop_key(), self.array(*slot));
+                let key = self.pop_key();
+                let array = self.array(*slot);
                 self.push(Value::from_bool(self.arrays[array].contains_key(&key)));
             }
             Instruction::Delete(slot) => {
-                let (key, array) = (self.pop_key(), self.array(*slot));
+                let key = self.pop_key();
+                let array = self.array(*slot);
                 self.arrays[array].remove(&key);
             }
             Instruction::Clear(slot) => {

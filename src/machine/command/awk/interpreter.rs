@@ -98,8 +98,8 @@ pub(in crate::command) struct Awk {
 
 impl Awk {
     pub(super) fn with_code(code: Arc<Code>, flavour: Flavour, env: Environment) -> Self {
-        let (stack, ranges) =
-            (vec![Value::Unset; code.globals.len()], vec![false; code.range_count]);
+        let stack = vec![Value::Unset; code.globals.len()];
+        let ranges = vec![false; code.range_count];
         let mut awk = Self {
             code,
             flavour,

@@ -133,7 +133,8 @@ impl Lexer<'_> {
     /// Reads up to the next unescaped `end`, keeping backslashes.
     fn scan_delimited(&mut self, end: char) -> Result<String, (usize, String)> {
         let body = &self.text[self.at + 1..];
-        let (mut is_escaped, mut is_in_brackets) = (false, false);
+        let mut is_escaped = false;
+        let mut is_in_brackets = false;
         for (index, c) in body.char_indices() {
             match c {
                 _ if is_escaped => is_escaped = false,

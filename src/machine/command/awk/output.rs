@@ -75,7 +75,8 @@ impl Awk {
         if values.is_empty() {
             return format!("{}{end}", self.record_text());
         }
-        let (separator, format) = (self.global_text(slot::OFS), self.global_text(slot::OFMT));
+        let separator = self.global_text(slot::OFS);
+        let format = self.global_text(slot::OFMT);
         let texts: Vec<Arc<str>> =
             values.iter().map(|value| value.text(self.flavour, &format)).collect();
         texts.join(&*separator) + &end

@@ -30,7 +30,9 @@ pub(super) struct Record {
 
 impl Default for Record {
     fn default() -> Self {
-        let (text, fields, separator) = ("".into(), Vec::new(), FieldSeparator::Whitespace);
+        let text = "".into();
+        let fields = Vec::new();
+        let separator = FieldSeparator::Whitespace;
         Self { text, fields, separator, is_paragraph_mode: false, is_split: true, is_joined: true }
     }
 }
@@ -46,7 +48,8 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
         }
         FieldSeparator::Char(delimiter) => text.split(*delimiter).map(part).collect(),
         FieldSeparator::Regex(pattern) => {
-            let (mut parts, mut from) = (Vec::new(), 0);
+            let mut parts = Vec::new();
+            let mut from = 0;
             for found in pattern.find_iter(text).filter(|found| !found.is_empty()) {
                 parts.push(part(&text[from..found.start()]));
                 from = found.end();

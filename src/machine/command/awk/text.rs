@@ -20,7 +20,8 @@ pub(super) fn format_into(
     convfmt: &str,
     out: &mut String,
 ) -> Result<(), FormatError> {
-    let (mut rest, mut values) = (format, values.iter());
+    let mut rest = format;
+    let mut values = values.iter();
     let mut next =
         || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
     while let Some(at) = rest.find('%') {
@@ -115,7 +116,9 @@ pub(super) fn replace_matches(
     is_global: bool,
     max_len: usize,
 ) -> (String, usize) {
-    let (mut out, mut from, mut count) = (String::with_capacity(text.len()), 0, 0);
+    let mut out = String::with_capacity(text.len());
+    let mut from = 0;
+    let mut count = 0;
     for found in pattern.find_iter(text).take(if is_global { usize::MAX } else { 1 }) {
         if out.len() > max_len {
             break;

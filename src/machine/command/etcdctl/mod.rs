@@ -138,8 +138,8 @@ impl Etcdctl {
 
     /// Waits until every member has responded or the timeout expires.
     fn poll_responses(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        let (deadline, has_certificate) =
-            (self.started_at + self.options.timeout, self.options.has_certificate);
+        let deadline = self.started_at + self.options.timeout;
+        let has_certificate = self.options.has_certificate;
         let mut wait = None;
         for member_call in
             self.calls.iter_mut().filter(|member_call| member_call.response.is_none())
@@ -207,7 +207,8 @@ impl Etcdctl {
         if self.options.subcommand == Subcommand::Health {
             return self.report_health(&calls, out);
         }
-        let (mut statuses, mut code) = (Vec::new(), 0);
+        let mut statuses = Vec::new();
+        let mut code = 0;
         for MemberCall { endpoint, call, response, .. } in &calls {
             let Some((result, at)) = response else { continue };
             match result {
@@ -263,7 +264,8 @@ impl Etcdctl {
     }
 
     fn report_health(&self, calls: &[MemberCall], out: &mut [Vec<u8>; 2]) -> i32 {
-        let (mut rows, mut is_healthy) = (Vec::new(), true);
+        let mut rows = Vec::new();
+        let mut is_healthy = true;
         for MemberCall { endpoint, response, .. } in calls {
             let Some((result, at)) = response else { continue };
             let took = printer::format_duration(at.since(self.started_at).as_micros());
@@ -368,7 +370,8 @@ fn with_view<T>(
     work: impl FnOnce(&mut crate::fs::View<'_>, &str) -> Result<T, Errno>,
 ) -> Result<T, Errno> {
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let (container, user) = (process.container.ok_or(Errno::NotFound)?, process.user);
+    let container = process.container.ok_or(Errno::NotFound)?;
+    let user = process.user;
     let full = path::absolute(&process.cwd, file);
     work(&mut kernel.view(container, user).ok_or(Errno::NotFound)?, &full)
 }

@@ -60,7 +60,8 @@ fn usage_error(text: impl Into<String>) -> CommandError {
 
 impl Options {
     pub(super) fn parse(context: &Context<'_, '_>) -> Result<Self, CommandError> {
-        let (mut flags, mut operands) = (Vec::new(), Vec::new());
+        let mut flags = Vec::new();
+        let mut operands = Vec::new();
         let mut rest = context.argv[1..].iter();
         while let Some(arg) = rest.next() {
             let Some(flag) =

@@ -9,7 +9,8 @@ use crate::data::etcd::{Call, Entry, EtcdResponse, Member, MemberStatus, Snapsho
 /// Bytes as `go-humanize` writes them.
 pub(super) fn human_size(bytes: u64) -> String {
     let units = ["B", "kB", "MB", "GB", "TB"];
-    let (mut size, mut unit) = (bytes as f64, 0);
+    let mut size = bytes as f64;
+    let mut unit = 0;
     while size >= 1_000.0 && unit + 1 < units.len() {
         (size, unit) = (size / 1_000.0, unit + 1);
     }

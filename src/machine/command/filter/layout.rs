@@ -159,7 +159,9 @@ fn column_after(column: usize, byte: u8) -> usize {
 }
 
 fn fold_line(text: &[u8], width: usize, at_spaces: bool, out: &mut Vec<u8>) {
-    let (mut from, mut column, mut at) = (0, 0, 0);
+    let mut from = 0;
+    let mut column = 0;
+    let mut at = 0;
     while at < text.len() {
         let next = column_after(column, text[at]);
         if next <= width || at == from {

@@ -162,7 +162,8 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
     if is_grep && has(&['r', 'R']) && files.is_empty() {
         files.push(".".to_owned());
     }
-    let (is_recursive, is_silent) = (is_grep && has(&['r', 'R']), is_grep && has(&['s']));
+    let is_recursive = is_grep && has(&['r', 'R']);
+    let is_silent = is_grep && has(&['s']);
     let selection = if is_grep { FileSelection::new(&arguments) } else { FileSelection::default() };
     Ok(Some(FilterCommand { filter, files, follows, is_recursive, selection, is_silent }))
 }

@@ -81,7 +81,8 @@ impl Sort {
     }
 
     fn key_text<'l>(&self, line: &'l str, key: &Key) -> &'l str {
-        let (mut fields, mut from) = (Vec::new(), 0);
+        let mut fields = Vec::new();
+        let mut from = 0;
         match self.separator {
             Some(separator) => {
                 for (at, _) in line.match_indices(separator) {
@@ -112,7 +113,8 @@ impl Sort {
 
 fn compare_with_flags(left: &str, right: &str, flags: &str) -> Ordering {
     let trimmed = |text| if flags.contains('b') { str::trim_start(text) } else { text };
-    let (left, right) = (trimmed(left), trimmed(right));
+    let left = trimmed(left);
+    let right = trimmed(right);
     let order = if flags.contains('n') {
         leading_number(left).total_cmp(&leading_number(right))
     } else if flags.contains('h') {
@@ -155,7 +157,8 @@ fn human_number(text: &str) -> f64 {
 fn compare_versions(mut left: &str, mut right: &str) -> Ordering {
     loop {
         let ends = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
-        let (first, second) = (ends(left), ends(right));
+        let first = ends(left);
+        let second = ends(right);
         if first > 0 && second > 0 {
             let value = |text: &str| text.parse::<u64>().unwrap_or(u64::MAX);
             let order = value(&left[..first]).cmp(&value(&right[..second]));

@@ -113,8 +113,9 @@ impl Find {
             return;
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
-        let (container, user, file) =
-            (process.container, process.user, path::absolute(&process.cwd, &root));
+        let container = process.container;
+        let user = process.user;
+        let file = path::absolute(&process.cwd, &root);
         let view = container.and_then(|container| kernel.view(container, user));
         match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0))
         {
@@ -340,8 +341,9 @@ impl Evaluation<'_, '_> {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else {
             return SimTime::ZERO;
         };
-        let (container, user, file) =
-            (process.container, process.user, path::absolute(&process.cwd, file));
+        let container = process.container;
+        let user = process.user;
+        let file = path::absolute(&process.cwd, file);
         let view = container.and_then(|container| self.kernel.view(container, user));
         view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok())
             .map_or(SimTime::ZERO, |entry| entry.meta.modified)

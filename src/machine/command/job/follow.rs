@@ -49,7 +49,8 @@ impl Follow {
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> Progress {
-        let (filter, has_titles) = (self.filter.take(), self.files.len() > 1);
+        let filter = self.filter.take();
+        let has_titles = self.files.len() > 1;
         for (index, (file, seen)) in self.files.iter_mut().enumerate() {
             if seen.is_none() && filter.is_none() && !self.retries {
                 continue;

@@ -26,7 +26,8 @@ impl HostTool {
                     .into(),
             ));
         }
-        let (tool, args) = (context.name().to_owned(), context.argv[1..].to_vec());
+        let tool = context.name().to_owned();
+        let args = context.argv[1..].to_vec();
         Ok(Self {
             call: HostCall { tool, args, stage: 0, elapsed: SimDuration::ZERO },
             pending: None,

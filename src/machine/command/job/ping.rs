@@ -199,7 +199,8 @@ impl Ping {
         if self.is_quiet {
             return;
         }
-        let (ttl, time) = (TTL.saturating_sub(*routers), format_millis(micros));
+        let ttl = TTL.saturating_sub(*routers);
+        let time = format_millis(micros);
         print(
             out,
             &match self.flavour {
@@ -218,7 +219,8 @@ impl Ping {
     }
 
     fn finish(&self, now: SimTime, out: &mut [Vec<u8>; 2]) -> i32 {
-        let (sent, received) = (self.sent, self.round_trip_micros.len());
+        let sent = self.sent;
+        let received = self.round_trip_micros.len();
         let lost = ((sent - received) * 100).checked_div(sent).unwrap_or(0);
         print(out, &format!("\n--- {} ping statistics ---\n", self.name));
         let errors =
@@ -245,7 +247,8 @@ impl Ping {
             return 1;
         };
         let mean = self.round_trip_micros.iter().sum::<u64>() / received as u64;
-        let (min, max) = (format_millis(*min), format_millis(*max));
+        let min = format_millis(*min);
+        let max = format_millis(*max);
         print(
             out,
             &match self.flavour {

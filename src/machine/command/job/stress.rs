@@ -42,7 +42,9 @@ pub(in crate::command) struct Stress {
 impl Stress {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let mut counts = [0_usize; 4];
-        let (mut bytes, mut hang, mut timeout) = (DEFAULT_VM_BYTES, None, None);
+        let mut bytes = DEFAULT_VM_BYTES;
+        let mut hang = None;
+        let mut timeout = None;
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
             let (name, value) = word

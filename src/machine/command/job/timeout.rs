@@ -192,7 +192,8 @@ fn signal_group(host: HostPid, signal: Signal, kernel: &mut Kernel<'_>) {
 
 fn send_signal(target: HostPid, sender: HostPid, signal: Signal, kernel: &mut Kernel<'_>) {
     if let Some(process) = kernel.sandbox.processes.get(&sender) {
-        let (pid, cause) = (process.pid, process.cause);
+        let pid = process.pid;
+        let cause = process.cause;
         kernel.send_signal(target, signal, SignalSender::Process(pid), cause);
     }
 }

@@ -92,7 +92,8 @@ impl Top {
         let load = fixed_point(busy / 10, 2);
         let share = (busy / shared.processors.max(1)).min(1_000);
         let mib = |bytes: u64| fixed_point(bytes * 10 / (1 << 20), 1);
-        let (total, used) = (shared.memory_capacity, shared.memory_used);
+        let total = shared.memory_capacity;
+        let used = shared.memory_used;
         let free = total.saturating_sub(used);
         let mut text = format!(
             "top - {} up {}:{:02},  0 user,  load average: {load}, {load}, {load}\n",
@@ -136,8 +137,8 @@ impl Top {
                 hundredths / 100 % 60,
                 hundredths % 100
             );
-            let (cpu, memory) =
-                (fixed_point(row.cpu_milli, 1), fixed_point(row.memory * 1_000 / total.max(1), 1));
+            let cpu = fixed_point(row.cpu_milli, 1);
+            let memory = fixed_point(row.memory * 1_000 / total.max(1), 1);
             writeln!(
                 text,
                 "{:>7} {:<8}  20   0 {kib:>7} {kib:>6}      0 {} {cpu:>5} {memory:>5} {time:>9} {name}",
@@ -151,7 +152,8 @@ impl Top {
 
 fn render_busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
     let shared = &*kernel.shared;
-    let (total, used) = (shared.memory_capacity, shared.memory_used);
+    let total = shared.memory_capacity;
+    let used = shared.memory_used;
     let busy: u64 = rows.iter().map(|row| row.cpu_milli).sum();
     let percent = |milli: u64| (milli / 10 / shared.processors.max(1)).min(100);
     let load = fixed_point(busy / 10, 2);

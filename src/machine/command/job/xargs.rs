@@ -269,7 +269,9 @@ fn count_option_args(words: &[String], with_value: &str) -> usize {
 /// # Errors
 /// The kind of the unmatched quote.
 fn split_words(text: &str) -> Result<Vec<String>, &'static str> {
-    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
+    let mut words = Vec::new();
+    let mut word = None::<String>;
+    let mut quote = None;
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         match (c, quote) {

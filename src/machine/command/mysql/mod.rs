@@ -48,7 +48,8 @@ enum Stage {
 
 impl Mysql {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        let (name, env) = (context.name(), ServerContext::new(context.host, context.kernel).env());
+        let name = context.name();
+        let env = ServerContext::new(context.host, context.kernel).env();
         let options = Options::parse(&context.argv[1..])
             .map_err(|text| (5, format!("{name}: [ERROR] {name}: {text}")))?;
         if options.has('V') {
@@ -239,7 +240,8 @@ impl Mysql {
     }
 
     fn report_refusal(&mut self, error: &MysqlError) -> Stage {
-        let (name, MysqlError { code, message, .. }) = (&self.name, error);
+        let name = &self.name;
+        let MysqlError { code, message, .. } = error;
         let (text, exit_code) = if name.ends_with("dump") {
             (format!("{name}: Got error: {code}: {message} when trying to connect"), 2)
         } else if name.ends_with("admin") {

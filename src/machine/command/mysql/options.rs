@@ -29,7 +29,8 @@ pub(super) struct Options {
 
 impl Options {
     pub(super) fn parse(args: &[String]) -> Result<Self, String> {
-        let (mut options, mut args) = (Self::default(), args.iter());
+        let mut options = Self::default();
+        let mut args = args.iter();
         let needs_value = |letter| NAMES[..5].iter().any(|(other, _)| *other == letter);
         while let Some(arg) = args.next() {
             let mut set = |letter, given: Option<&str>| {

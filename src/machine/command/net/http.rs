@@ -181,8 +181,9 @@ impl NetTool {
 
 fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Result<i32, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("no process")?;
-    let (container, user, cwd) =
-        (process.container.ok_or("no container")?, process.user, Arc::clone(&process.cwd));
+    let container = process.container.ok_or("no container")?;
+    let user = process.user;
+    let cwd = Arc::clone(&process.cwd);
     let mut view = kernel.view(container, user).ok_or("no files")?;
     let full = path::absolute(&cwd, file);
 

@@ -25,7 +25,9 @@ impl DnsQuery {
         options: &Options,
         nameserver: Option<IpAddr>,
     ) -> Result<Self, CommandError> {
-        let (mut record, mut server, mut positional) = (RecordType::A, nameserver, Vec::new());
+        let mut record = RecordType::A;
+        let mut server = nameserver;
+        let mut positional = Vec::new();
         let types = ["-t", "-type", "-q", "-query", "-querytype"]
             .iter()
             .filter_map(|name| options.value(name));

@@ -275,7 +275,8 @@ impl NetTool {
                     self.stage = Stage::AwaitingResponse(kernel.send_request(host, what), to);
                 }
                 Stage::AwaitingResponse(request, to) => {
-                    let (request, to) = (*request, *to);
+                    let request = *request;
+                    let to = *to;
                     match kernel.take_response(request) {
                         Some(OutgoingResult::Http(response)) if self.is_redirected(&response) => {
                             if let Some(code) = self.follow_redirect(&response, host, kernel, out) {
@@ -389,7 +390,8 @@ impl NetTool {
                     "Couldn't connect to server"
                 };
                 if *shows_errors {
-                    let (name, port) = (&self.name, self.port);
+                    let name = &self.name;
+                    let port = self.port;
                     print_error(
                         out,
                         &format!(

@@ -78,8 +78,9 @@ impl NetTool {
 
 fn read_ca_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Vec<Certificate>> {
     let process = kernel.sandbox.processes.get(&host)?;
-    let (container, user, full) =
-        (process.container?, process.user, path::absolute(&process.cwd, file));
+    let container = process.container?;
+    let user = process.user;
+    let full = path::absolute(&process.cwd, file);
     let bytes = kernel.view(container, user)?.read(&full).ok()?;
     Some(Certificate::parse_chain(&bytes))
 }

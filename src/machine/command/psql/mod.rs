@@ -287,8 +287,9 @@ impl Psql {
 
 fn read_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("No such process")?;
-    let (container, user, cwd) =
-        (process.container.ok_or("No such file or directory")?, process.user, process.cwd.clone());
+    let container = process.container.ok_or("No such file or directory")?;
+    let user = process.user;
+    let cwd = process.cwd.clone();
     let view = kernel.view(container, user).ok_or("No such file or directory")?;
     view.read(&path::absolute(&cwd, file))
         .map(|bytes| bytes.to_vec())

@@ -208,7 +208,8 @@ impl RedisCli {
     }
 
     fn send(&mut self, command: Command, host: HostPid, kernel: &mut Kernel<'_>) {
-        let (preamble, mut bytes) = (self.preamble(), Vec::new());
+        let preamble = self.preamble();
+        let mut bytes = Vec::new();
         preamble
             .iter()
             .chain(Some(&command).filter(|args| !args.is_empty()))

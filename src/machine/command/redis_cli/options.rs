@@ -57,7 +57,8 @@ impl Options {
             scans: false,
             command: Vec::new(),
         };
-        let (mut allows_warning, mut pattern) = (true, None);
+        let mut allows_warning = true;
+        let mut pattern = None;
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
             let mut value = || {

@@ -61,7 +61,8 @@ impl ToolProcess {
             }
             Ok(ReadOutcome::WouldBlock(pipe)) => Some(Step::Wait(WaitReason::Pipe(pipe), None)),
             Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => {
-                let (tar, bytes) = (archive.tar.clone(), std::mem::take(&mut archive.bytes));
+                let tar = archive.tar.clone();
+                let bytes = std::mem::take(&mut archive.bytes);
                 self.run_tar(&tar, &bytes, host, kernel)
             }
         }
@@ -75,7 +76,8 @@ impl ToolProcess {
         kernel: &mut Kernel<'_>,
     ) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
-        let (argv, env) = (Arc::clone(&process.argv), Arc::clone(&process.env));
+        let argv = Arc::clone(&process.argv);
+        let env = Arc::clone(&process.env);
         let mut context = Context::new(kernel, host, &argv, self.tool.flavour, env);
         let code = tar.run(archive, &mut context);
         self.finish_with_output(context, code)

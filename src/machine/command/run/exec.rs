@@ -67,8 +67,9 @@ impl ToolProcess {
             return self.finish(125, "missing operand");
         };
         let process = kernel.sandbox.processes.get(&host)?;
-        let (argv, env, before) =
-            (Arc::clone(&process.argv), Arc::clone(&process.env), Arc::clone(&process.root));
+        let argv = Arc::clone(&process.argv);
+        let env = Arc::clone(&process.env);
+        let before = Arc::clone(&process.root);
         let mut context = Context::new(kernel, host, &argv, self.tool.flavour, Arc::clone(&env));
         let full = context.path(directory);
         let root = context.view().and_then(|view| match view.find(&full)? {
@@ -124,8 +125,8 @@ impl ToolProcess {
         ServerContext::new(host, kernel).note_not_modelled(
             "unshare is permitted, but its command runs in the same namespaces.",
         );
-        let (env, shell) =
-            (Arc::clone(&kernel.sandbox.processes.get(&host)?.env), ["/bin/sh".to_owned()]);
+        let env = Arc::clone(&kernel.sandbox.processes.get(&host)?.env);
+        let shell = ["/bin/sh".to_owned()];
         self.exec_command(
             if command.is_empty() { &shell } else { command },
             env,

@@ -57,7 +57,8 @@ impl ToolProcess {
 
     /// `seq [-w] [-s separator] [first [step]] last`
     pub(super) fn seq(&mut self, mut args: &[String]) -> Option<Step> {
-        let (mut separator, mut is_padded) = ("\n".to_owned(), false);
+        let mut separator = "\n".to_owned();
+        let mut is_padded = false;
         while let Some((arg, rest)) = args.split_first() {
             args = rest;
             match arg.strip_prefix("-s") {

@@ -67,7 +67,9 @@ impl ToolProcess {
         kernel: &mut Kernel<'_>,
     ) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
-        let (cause, container, env) = (process.cause, process.container, Arc::clone(&process.env));
+        let cause = process.cause;
+        let container = process.container;
+        let env = Arc::clone(&process.env);
         let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
         match Job::new(&mut context) {
             Some(Ok(job)) => {

@@ -40,8 +40,10 @@ enum Mode {
 impl Tar {
     pub fn parse(arguments: &[String]) -> Result<Self, String> {
         let mut mode = None;
-        let (mut archive, mut working_directory) = ("-".to_owned(), None);
-        let (mut is_verbose, mut touches) = (false, false);
+        let mut archive = "-".to_owned();
+        let mut working_directory = None;
+        let mut is_verbose = false;
+        let mut touches = false;
         let mut operands = Vec::new();
         let mut rest = arguments.iter();
         let mut is_first = true;
@@ -206,10 +208,8 @@ impl Tar {
             Node::Directory(_) => {
                 let names = context.view().and_then(|view| view.list(file)).unwrap_or_default();
                 for name in names {
-                    let (child, member) = (
-                        format!("{}/{name}", file.trim_end_matches('/')),
-                        format!("{member}/{name}"),
-                    );
+                    let child = format!("{}/{name}", file.trim_end_matches('/'));
+                    let member = format!("{member}/{name}");
                     let found = context.view().and_then(|view| node_at(&view, &child));
                     if let Ok(node) = found {
                         self.pack(&member, &child, &node, archive, context);

@@ -9,7 +9,8 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
         tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0)
     };
     let rest = |bytes: &'_ [u8], at: usize| bytes.get(skipped(at)..).unwrap_or_default().to_vec();
-    let (first, second) = (rest(&one.bytes, 2), rest(&two.bytes, 3));
+    let first = rest(&one.bytes, 2);
+    let second = rest(&two.bytes, 3);
     let is_gnu = tool.flavour == Flavour::Gnu;
     let differing = first.iter().zip(&second).enumerate().filter(|(_, (one, two))| one != two);
     let shorter = first.len().min(second.len());
@@ -18,7 +19,8 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
     if tool.has('l') {
         let width = if is_gnu { shorter.to_string().len() } else { 1 };
         for (at, (one, two)) in differing {
-            let (number, padding) = ((at + 1).to_string(), width);
+            let number = (at + 1).to_string();
+            let padding = width;
             let padding = " ".repeat(padding.saturating_sub(number.len()));
             output
                 .out

@@ -7,9 +7,12 @@ use crate::image::executable::Flavour;
 
 pub(super) fn comm(tool: &TextTool) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
-    let (one, two) = (lines(&one.bytes), lines(&two.bytes));
-    let (mut at, mut output, mut warned, mut has_unpaired) =
-        ([0, 0], Output::default(), [false; 2], false);
+    let one = lines(&one.bytes);
+    let two = lines(&two.bytes);
+    let mut at = [0, 0];
+    let mut output = Output::default();
+    let mut warned = [false; 2];
+    let mut has_unpaired = false;
     loop {
         let order = match (one.get(at[0]), two.get(at[1])) {
             (None, None) => break,

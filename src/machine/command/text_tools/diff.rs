@@ -37,7 +37,8 @@ fn operations(one: &[Vec<u8>], two: &[Vec<u8>]) -> Vec<DiffOp> {
     let rest = (&one[first..], &two[first..]);
     let last =
         rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, two)| one == two).count();
-    let (old_len, new_len) = (rest.0.len() - last, rest.1.len() - last);
+    let old_len = rest.0.len() - last;
+    let new_len = rest.1.len() - last;
     if old_len + new_len <= LINES_MAX {
         return capture_diff_slices(Algorithm::Myers, one, two);
     }
@@ -91,15 +92,16 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
     let context = tool.arguments.number('U').unwrap_or(CONTEXT);
     if tool.flavour == Flavour::Gnu && !tool.has('u') && tool.arguments.value('U').is_none() {
         for operation in all {
-            let (old, new) = (operation.old_range(), operation.new_range());
+            let old = operation.old_range();
+            let new = operation.new_range();
             let letter = match operation {
                 DiffOp::Equal { .. } => continue,
                 DiffOp::Delete { .. } => 'd',
                 DiffOp::Insert { .. } => 'a',
                 DiffOp::Replace { .. } => 'c',
             };
-            let (from, to) =
-                (normal_range(old.start, old.len()), normal_range(new.start, new.len()));
+            let from = normal_range(old.start, old.len());
+            let to = normal_range(new.start, new.len());
             out.extend_from_slice(format!("{from}{letter}{to}\n").as_bytes());
             write_lines("< ", &lines[0][old], &mut out);
             if letter == 'c' {
@@ -121,7 +123,8 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
         );
         out.extend_from_slice(head.as_bytes());
         for operation in group {
-            let (old, new) = (operation.old_range(), operation.new_range());
+            let old = operation.old_range();
+            let new = operation.new_range();
             if let DiffOp::Equal { .. } = operation {
                 write_lines(" ", &lines[0][old], &mut out);
             } else {
@@ -232,7 +235,8 @@ pub(super) fn diff_directories(
         differs: false,
     };
     tree.compare_directories([&one, &two], "");
-    let (out, code) = (tree.out, i32::from(tree.differs));
+    let out = tree.out;
+    let code = i32::from(tree.differs);
     Some(Output { out, code, ..Output::default() })
 }
 
@@ -268,8 +272,8 @@ impl DirectoryDiff<'_> {
             if exists != [true, true] && !takes_missing {
                 self.differs = true;
                 let side = usize::from(!exists[0]);
-                let (root, below) =
-                    (self.roots[side].trim_end_matches('/'), below.trim_end_matches('/'));
+                let root = self.roots[side].trim_end_matches('/');
+                let below = below.trim_end_matches('/');
                 let text = match (self.tool.flavour, below) {
                     (Flavour::Busybox, _) => format!("Only in {root}: {inner}"),
                     (Flavour::Gnu, "") => format!("Only in {root}: {name}"),

@@ -114,7 +114,9 @@ pub(super) fn join(tool: &TextTool) -> Output {
     };
     let shows_unpaired = ["1", "2"].map(|side| has_option('a', side) || has_option('v', side));
     let only_unpaired = tool.arguments.value('v').is_some();
-    let (mut at, mut output, mut has_unpaired) = ([0, 0], Output::default(), false);
+    let mut at = [0, 0];
+    let mut output = Output::default();
+    let mut has_unpaired = false;
     while at[0] < rows[0].len() || at[1] < rows[1].len() {
         let keys = [0, 1].map(|side| rows[side].get(at[side]).map(|row| row.key.as_str()));
         // An exhausted file sorts last.

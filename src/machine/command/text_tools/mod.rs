@@ -209,7 +209,8 @@ fn absolute_path(file: &str, host: HostPid, kernel: &Kernel<'_>) -> String {
 
 fn open(full: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<LineReader, Errno> {
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
-    let (container, user) = (process.container, process.user);
+    let container = process.container;
+    let user = process.user;
     let is_directory = container
         .and_then(|container| kernel.view(container, user))
         .is_some_and(|view| matches!(view.find(full), Ok(NodeRef::Directory(_))));

@@ -73,7 +73,8 @@ fn skip_comments(mut rest: &str) -> &str {
 
 /// Kind, value and length; `None` if the quote is not closed.
 fn quoted(text: &str, quote: char) -> Option<(Kind, String, usize)> {
-    let (mut value, mut letters) = (String::new(), text.char_indices().skip(1).peekable());
+    let mut value = String::new();
+    let mut letters = text.char_indices().skip(1).peekable();
     loop {
         value.push(match letters.next()? {
             (at, letter)
@@ -106,7 +107,10 @@ pub(crate) struct Statement {
 
 /// The complete statements, and the unfinished one.
 pub(crate) fn split(script: &str) -> (Vec<Statement>, Option<Statement>) {
-    let (mut all, mut start, mut line, mut counted) = (Vec::new(), None, 1, 0);
+    let mut all = Vec::new();
+    let mut start = None;
+    let mut line = 1;
+    let mut counted = 0;
     let mut statement = |span: Range<usize>, is_vertical| {
         line += script[counted..span.start].matches('\n').count();
         counted = span.start;

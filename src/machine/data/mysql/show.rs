@@ -13,7 +13,8 @@ impl Catalog {
         event: &Event,
         user: Option<&str>,
     ) -> Result<Answer, MysqlError> {
-        let (words, last) = (keywords(all), &all[all.len() - 1].value);
+        let words = keywords(all);
+        let last = &all[all.len() - 1].value;
         let table = || {
             self.table(
                 if let [.., _, ".", _] = words[..] {
@@ -134,10 +135,8 @@ fn describe(table: &Table) -> Answer {
                     KeyKind::Index => "MUL",
                 }
             });
-        let (null, extra) = (
-            if column.is_required { "NO" } else { "YES" },
-            column.sequence().map_or("", |_| "auto_increment"),
-        );
+        let null = if column.is_required { "NO" } else { "YES" };
+        let extra = column.sequence().map_or("", |_| "auto_increment");
         let default = default_of(column)
             .map_or_else(|| "NULL".to_owned(), |text| text.trim_matches('\'').to_owned());
         [column.name.clone(), type_name(column), null.into(), key.into(), default, extra.into()]
@@ -151,10 +150,8 @@ fn describe(table: &Table) -> Answer {
 fn definition(name: &str, table: &Table) -> String {
     let columns = table.columns.iter().map(|column| {
         let default = default_of(column).map(|text| format!(" DEFAULT {text}")).unwrap_or_default();
-        let (required, extra) = (
-            if column.is_required { " NOT NULL" } else { "" },
-            column.sequence().map_or("", |_| " AUTO_INCREMENT"),
-        );
+        let required = if column.is_required { " NOT NULL" } else { "" };
+        let extra = column.sequence().map_or("", |_| " AUTO_INCREMENT");
         format!("`{}` {}{required}{default}{extra}", column.name, type_name(column))
     });
     let keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index).map(|key| {

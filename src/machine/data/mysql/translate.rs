@@ -10,7 +10,9 @@ pub(crate) fn bind(
     value_of: impl Fn(&str) -> Option<String>,
 ) -> Result<String, MysqlError> {
     let all: Vec<Token> = tokens(sql).collect();
-    let (words, mut bound, mut copied) = (keywords(&all), String::new(), 0);
+    let words = keywords(&all);
+    let mut bound = String::new();
+    let mut copied = 0;
     for (at, token) in all.iter().enumerate() {
         let (literal, last) = match words[at..] {
             [word, ..] if token.kind == Kind::Variable => {
@@ -46,7 +48,8 @@ pub(crate) fn column_titles(sql: &str) -> Vec<String> {
         .next()
         .unwrap_or_default();
     let title = |item: &[Token]| {
-        let (first, last) = (item.first()?, item.last()?);
+        let first = item.first()?;
+        let last = item.last()?;
         let is_name = last.kind != Kind::Symbol
             && !last.keyword.starts_with(|letter: char| letter.is_ascii_digit());
         match keywords(item)[..] {
@@ -113,7 +116,9 @@ pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
 }
 
 fn render(all: &[Token], is_definition: bool) -> String {
-    let (words, mut sql, mut at) = (keywords(all), String::new(), 0);
+    let words = keywords(all);
+    let mut sql = String::new();
+    let mut at = 0;
     while let Some(token) = all.get(at) {
         if at > 0 && all[at - 1].span.end < token.span.start {
             sql.push(' ');

@@ -32,7 +32,8 @@ impl Postgres {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
         let mut client = self.clients.take(request, Connection::default)?;
-        let (mut rest, mut out) = (&client.unread[..], Messages::default());
+        let mut rest = &client.unread[..];
+        let mut out = Messages::default();
         while let Some((kind, body)) = next_message(&mut rest, client.state.login.is_some()) {
             match kind {
                 [] if body.starts_with(&NEGOTIATION) => out.0.push(b'N'),

@@ -208,7 +208,9 @@ impl Postgres {
         settings.insert("pid".into(), pid.to_string());
         let moment = ReplayState { now: change.now, dice: change.dice };
         let mut session = Session::new(&mut self.cluster, &change.asked, moment, version, settings);
-        let (mut response, mut errors, mut transaction) = (PgResponse::default(), Vec::new(), None);
+        let mut response = PgResponse::default();
+        let mut errors = Vec::new();
+        let mut transaction = None;
         for (at, query) in change.asked.queries.iter().enumerate() {
             let replayed = change.asked.moments.get(at);
             if let Some(ReplayState { now, dice }) = replayed {

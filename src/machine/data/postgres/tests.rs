@@ -17,7 +17,8 @@ fn a_real_postgresql_answers_the_same() {
     let mut bench = Bench::new();
     let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
     bench.seconds(3);
-    let (mut transcript, recording) = (String::new(), include_str!("recording.txt"));
+    let mut transcript = String::new();
+    let recording = include_str!("recording.txt");
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
         let output = bench.run(id, &["psql", "-U", "postgres", "-c", line]);
         transcript +=

@@ -116,7 +116,8 @@ pub(super) fn shutdown(
     args: &[Text],
     ctx: &mut ServerContext<'_, '_>,
 ) -> CommandResult {
-    let (mut saves, mut is_forced) = (None, false);
+    let mut saves = None;
+    let mut is_forced = false;
     for arg in &args[1..] {
         match lower(arg).as_str() {
             "nosave" => saves = Some(false),
@@ -134,7 +135,8 @@ pub(super) fn shutdown(
 }
 
 pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
-    let (millis, micros) = (ctx.unix_millis(), ctx.now().as_micros() % 1_000_000);
+    let millis = ctx.unix_millis();
+    let micros = ctx.now().as_micros() % 1_000_000;
     Ok(Reply::List(vec![
         Reply::text((millis / 1_000).to_string()),
         Reply::text(micros.to_string()),
@@ -239,7 +241,8 @@ fn config_set(
         return Err(reject("podlab takes it only at the start"));
     }
     redis.settings.set(name, value).map_err(|reason| reject(&reason))?;
-    let (limit, used) = (redis.settings.number("maxmemory"), redis.used_memory());
+    let limit = redis.settings.number("maxmemory");
+    let used = redis.used_memory();
     if name == "maxmemory" && limit > 0 && limit < used {
         let text = format!(
             "# WARNING: the new maxmemory value set via CONFIG SET ({limit}) is smaller than the current memory usage ({used}). This will \

@@ -153,7 +153,8 @@ impl Redis {
     ) -> Result<(), Errno> {
         let folder = self.file_path(self.settings.text("appenddirname"));
         ctx.make_directory(&folder, 0o755)?;
-        let (base, incr) = (self.aof_file_name("base.rdb"), self.aof_file_name("incr.aof"));
+        let base = self.aof_file_name("base.rdb");
+        let incr = self.aof_file_name("incr.aof");
         let (keys, bytes) = self.encode_rdb(ctx, true);
         let length = bytes.len();
         let scratch = self.aof_path("temp.aof");
@@ -173,7 +174,8 @@ impl Redis {
     }
 
     fn load_aof(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
-        let (base, incr) = (self.aof_file_name("base.rdb"), self.aof_file_name("incr.aof"));
+        let base = self.aof_file_name("base.rdb");
+        let incr = self.aof_file_name("incr.aof");
         self.log(ctx, "* Reading RDB base file on AOF loading...");
         let files = ctx
             .read(&self.aof_path(&base))
@@ -230,7 +232,8 @@ impl Redis {
         let child = ctx.allocate_child_pid();
         let old = [self.aof_file_name("incr.aof"), self.aof_file_name("base.rdb")];
         self.aof.sequence += 1;
-        let (base, incr) = (self.aof_file_name("base.rdb"), self.aof_file_name("incr.aof"));
+        let base = self.aof_file_name("base.rdb");
+        let incr = self.aof_file_name("incr.aof");
         self.log(ctx, &format!("* Creating AOF incr file {incr} on background rewrite"));
         self.log(ctx, &format!("* Background append only file rewriting started by pid {child}"));
         self.aof.pending.clear();

@@ -82,7 +82,8 @@ pub(crate) fn add_floats(one: f64, other: f64) -> Option<Text> {
 pub(crate) fn resolve_range(from: i64, to: i64, length: usize) -> std::ops::Range<usize> {
     let size = i64::try_from(length).unwrap_or(i64::MAX);
     let resolve = |at: i64| if at < 0 { at + size } else { at };
-    let (from, to) = (resolve(from).max(0), resolve(to).min(size - 1));
+    let from = resolve(from).max(0);
+    let to = resolve(to).min(size - 1);
     if from > to {
         0..0
     } else {

@@ -130,7 +130,8 @@ impl Redis {
                 return Err(RedisError(format!("MISCONF Errors writing to the AOF file: {error}")));
             }
         }
-        let (now, seed) = (ctx.unix_millis(), self.random_seed());
+        let now = ctx.unix_millis();
+        let seed = self.random_seed();
         let db = self.databases.entry(connection.database).or_default();
         let before = db.changes;
         let mut call = Call { name: command.name, args, db, now, seed };

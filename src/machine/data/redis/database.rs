@@ -162,7 +162,8 @@ impl Database {
     }
 
     pub(crate) fn clear(&mut self) {
-        let (changes, lru_clock) = (self.changes + self.len() as u64, self.lru_clock);
+        let changes = self.changes + self.len() as u64;
+        let lru_clock = self.lru_clock;
         *self = Self { changes, lru_clock, ..Self::default() };
     }
 }

@@ -32,7 +32,8 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn setnx(call: &mut Call<'_>) -> CommandResult {
-    let (name, value) = (&call.args[2], &call.args[3]);
+    let name = &call.args[2];
+    let value = &call.args[3];
     call.db.modify(call.key(), |hash: &mut Hash| {
         let is_new = !hash.contains_key(name) && put(hash, name, value);
         (usize::from(is_new), Reply::from_bool(is_new))
@@ -53,7 +54,8 @@ pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
 /// `HGETALL`, `HKEYS`, `HVALS`.
 pub(super) fn all(call: &mut Call<'_>) -> CommandResult {
     let hash = call.db.read::<Hash>(call.key())?;
-    let (fields, values) = (call.name != "hvals", call.name != "hkeys");
+    let fields = call.name != "hvals";
+    let values = call.name != "hkeys";
     let both = hash.iter().flat_map(|(name, value)| [(name, fields), (value, values)]);
     Ok(Reply::list(both.filter(|(_, is_wanted)| *is_wanted).map(|(text, _)| Arc::clone(text))))
 }
@@ -91,7 +93,8 @@ pub(super) fn strlen(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
-    let (name, step) = (&call.args[2], call.number(3)?);
+    let name = &call.args[2];
+    let step = call.number(3)?;
     let old =
         call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0), |value| parse_integer(value));
     let old = old.ok_or(RedisError::from("ERR hash value is not an integer"))?;
@@ -103,7 +106,8 @@ pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn incrbyfloat(call: &mut Call<'_>) -> CommandResult {
-    let (name, step) = (&call.args[2], call.float(3)?);
+    let name = &call.args[2];
+    let step = call.float(3)?;
     let old =
         call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0.0), |value| parse_float(value));
     let old = old.ok_or(RedisError::from("ERR hash value is not a float"))?;

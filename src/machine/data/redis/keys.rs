@@ -60,7 +60,9 @@ type ScanOptions = (Option<Text>, usize, Option<String>);
 
 /// `[MATCH pattern] [COUNT count] [TYPE type]`
 pub(super) fn scan_options(call: &Call<'_>, from: usize) -> Result<ScanOptions, RedisError> {
-    let (mut wanted, mut count, mut kind) = (None, DEFAULT_SCAN_COUNT, None);
+    let mut wanted = None;
+    let mut count = DEFAULT_SCAN_COUNT;
+    let mut kind = None;
     for index in (from..call.args.len()).step_by(2) {
         let value = call.arg(index + 1)?;
         match call.option(index).as_str() {
@@ -85,7 +87,8 @@ pub(super) fn randomkey(call: &mut Call<'_>) -> CommandResult {
 
 /// `RENAME` and `RENAMENX`.
 pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (call.key(), &call.args[2]);
+    let from = call.key();
+    let to = &call.args[2];
     let is_nx = call.name == "renamenx";
     if call.db.get(from).is_none() {
         return Err(NO_SUCH_KEY.into());
@@ -100,7 +103,8 @@ pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn copy(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (call.key(), &call.args[2]);
+    let from = call.key();
+    let to = &call.args[2];
     let replaces = match (call.args.len(), call.option(3).as_str()) {
         (3, _) => false,
         (4, "replace") => true,

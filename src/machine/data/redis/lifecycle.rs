@@ -54,7 +54,8 @@ impl Redis {
             self.stage = Stage::Up;
         }
         for signal in signals {
-            let (pid, seconds) = (ctx.pid(), ctx.unix_millis() / 1_000);
+            let pid = ctx.pid();
+            let seconds = ctx.unix_millis() / 1_000;
             let name = if *signal == Signal::Int { "SIGINT" } else { "SIGTERM" };
             ctx.println(&format!(
                 "{pid}:signal-handler ({seconds}) Received {name} scheduling shutdown..."
@@ -181,7 +182,8 @@ impl Redis {
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
         let now = ctx.unix_millis();
-        let (mut loaded, mut expired) = (0, 0);
+        let mut loaded = 0;
+        let mut expired = 0;
         let read = rdb::read(bytes, |index, key, value, expires_at| {
             if self.load_key(index, &key, value, expires_at, now) {
                 loaded += 1

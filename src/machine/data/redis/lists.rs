@@ -13,7 +13,8 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
     if call.name.ends_with('x') && call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Integer(0));
     }
-    let (is_left, texts) = (call.name.starts_with('l'), call.args_from(2));
+    let is_left = call.name.starts_with('l');
+    let texts = call.args_from(2);
     call.db.modify(call.key(), |list: &mut List| {
         for text in texts {
             if is_left {
@@ -53,7 +54,8 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
 
 /// `BLPOP`, `BRPOP`. Replies nil at once if all lists are empty; the client does the waiting.
 pub(super) fn blocking_pop(call: &mut Call<'_>) -> CommandResult {
-    let (keys, is_left) = (&call.args[1..call.args.len() - 1], call.name == "blpop");
+    let keys = &call.args[1..call.args.len() - 1];
+    let is_left = call.name == "blpop";
     let timeout = call.float(call.args.len() - 1);
     match timeout.map_err(|_| RedisError::from("ERR timeout is not a float or out of range"))? {
         ..0.0 => return Err("ERR timeout is negative".into()),
@@ -78,7 +80,8 @@ pub(super) fn len(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn lrange(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (call.number(2)?, call.number(3)?);
+    let from = call.number(2)?;
+    let to = call.number(3)?;
     let list = call.db.read::<List>(call.key())?;
     Ok(Reply::list(list.range(resolve_range(from, to, list.len())).cloned()))
 }
@@ -104,7 +107,8 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
-    let (count, text) = (call.number(2)?, &call.args[3]);
+    let count = call.number(2)?;
+    let text = &call.args[3];
     let limit = if count == 0 {
         usize::MAX
     } else {
@@ -117,7 +121,8 @@ pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
         }
         positions.truncate(limit);
         positions.sort_unstable();
-        let (mut at, mut ahead) = (0, positions.iter().peekable());
+        let mut at = 0;
+        let mut ahead = positions.iter().peekable();
         list.retain(|_| {
             let is_removed = ahead.next_if_eq(&&at).is_some();
             at += 1;
@@ -128,9 +133,11 @@ pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn trim(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (call.number(2)?, call.number(3)?);
+    let from = call.number(2)?;
+    let to = call.number(3)?;
     call.db.modify(call.key(), |list: &mut List| {
-        let (kept, before) = (resolve_range(from, to, list.len()), list.len());
+        let kept = resolve_range(from, to, list.len());
+        let before = list.len();
         list.truncate(kept.end);
         list.drain(..kept.start.min(kept.end));
         (before - list.len(), Reply::Status("OK"))
@@ -167,7 +174,8 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     };
     let (from_left, to_left) =
         if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
-    let (from, to) = (call.key(), &call.args[2]);
+    let from = call.key();
+    let to = &call.args[2];
     if call.db.read::<List>(from)?.is_empty() {
         return Ok(Reply::Nil);
     }

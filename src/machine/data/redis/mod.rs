@@ -102,7 +102,8 @@ impl Redis {
             Connection::new(&self.settings)
         })?;
         let bytes = std::mem::take(&mut client.unread);
-        let (mut reader, mut out) = (Reader::new(&bytes), Vec::new());
+        let mut reader = Reader::new(&bytes);
+        let mut out = Vec::new();
         while !reader.is_done() {
             let start = reader.offset;
             let args = match reader.command() {

@@ -229,12 +229,15 @@ pub(super) fn read(
     if !bytes.starts_with(b"REDIS") {
         return Err(RdbError::Signature);
     }
-    let (mut input, mut metadata) = (RdbReader { bytes, at: HEADER.len() }, RdbMetadata::default());
-    let (mut database, mut expires_at) = (0, None);
+    let mut input = RdbReader { bytes, at: HEADER.len() };
+    let mut metadata = RdbMetadata::default();
+    let mut database = 0;
+    let mut expires_at = None;
     loop {
         match input.byte()? {
             OPCODE_AUX => {
-                let (name, value) = (input.text()?, input.text()?);
+                let name = input.text()?;
+                let value = input.text()?;
                 let value = String::from_utf8_lossy(&value).into_owned();
                 match &*name {
                     b"redis-ver" => metadata.version = value,

@@ -114,7 +114,8 @@ impl Redis {
     }
 
     fn load_snapshot(&mut self, snapshot: &[u8], ctx: &mut ServerContext<'_, '_>) {
-        let (now, changes) = (ctx.unix_millis(), self.changes());
+        let now = ctx.unix_millis();
+        let changes = self.changes();
         self.databases.clear();
         self.databases.entry(0).or_default().changes = changes;
         self.replication.snapshots_loaded += 1;

@@ -70,8 +70,8 @@ impl Redis {
         let (keys, bytes) = self.encode_rdb(ctx, false);
         let length = bytes.len();
         let scratch = format!("temp-{pid}.rdb");
-        let (file, scratch_file) =
-            (self.file_path(self.settings.text("dbfilename")), self.file_path(&scratch));
+        let file = self.file_path(self.settings.text("dbfilename"));
+        let scratch_file = self.file_path(&scratch);
         match ctx.replace_file(&file, &scratch_file, bytes) {
             Ok(()) => {
                 let text = format!(

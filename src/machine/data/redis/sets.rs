@@ -128,7 +128,9 @@ pub(super) fn combine(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
-    let (from, to, member) = (call.key(), &call.args[2], &call.args[3]);
+    let from = call.key();
+    let to = &call.args[2];
+    let member = &call.args[3];
     call.db.read::<Set>(to)?;
     if !call.db.read::<Set>(from)?.contains(member) {
         return Ok(Reply::Integer(0));

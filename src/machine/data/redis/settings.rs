@@ -136,7 +136,9 @@ impl Settings {
         mut self,
         lines: Vec<(usize, String, Vec<String>)>,
     ) -> Result<ParsedConfig, Result<ConfigError, String>> {
-        let (mut unknown, mut ignored, mut saves) = (Vec::new(), Vec::new(), Vec::new());
+        let mut unknown = Vec::new();
+        let mut ignored = Vec::new();
+        let mut saves = Vec::new();
         for (index, line, args) in lines {
             let line_error = |reason: &str| Ok(ConfigError(index, line.clone(), reason.to_owned()));
             let Some((name, values)) = args.split_first() else { continue };

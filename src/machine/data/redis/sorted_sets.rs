@@ -85,7 +85,8 @@ struct ZaddOptions {
 impl ZaddOptions {
     /// Also returns the index of the first score.
     fn parse(call: &Call<'_>) -> Result<(Self, usize), RedisError> {
-        let (mut options, mut index) = (Self::default(), 2);
+        let mut options = Self::default();
+        let mut index = 2;
         loop {
             match call.option(index).as_str() {
                 "nx" => options.only_new = true,
@@ -129,7 +130,9 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
     let scores: Vec<(f64, &Text)> =
         scores.collect::<Option<_>>().ok_or(RedisError::from("ERR value is not a valid float"))?;
     call.db.modify(call.key(), |set: &mut Sorted| {
-        let (mut added, mut changed, mut last) = (0, 0, None);
+        let mut added = 0;
+        let mut changed = 0;
+        let mut last = None;
         let mut known = ScoreEditor::new(set, scores.len());
         for (given, member) in scores {
             let old = known.get(member);
@@ -155,7 +158,8 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
-    let (step, member) = (call.float(2)?, &call.args[3]);
+    let step = call.float(2)?;
+    let member = &call.args[3];
     call.db.modify(call.key(), |set: &mut Sorted| {
         let new = position_of(set, member).map_or(0.0, |at| set[at].0) + step;
         if new.is_nan() {
@@ -181,7 +185,8 @@ fn remove(call: &mut Call<'_>, update: impl FnOnce(&mut Sorted)) -> CommandResul
 
 /// `ZSCORE`, `ZMSCORE`.
 pub(super) fn scores(call: &mut Call<'_>) -> CommandResult {
-    let (set, members) = (call.db.read::<Sorted>(call.key())?, call.args_from(2));
+    let set = call.db.read::<Sorted>(call.key())?;
+    let members = call.args_from(2);
     let many = if members.len() > LINEAR_LOOKUPS_MAX { set.as_slice() } else { &[] };
     let table: IndexMap<&Text, f64> = many.iter().map(|(score, member)| (member, *score)).collect();
     let known = |member: &Text| match many.is_empty() {
@@ -221,7 +226,8 @@ fn score_range(set: &Sorted, low: &[u8], high: &[u8]) -> Result<Range<usize>, Re
             .map(|score| (score, is_open))
             .ok_or(RedisError::from("ERR min or max is not a float"))
     };
-    let ((low, is_above), (high, is_below)) = (bound(low)?, bound(high)?);
+    let (low, is_above) = bound(low)?;
+    let (high, is_below) = bound(high)?;
     let start = set.partition_point(|(score, _)| *score < low || is_above && *score <= low);
     let end = set.partition_point(|(score, _)| *score < high || !is_below && *score <= high);
     Ok(start..end.max(start))
@@ -231,7 +237,9 @@ fn score_range(set: &Sorted, low: &[u8], high: &[u8]) -> Result<Range<usize>, Re
 pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
     let mut by_score = call.name.ends_with("byscore");
     let mut is_backwards = call.name.starts_with("zrev");
-    let (mut with_scores, mut limit, mut index) = (false, None, 4);
+    let mut with_scores = false;
+    let mut limit = None;
+    let mut index = 4;
     while index < call.args.len() {
         match call.option(index).as_str() {
             "withscores" => with_scores = true,
@@ -267,10 +275,8 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
         found.reverse();
     }
     let (skipped, max_count) = limit.unwrap_or((0, -1));
-    let (skipped, max_count) = (
-        usize::try_from(skipped).unwrap_or(usize::MAX),
-        usize::try_from(max_count).unwrap_or(usize::MAX),
-    );
+    let skipped = usize::try_from(skipped).unwrap_or(usize::MAX);
+    let max_count = usize::try_from(max_count).unwrap_or(usize::MAX);
     Ok(members_reply(found.into_iter().skip(skipped).take(max_count), with_scores))
 }
 
@@ -288,7 +294,8 @@ pub(super) fn count(call: &mut Call<'_>) -> CommandResult {
 
 /// `ZPOPMIN`, `ZPOPMAX`.
 pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
-    let (count, is_least) = (optional_count(call, 2)?.unwrap_or(1), call.name == "zpopmin");
+    let count = optional_count(call, 2)?.unwrap_or(1);
+    let is_least = call.name == "zpopmin";
     call.db.modify(call.key(), |set: &mut Sorted| {
         let count = count.min(set.len());
         let taken: Vec<(f64, Text)> = match is_least {

@@ -40,7 +40,10 @@ fn expiry_time(
 }
 
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
-    let (mut expires_at, mut keeps_ttl, mut gets, mut must_exist) = (None, false, false, None);
+    let mut expires_at = None;
+    let mut keeps_ttl = false;
+    let mut gets = false;
+    let mut must_exist = None;
     let mut index = 3;
     while index < call.args.len() {
         match call.option(index).as_str() {
@@ -168,7 +171,8 @@ pub(super) fn incr(call: &mut Call<'_>) -> CommandResult {
 
 pub(super) fn incrbyfloat(call: &mut Call<'_>) -> CommandResult {
     let old = call.db.text(call.key())?.map_or(Some(0.0), |text| parse_float(&text));
-    let (old, step) = (old.ok_or(RedisError::from(NOT_A_FLOAT))?, call.float(2)?);
+    let old = old.ok_or(RedisError::from(NOT_A_FLOAT))?;
+    let step = call.float(2)?;
     let new = add_floats(old, step)
         .ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
     call.db.put_text(call.key(), &new);
@@ -195,7 +199,8 @@ pub(super) fn strlen(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn getrange(call: &mut Call<'_>) -> CommandResult {
-    let (from, to) = (call.number(2)?, call.number(3)?);
+    let from = call.number(2)?;
+    let to = call.number(3)?;
     let text = call.db.text(call.key())?.unwrap_or_default();
     let length = i64::try_from(text.len()).unwrap_or(i64::MAX);
     // An end index before the string is clamped to 0, unless both indexes are negative and
@@ -208,7 +213,8 @@ pub(super) fn getrange(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
     let offset = usize::try_from(call.number(2)?)
         .map_err(|_| RedisError::from("ERR offset is out of range"))?;
-    let (mut text, piece) = (call.db.text(call.key())?.unwrap_or_default().to_vec(), &call.args[3]);
+    let mut text = call.db.text(call.key())?.unwrap_or_default().to_vec();
+    let piece = &call.args[3];
     if piece.is_empty() {
         return Ok(Reply::count(text.len()));
     }

@@ -34,7 +34,9 @@ impl Builtin for Guestbook {
             return reply(status, &*page.unwrap_or_default());
         }
         log_request(request, 200, ctx);
-        let (env, value, mut bytes) = (ctx.env(), parameter(request, "value"), Vec::new());
+        let env = ctx.env();
+        let value = parameter(request, "value");
+        let mut bytes = Vec::new();
         let (role, command): (_, &[&str]) = if parameter(request, "cmd") == "set" {
             ("leader", &["SET", "guestbook", &value])
         } else {

@@ -120,8 +120,8 @@ impl SampleApiServer {
             .filter(|(key, it)| is_selected(key, it))
             .map(|(_, it)| it)
             .collect();
-        let (kind, meta) =
-            (format!("{}List", scope.kind), json!({"resourceVersion": self.revision.to_string()}));
+        let kind = format!("{}List", scope.kind);
+        let meta = json!({"resourceVersion": self.revision.to_string()});
         let list =
             json!({"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "items": items});
         if &*request.method == "DELETE" {

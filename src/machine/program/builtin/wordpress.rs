@@ -33,7 +33,8 @@ impl Builtin for Wordpress {
         request: &HttpRequest,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Reply {
-        let (env, is_old) = (ctx.env(), is_old_image(ctx));
+        let env = ctx.env();
+        let is_old = is_old_image(ctx);
         let setting = |name: &str, default: &str| {
             env.get(&format!("WORDPRESS_DB_{name}")).map_or(default, String::as_str).to_owned()
         };

@@ -208,7 +208,8 @@ fn apply_operator(binary: &Binary, left: f64, right: f64) -> Option<f64> {
 }
 
 fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, String> {
-    let (left, right) = (evaluate(&binary.left, store, now)?, evaluate(&binary.right, store, now)?);
+    let left = evaluate(&binary.left, store, now)?;
+    let right = evaluate(&binary.right, store, now)?;
     let keeps_name = binary.operator.is_comparison() && !binary.is_bool;
     let named = |labels: Labels| if keeps_name { labels } else { drop_name(labels) };
     match (left, right) {
@@ -327,7 +328,8 @@ mod tests {
             "nothing > 5",
             "rate(http_requests_total)",
         ];
-        let (store, now) = (store(), SimTime::from_secs(1_120));
+        let store = store();
+        let now = SimTime::from_secs(1_120);
         let format_value = |value: Value| match value {
             Value::Scalar(value) => format!("  {value}"),
             Value::Vector(all) => {

@@ -68,7 +68,8 @@ fn extrapolated_rate(
     range: SimDuration,
     now: SimTime,
 ) -> Option<f64> {
-    let (first, last) = (values.first()?, values.last()?);
+    let first = values.first()?;
+    let last = values.last()?;
     if values.len() < 2 {
         return None;
     }
@@ -115,7 +116,8 @@ pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
     if index == buckets.len() - 1 {
         return Some(buckets[index - 1].0);
     }
-    let (mut start, mut before) = (0.0, 0.0);
+    let mut start = 0.0;
+    let mut before = 0.0;
     if index > 0 {
         (start, before) = buckets[index - 1];
     }

@@ -167,8 +167,8 @@ impl Monitor {
     }
 
     fn evaluate_rules(&mut self, now: SimTime) -> (Vec<String>, Vec<AlertInstance>) {
-        let (mut log, mut changed_alerts) =
-            (Vec::new(), std::mem::take(&mut self.unreported_resolved));
+        let mut log = Vec::new();
+        let mut changed_alerts = std::mem::take(&mut self.unreported_resolved);
         for rule in &self.rules {
             let result = match evaluate(&rule.query, &self.store, now) {
                 Ok(result) => result.into_vector(),

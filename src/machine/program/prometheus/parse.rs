@@ -197,7 +197,8 @@ impl Parser<'_> {
 
     fn unary_expr(&mut self) -> Result<Query, String> {
         if self.eat("-") {
-            let (left, right) = (Query::Number(0.0), self.binary(u8::MAX)?);
+            let left = Query::Number(0.0);
+            let right = self.binary(u8::MAX)?;
             let operator = Operator::Subtract;
             return Ok(Query::Binary(Box::new(Binary {
                 operator,

@@ -48,7 +48,9 @@ impl Shell {
     }
 
     fn print_declarations(&self, names: &[&String]) -> Outcome {
-        let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
+        let mut out = String::new();
+        let mut err = String::new();
+        let mut status = 0;
         for name in names {
             match self.state.variables.get(*name) {
                 Some(variable) => out += &format_declaration(name, variable),

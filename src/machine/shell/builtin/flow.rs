@@ -246,7 +246,8 @@ impl Shell {
                 Outcome::Run(arguments.to_vec())
             };
         }
-        let (mut out, mut missing) = (String::new(), false);
+        let mut out = String::new();
+        let mut missing = false;
         // dash and busybox look at the first name only.
         let names = if self.state.dialect == Dialect::Bash {
             &arguments[1..]
@@ -270,7 +271,9 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
-        let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
+        let mut out = String::new();
+        let mut err = String::new();
+        let mut status = 0;
         let is_bash = self.state.dialect == Dialect::Bash;
         let wants_kind = is_bash && arguments.first().is_some_and(|arg| arg == "-t");
         let wants_file = self.state.dialect != Dialect::Dash

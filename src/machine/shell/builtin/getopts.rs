@@ -49,7 +49,9 @@ impl Shell {
             optstring.strip_prefix(':').map_or((false, optstring.as_str()), |known| (true, known));
         let at = known.find(letter).filter(|_| letter != ':');
         let takes_value = at.is_some_and(|at| known[at + letter.len_utf8()..].starts_with(':'));
-        let (mut next, mut value, mut err) = (index, None, String::new());
+        let mut next = index;
+        let mut value = None;
+        let mut err = String::new();
         let mut given = letter.to_string();
         if takes_value {
             next += 1;

@@ -65,10 +65,8 @@ impl Shell {
                 Outcome::status(0)
             }
             None => {
-                let (dash, bash) = (
-                    format!("Illegal number: {mode}"),
-                    format!("{mode}: octal number out of range"),
-                );
+                let dash = format!("Illegal number: {mode}");
+                let bash = format!("{mode}: octal number out of range");
                 self.builtin_error("umask", &dash, &bash, &format!("illegal mode: {mode}"))
             }
         }

@@ -164,7 +164,8 @@ impl Shell {
         let mut context =
             Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);
         let status = command::run_immediate(&mut context).unwrap_or(127);
-        let (out, err) = (std::mem::take(&mut context.out), std::mem::take(&mut context.err));
+        let out = std::mem::take(&mut context.out);
+        let err = std::mem::take(&mut context.err);
         let target = context.variable.take();
         let err = String::from_utf8_lossy(&err).into_owned();
         let format_line = |line: &str| match self.state.dialect {

@@ -171,7 +171,9 @@ impl Shell {
 
     /// `alias [name[=value]…]`, `unalias name…`. Aliases are stored and listed, but never expanded.
     pub(super) fn builtin_alias(&mut self, argv: &[String]) -> Outcome {
-        let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
+        let mut out = String::new();
+        let mut err = String::new();
+        let mut status = 0;
         let prefix = self.state.by_dialect("", "alias ", "");
         let line = |(name, value): (&String, &String)| format!("{prefix}{name}='{value}'\n");
         if argv.len() == 1 {

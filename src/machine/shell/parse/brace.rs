@@ -164,7 +164,9 @@ fn is_char(unit: &Unit, letter: char) -> bool {
 
 /// Where the braces that open at `start` close, and what stands between their commas.
 fn choices(units: &[Unit], start: usize) -> Option<(usize, Choices)> {
-    let (mut depth, mut from, mut choices) = (0, start + 1, Vec::new());
+    let mut depth = 0;
+    let mut from = start + 1;
+    let mut choices = Vec::new();
     for (at, unit) in units.iter().enumerate().skip(start) {
         match unit {
             Unit::Char('{') => depth += 1,

@@ -115,10 +115,14 @@ impl Parser<'_> {
 
     /// A simple command, or a function definition.
     pub(super) fn simple(&mut self) -> ParseResult<Command> {
-        let (mut assignments, mut words, mut lists) = (Vec::new(), Vec::new(), Vec::new());
+        let mut assignments = Vec::new();
+        let mut words = Vec::new();
+        let mut lists = Vec::new();
         let mut redirects: Vec<Redirect> = Vec::new();
         let mut first: Option<Lexeme> = None;
-        let (mut start, mut end, mut line) = (None, self.at, self.line);
+        let mut start = None;
+        let mut end = self.at;
+        let mut line = self.line;
         let mut declares = false;
         loop {
             match self.peek()? {
@@ -252,7 +256,8 @@ impl Parser<'_> {
     pub(super) fn redirects(&mut self) -> ParseResult<Arc<[Redirect]>> {
         let mut redirects = Vec::new();
         while let Token::Redirect(descriptor, operator) = self.peek()? {
-            let (descriptor, operator) = (*descriptor, *operator);
+            let descriptor = *descriptor;
+            let operator = *operator;
             self.take()?;
             let Token::Word(_) = self.peek()? else {
                 // bash appends a newline to every script.

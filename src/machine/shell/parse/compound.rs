@@ -196,8 +196,8 @@ impl Parser<'_> {
         let [first, condition, step] = pieces.as_slice() else {
             return Err(self.error(SyntaxErrorKind::NotModelled("such a for ((…))")));
         };
-        let (first, step) =
-            (self.arithmetic_command(first, "0")?, self.arithmetic_command(step, "0")?);
+        let first = self.arithmetic_command(first, "0")?;
+        let step = self.arithmetic_command(step, "0")?;
         let condition = self.arithmetic_command(condition, "1")?;
         self.take_operator(";")?;
         self.skip_newlines()?;

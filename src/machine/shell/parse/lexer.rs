@@ -157,7 +157,8 @@ impl Parser<'_> {
     }
 
     fn word(&mut self) -> ParseResult<Lexeme> {
-        let (start, line) = (self.at, self.line);
+        let start = self.at;
+        let line = self.line;
         let length = name_length(self.rest());
         let mut subscript = None;
         if length > 0
@@ -173,7 +174,8 @@ impl Parser<'_> {
         let is_assigned =
             length > 0 && (after.starts_with('=') || (self.is_bash() && after.starts_with("+=")));
         let assignment_prefix_len = is_assigned.then_some(length.max(head) + sign);
-        let (mut parts, mut value) = (Vec::new(), None);
+        let mut parts = Vec::new();
+        let mut value = None;
         if let Some(length) = assignment_prefix_len {
             // The value is parsed as a new word, so that `a=~/x` gets tilde expansion.
             parts.push(Part::Text(self.text[start..start + length].to_owned()));
@@ -255,7 +257,8 @@ impl Parser<'_> {
     /// Reads the bodies of the here-documents started on the previous line.
     fn read_heredocs(&mut self) {
         for document in std::mem::take(&mut self.pending_heredocs) {
-            let (mut body, mut is_ended) = (String::new(), false);
+            let mut body = String::new();
+            let mut is_ended = false;
             while !self.rest().is_empty() {
                 let line = self.rest().split_inclusive('\n').next().unwrap_or_default();
                 self.at += line.len();

@@ -25,7 +25,8 @@ impl Parser<'_> {
     }
 
     fn braced(&mut self, quotes: Quotes) -> ParseResult<Part> {
-        let (start, line) = (self.at, self.line);
+        let start = self.at;
+        let line = self.line;
         self.at += 1;
         let parameter = self.inside_braces(quotes)?;
         if self.rest().trim().is_empty() {
@@ -192,7 +193,8 @@ impl Parser<'_> {
             self.at += 1;
             replacement = self.operand(quotes)?;
         }
-        let (is_everywhere, anchor) = (mark == Some('/'), mark.filter(|c| *c != '/'));
+        let is_everywhere = mark == Some('/');
+        let anchor = mark.filter(|c| *c != '/');
         Ok(Operation::Replace { pattern, replacement, is_everywhere, anchor })
     }
 

@@ -364,7 +364,8 @@ fn file_content(list: &List) -> Option<List> {
     else {
         return None;
     };
-    let (mut item, mut simple) = (item.clone(), Arc::clone(simple));
+    let mut item = item.clone();
+    let mut simple = Arc::clone(simple);
     Arc::make_mut(&mut simple).words.push(Word::new(vec![Part::Text("/bin/cat".into())]));
     Arc::make_mut(&mut item.chain).first.commands[0] = Command::Simple(simple);
     Some([item].into())

@@ -136,7 +136,8 @@ impl RuleSet {
         if port.endpoints_for(port.is_internal_local).is_empty() {
             return;
         }
-        let (chain, ip) = (policy_chain(port, port.is_internal_local), port.address.ip());
+        let chain = policy_chain(port, port.is_internal_local);
+        let ip = port.address.ip();
         self.nat.append(SERVICES, address_rule(port, ip, "cluster IP", &chain));
         if let Some(range) = pod_range {
             self.nat.append(
@@ -147,7 +148,8 @@ impl RuleSet {
     }
 
     fn add_external_addresses(&mut self, port: &ProgrammedPort) {
-        let (external, firewall) = (chain_name("EXT", port, None), chain_name("FW", port, None));
+        let external = chain_name("EXT", port, None);
+        let firewall = chain_name("FW", port, None);
         for ip in &port.external_ips {
             self.nat.append(SERVICES, address_rule(port, *ip, "external IP", &external));
         }
@@ -173,7 +175,8 @@ impl RuleSet {
     }
 
     fn add_external_chain(&mut self, port: &ProgrammedPort, pod_range: Option<&str>) {
-        let (chain, cluster) = (chain_name("EXT", port, None), policy_chain(port, false));
+        let chain = chain_name("EXT", port, None);
+        let cluster = policy_chain(port, false);
         let rule = |target, what: &str| {
             Rule::jump(target)
                 .comment(&format!("{what} traffic for {} external destinations", port.name))
@@ -224,10 +227,8 @@ impl RuleSet {
             Rule::jump(&target(endpoint)).comment(&format!("{} -> {endpoint}", port.name))
         };
         if let Some(seconds) = port.affinity.map(|timeout| timeout.as_secs()) {
-            let (saved, listed) = (
-                format!("--rcheck --seconds {seconds} --reap"),
-                format!("CHECK seconds: {seconds} reap"),
-            );
+            let saved = format!("--rcheck --seconds {seconds} --reap");
+            let listed = format!("CHECK seconds: {seconds} reap");
             for endpoint in endpoints {
                 self.nat.append(chain, recent(jump(endpoint), &saved, &listed, &target(endpoint)));
             }

@@ -87,8 +87,8 @@ impl Rule {
             self.source.as_ref().map_or((ANYWHERE, false), |(range, not)| (range, *not));
         let [source, destination] = [source, self.destination.as_deref().unwrap_or(ANYWHERE)]
             .map(|range| range.trim_end_matches("/32"));
-        let (protocol, not) =
-            (self.protocol.as_deref().unwrap_or("all"), if not { '!' } else { ' ' });
+        let protocol = self.protocol.as_deref().unwrap_or("all");
+        let not = if not { '!' } else { ' ' };
         format!(
             "{:<9}  {protocol:<4} -- {not}{source:<20} {destination:<20}{}\n",
             self.target, self.listed

@@ -195,7 +195,8 @@ impl World {
         assert!(self.bound.insert(info.uid.to_string()), "no Pod is bound twice");
         self.snapshot.add_pod(node, Arc::clone(&info));
         let node_info = self.snapshot.node(node).unwrap();
-        let (has, used) = (&node_info.allocatable, &node_info.requested);
+        let has = &node_info.allocatable;
+        let used = &node_info.requested;
         assert!(
             used.milli_cpu <= has.milli_cpu && used.memory <= has.memory,
             "requests never exceed what there is"
@@ -321,7 +322,8 @@ fn history(seed: u64, remember_from_nodes: usize, percentage: usize) -> Vec<Stri
 }
 
 fn compare(seed: u64, percentage: usize) {
-    let (plain, quick) = (history(seed, usize::MAX, percentage), history(seed, 0, percentage));
+    let plain = history(seed, usize::MAX, percentage);
+    let quick = history(seed, 0, percentage);
     for (turn, (plain, quick)) in plain.iter().zip(&quick).enumerate() {
         assert_eq!(plain, quick, "seed {seed}, turn {turn}");
     }

@@ -180,7 +180,8 @@ fn services_and_owners_spread_their_pods_by_default() {
     let raw =
         |host: f64, zone: f64| (host * 5f64.ln() + 2.0 + zone * 4f64.ln() + 4.0).round() as i64;
     assert_eq!(spread.raw, [raw(2.0, 2.0), raw(0.0, 2.0), raw(1.0, 1.0)]);
-    let (most, least) = (raw(2.0, 2.0), raw(1.0, 1.0).min(raw(0.0, 2.0)));
+    let most = raw(2.0, 2.0);
+    let least = raw(1.0, 1.0).min(raw(0.0, 2.0));
     assert_eq!(
         spread.normalized,
         spread.raw.iter().map(|one| 100 * (most + least - one) / most).collect::<Vec<_>>()

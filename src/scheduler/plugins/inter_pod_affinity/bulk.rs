@@ -86,8 +86,10 @@ impl Counter for ScoreCounter<'_> {
 
 impl Bulk for InterPodAffinity {
     fn masks(&self, context: &mut BulkContext<'_>) -> Vec<Mask> {
-        let (pod, snapshot) = (context.pod, context.snapshot);
-        let (terms, namespaces) = (&pod.demand.terms, &snapshot.namespaces);
+        let pod = context.pod;
+        let snapshot = context.snapshot;
+        let terms = &pod.demand.terms;
+        let namespaces = &snapshot.namespaces;
         let mut masks = Vec::new();
         if !terms.affinity.is_empty() {
             let keys = || {

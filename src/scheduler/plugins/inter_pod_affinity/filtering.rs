@@ -93,7 +93,8 @@ impl Filter for InterPodAffinity {
 
 impl Counted {
     fn count(&mut self, pod: &PodInfo, other: &PodInfo, node: &NodeInfo, change: i64) {
-        let (terms, namespaces) = (&pod.demand.terms, &self.namespaces);
+        let terms = &pod.demand.terms;
+        let namespaces = &self.namespaces;
         if !terms.affinity.is_empty()
             && terms.affinity.iter().all(|term| term.matches(&other.pod, namespaces))
         {

@@ -22,7 +22,8 @@ impl InterPodAffinity {
         other: &'a PodInfo,
         namespaces: &Namespaces,
     ) -> Vec<(&'a Term, i32)> {
-        let (own, others) = (&pod.demand.terms, &other.demand.terms);
+        let own = &pod.demand.terms;
+        let others = &other.demand.terms;
         let preferences = own.preferred.iter().map(|(weight, term)| (term, *weight, other));
         let required = others.affinity.iter().map(|term| (term, self.hard_affinity_weight, pod));
         let others_preferences = others.preferred.iter().map(|(weight, term)| (term, *weight, pod));
@@ -83,8 +84,8 @@ impl Score for InterPodAffinity {
 
 /// The lowest score becomes 0 and the highest 100. If all are equal, they become 0.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let (least, most) =
-        (scores.iter().copied().min().unwrap_or(0), scores.iter().copied().max().unwrap_or(0));
+    let least = scores.iter().copied().min().unwrap_or(0);
+    let most = scores.iter().copied().max().unwrap_or(0);
     for score in scores {
         let share = if most > least {
             100.0 * ((*score - least) as f64 / (most - least) as f64)

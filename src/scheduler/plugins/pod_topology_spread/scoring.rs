@@ -107,7 +107,8 @@ pub(super) fn normalize(scores: &mut [i64], is_ignored: impl Fn(usize) -> bool) 
     let counted = || {
         scores.iter().enumerate().filter(|(index, _)| !is_ignored(*index)).map(|(_, score)| *score)
     };
-    let (least, most) = (counted().min().unwrap_or(0), counted().max().unwrap_or(0).max(0));
+    let least = counted().min().unwrap_or(0);
+    let most = counted().max().unwrap_or(0).max(0);
     for (index, score) in scores.iter_mut().enumerate() {
         *score = match (is_ignored(index), most) {
             (true, _) => 0,

@@ -29,7 +29,8 @@ fn ln(x: f64) -> f64 {
         fraction *= 2.0;
         exponent -= 1;
     }
-    let (f, k) = (fraction - 1.0, exponent as f64);
+    let f = fraction - 1.0;
+    let k = exponent as f64;
     let s = f / (2.0 + f);
     let s2 = s * s;
     let s4 = s2 * s2;

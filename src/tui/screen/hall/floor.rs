@@ -39,7 +39,8 @@ fn visible(cursor: usize, count: u16, fitting: u16) -> Range<usize> {
 
 impl<'h> Floor<'h> {
     pub(super) fn new(hall: &'h Hall, cursor: usize, area: Rect) -> Self {
-        let (rows, columns) = (hall.spec.rows as u16, hall.spec.racks_per_row as u16);
+        let rows = hall.spec.rows as u16;
+        let columns = hall.spec.racks_per_row as u16;
         let available = area.width.saturating_sub(MARGIN);
         let width = (available / columns).clamp(SYMBOL_WIDTH, WIDTH_MAX);
         let height = (area.height / rows).clamp(1, HEIGHT_MAX);

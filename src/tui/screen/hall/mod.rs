@@ -55,7 +55,8 @@ impl HallScreen {
     ) {
         let Some(hall) = context.hall() else { return };
         let inside = pane::frame(buffer, area, context.theme, &context.text("view-hall"), focus);
-        let (readings, middle) = (Readings::new(context, hall), floor_area(inside));
+        let readings = Readings::new(context, hall);
+        let middle = floor_area(inside);
         Floor::new(hall, self.cursor, middle).draw(context, &readings, self.layer, buffer);
         if middle == inside {
             return;

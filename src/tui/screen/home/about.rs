@@ -49,7 +49,8 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
 }
 
 fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragraph> {
-    let (spec, locale) = (scenario.spec(), context.locale);
+    let spec = scenario.spec();
+    let locale = context.locale;
     let mut paragraphs = vec![(spec.summary.get(context.language()).to_owned(), Meaning::Text)];
     if let Some(record) = context
         .lesson_list

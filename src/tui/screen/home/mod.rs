@@ -197,7 +197,8 @@ fn draw_entry(
     area: Rect,
     buffer: &mut Buffer,
 ) {
-    let (list, name) = (context.lesson_list, scenario_name(context.lesson_list, entry));
+    let list = context.lesson_list;
+    let name = scenario_name(context.lesson_list, entry);
     let (stars, minutes) = match entry {
         Row::Lesson(scenario, _) => {
             let level = scenario
@@ -255,8 +256,8 @@ impl Screen for Home {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let (list, rows) =
-            (context.lesson_list, rows(context.lesson_list, context.lesson_list.path));
+        let list = context.lesson_list;
+        let rows = rows(context.lesson_list, context.lesson_list.path);
         let count = rows.iter().filter(|row| row.is_selectable()).count();
         if let Some(cursor) =
             scroll::moved(self.cursor, action, count, usize::from(context.body.height) / 2)

@@ -158,7 +158,8 @@ fn draw_wire(
         put(from, y, pick("│", "|"), style);
         put(to, y, pick("│", "|"), style);
     }
-    let (left, right) = (from.min(to), from.max(to));
+    let left = from.min(to);
+    let right = from.max(to);
     for x in left..=right {
         put(x, row, if wire.is_question { pick("╌", ".") } else { pick("─", "-") }, style);
     }

@@ -93,7 +93,8 @@ fn target(service: &Service, from: &TraceSource) -> String {
         .as_ref()
         .and_then(|spec| spec.ports.as_ref()?.first().map(|port| port.port))
         .unwrap_or(80);
-    let (namespace, name) = (service.metadata.namespace(), service.metadata.name());
+    let namespace = service.metadata.namespace();
+    let name = service.metadata.name();
     match from {
         TraceSource::Pod(own, _) if **own == *namespace => format!("{name}:{port}"),
         _ => format!("{name}.{namespace}:{port}"),

@@ -276,8 +276,10 @@ impl<'a> Layout<'a> {
         };
         let columns = |area: &Rect| (area.x, area.right());
         let cost = |area: &Rect| {
-            let (up, left) = (area.y < here.y, area.x < here.x);
-            let (down, right) = (area.y > here.y, area.x > here.x);
+            let up = area.y < here.y;
+            let left = area.x < here.x;
+            let down = area.y > here.y;
+            let right = area.x > here.x;
             let across = gap(columns(&here), columns(area));
             let along = u32::from(area.y.abs_diff(here.y));
             match action {
@@ -316,7 +318,8 @@ impl NodeBox<'_> {
     /// The position of the Pod with this index; `None` if the box has no space for it.
     #[must_use]
     pub fn cell(&self, index: usize) -> Option<Rect> {
-        let (x, width) = (self.area.x + 1, self.area.width.saturating_sub(2));
+        let x = self.area.x + 1;
+        let width = self.area.width.saturating_sub(2);
         // The first line of a node shows its resources.
         let y = self.area.y + if self.name.is_empty() { 1 } else { 2 };
         let cell = match self.pod_display {
@@ -335,6 +338,7 @@ impl NodeBox<'_> {
 pub fn component_cell(row: Rect, index: usize) -> Rect {
     let starts =
         if row.width >= WIDE_ROW { [11, 20, 33, 47, WIDE_ROW] } else { [11, 20, 26, 40, 50] };
-    let (start, end) = (starts[index].min(row.width), starts[index + 1].min(row.width));
+    let start = starts[index].min(row.width);
+    let end = starts[index + 1].min(row.width);
     Rect::new(row.x + start, row.y, end - start, 1)
 }

@@ -45,7 +45,9 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         pods
     });
     let available = usize::from(area.width).saturating_sub(4 + REST);
-    let (mut pieces, mut used, count) = (Vec::new(), 0, pods.len());
+    let mut pieces = Vec::new();
+    let mut used = 0;
+    let count = pods.len();
     for pod in pods {
         let (label, meaning) = pod_label(context, pod);
         let width = text::width(&label) + 2;

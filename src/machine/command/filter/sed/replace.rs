@@ -25,7 +25,8 @@ pub(super) fn find_end(text: &str, delimiter: char) -> Option<usize> {
 }
 
 pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
-    let (mut pieces, mut literal) = (Vec::new(), String::new());
+    let mut pieces = Vec::new();
+    let mut literal = String::new();
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         let piece = match c {
@@ -96,7 +97,9 @@ pub(super) fn substitute(
     occurrence: usize,
     is_global: bool,
 ) -> Option<String> {
-    let (mut out, mut from, mut has_replaced) = (String::with_capacity(text.len()), 0, false);
+    let mut out = String::with_capacity(text.len());
+    let mut from = 0;
+    let mut has_replaced = false;
     for (count, found) in (1..).zip(regex.captures_iter(text)) {
         let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
         if has_replaced && !is_global || out.len() > SPACE_MAX {

@@ -105,7 +105,9 @@ impl<'t> Parser<'t> {
 
     /// Reads up to the next unescaped delimiter.
     fn read_delimited(&mut self, delimiter: char) -> ParseResult<String> {
-        let (mut text, mut is_escaped, mut is_in_brackets) = (String::new(), false, false);
+        let mut text = String::new();
+        let mut is_escaped = false;
+        let mut is_in_brackets = false;
         for (at, c) in self.rest.char_indices() {
             if is_escaped {
                 if c == 'n' {
@@ -293,7 +295,10 @@ impl<'t> Parser<'t> {
         };
         let replacement = super::replace::parse(&self.rest[..end], delimiter);
         self.rest = &self.rest[end + delimiter.len_utf8()..];
-        let (mut number, mut is_global, mut prints, mut ignores_case) = (1, false, false, false);
+        let mut number = 1;
+        let mut is_global = false;
+        let mut prints = false;
+        let mut ignores_case = false;
         loop {
             if let Some(given) = self.number() {
                 number = given;
@@ -320,10 +325,12 @@ impl<'t> Parser<'t> {
 
     fn translate(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('y')?;
-        let (from, to) = (self.read_delimited(delimiter)?, self.read_delimited(delimiter)?);
+        let from = self.read_delimited(delimiter)?;
+        let to = self.read_delimited(delimiter)?;
         let characters =
             |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
-        let (from, to) = (characters(&from), characters(&to));
+        let from = characters(&from);
+        let to = characters(&to);
         if from.len() != to.len() {
             return self.error(
                 "strings for `y' command are different lengths",

@@ -67,7 +67,9 @@ impl Stream {
                 | Filter::TailFrom(..)
         );
         let initial_filter = (resets_per_file && files.len() > 1).then(|| Box::new(filter.clone()));
-        let (input, tee, line_buffer) = (None, Vec::new(), Vec::new());
+        let input = None;
+        let tee = Vec::new();
+        let line_buffer = Vec::new();
         Self {
             filter,
             initial_filter,
@@ -107,7 +109,8 @@ impl Stream {
 
     /// Feeds complete lines until the filter is busy. Returns `false` if it needs no more.
     fn feed_lines(&mut self, out: &mut Vec<u8>) -> bool {
-        let (mut from, mut wants_more) = (0, true);
+        let mut from = 0;
+        let mut wants_more = true;
         while wants_more && !self.filter.is_busy() {
             let start = from.max(self.searched);
             let Some(length) = self.line_buffer[start..].iter().position(|byte| *byte == b'\n')
@@ -147,7 +150,8 @@ impl ToolProcess {
                 }
             }
         }
-        let (files, selection) = (Vec::new(), FileSelection::default());
+        let files = Vec::new();
+        let selection = FileSelection::default();
         let command = FilterCommand {
             filter: Filter::Cat,
             files,

@@ -44,7 +44,9 @@ impl ConstraintChecker {
         session: &mut Session<'_>,
     ) -> Result<Self, SqlError> {
         session.spend_steps(table.rows.len() / 8)?;
-        let (fields, ctes, mut conditions) = (table_fields(table, name), Ctes::new(), Vec::new());
+        let fields = table_fields(table, name);
+        let ctes = Ctes::new();
+        let mut conditions = Vec::new();
         for constraint in &table.checks {
             let condition = parse::expression(&constraint.condition)?;
             let condition =

@@ -86,7 +86,8 @@ fn check_expressions(
     table: &Table,
     session: &mut Session<'_>,
 ) -> Result<(), SqlError> {
-    let (fields, ctes) = (table_fields(table, name), select::Ctes::new());
+    let fields = table_fields(table, name);
+    let ctes = select::Ctes::new();
     let options = statement
         .columns
         .iter()
@@ -144,7 +145,8 @@ pub(super) fn add_column(
         Column { name: column.clone(), kind, is_required: is_serial, default: None };
     let mut needs_sequence = is_serial;
     let at = table.columns.len();
-    let (mut constraints, mut foreign_keys) = (Vec::new(), Vec::new());
+    let mut constraints = Vec::new();
+    let mut foreign_keys = Vec::new();
     for option in &definition.options {
         match &option.option {
             ColumnOption::Null => {}

@@ -166,8 +166,8 @@ impl Decimal {
         let text = format!("{:0>1$}", self.digits.unsigned_abs(), self.scale as usize + 1);
         let whole = text.len() - self.scale as usize;
         let padded = format!("{}{text}", "0".repeat((4 - whole % 4) % 4));
-        let (mut weight, mut rest) =
-            (i32::try_from(whole.div_ceil(4)).unwrap_or(1) - 1, padded.as_str());
+        let mut weight = i32::try_from(whole.div_ceil(4)).unwrap_or(1) - 1;
+        let mut rest = padded.as_str();
         while !rest.is_empty() {
             let (group, after) = rest.split_at(rest.len().min(4));
             let value: u128 = format!("{group:0<4}").parse().unwrap_or(0);
@@ -183,8 +183,8 @@ impl Decimal {
         if other.digits == 0 {
             return Err(SqlError::new("division by zero"));
         }
-        let ((weight, first), (other_weight, other_first)) =
-            (self.first_group(), other.first_group());
+        let (weight, first) = self.first_group();
+        let (other_weight, other_first) = other.first_group();
         let quotient = weight - other_weight - i32::from(first <= other_first);
         let scale = u32::try_from(QUOTIENT_DIGITS_MIN - quotient * 4)
             .unwrap_or(0)
@@ -208,7 +208,8 @@ impl Decimal {
 
 /// Rounds half away from zero.
 fn divide_rounded(digits: i128, by: i128) -> i128 {
-    let (quotient, rest) = (digits / by, digits % by);
+    let quotient = digits / by;
+    let rest = digits % by;
     let is_up = rest.unsigned_abs() >= by.unsigned_abs() - rest.unsigned_abs();
     if is_up { quotient + (digits.signum() * by.signum()) } else { quotient }
 }

@@ -79,7 +79,8 @@ impl SqlError {
 fn format_caret_line(line: &str, number: usize, column: usize) -> String {
     let chars: Vec<char> = line.chars().map(|ch| if ch == '\t' { ' ' } else { ch }).collect();
     let offset = column.saturating_sub(1).min(chars.len());
-    let (mut from, mut to) = (0, chars.len());
+    let mut from = 0;
+    let mut to = chars.len();
     if chars.len() > LINE_MAX {
         if LINE_MAX >= offset + RIGHT_MIN {
             to = LINE_MAX;
@@ -88,8 +89,8 @@ fn format_caret_line(line: &str, number: usize, column: usize) -> String {
             from = to.saturating_sub(LINE_MAX);
         }
     }
-    let (before, after) =
-        (if from > 0 { "..." } else { "" }, if to < chars.len() { "..." } else { "" });
+    let before = if from > 0 { "..." } else { "" };
+    let after = if to < chars.len() { "..." } else { "" };
     let head = format!("LINE {number}: {before}");
     let excerpt: String = chars[from..to].iter().collect();
     format!("\n{head}{excerpt}{after}\n{}^", " ".repeat(head.len() + offset - from))

@@ -86,7 +86,8 @@ impl ExprNode {
             Self::Value(value) => value.clone(),
             Self::Column(index) => row.get(*index).cloned().unwrap_or(Value::Null),
             Self::Binary(operator, kind, sides) => {
-                let (left, right) = (eval(&sides[0])?, eval(&sides[1])?);
+                let left = eval(&sides[0])?;
+                let right = eval(&sides[1])?;
                 if left.is_null() || right.is_null() {
                     Value::Null
                 } else {
@@ -283,7 +284,8 @@ fn arithmetic(
         };
     }
     if let SqlType::Numeric(_) = kind {
-        let (one, two) = (left.to_decimal(), right.to_decimal());
+        let one = left.to_decimal();
+        let two = right.to_decimal();
         return Ok(Value::Decimal(match operator {
             Operator::Add => one.add(two)?,
             Operator::Subtract => one.add(two.negated())?,
@@ -292,7 +294,8 @@ fn arithmetic(
             _ => one.remainder(two)?,
         }));
     }
-    let (one, two) = (left.to_float(), right.to_float());
+    let one = left.to_float();
+    let two = right.to_float();
     let result = match operator {
         Operator::Add => one + two,
         Operator::Subtract => one - two,
@@ -366,7 +369,8 @@ fn is_like(mut text: &str, mut pattern: &str) -> bool {
     // Where the text resumed after the last `%`, and the pattern that follows it.
     let mut backtrack: Option<(&str, &str)> = None;
     loop {
-        let (mut pattern_chars, mut text_chars) = (pattern.chars(), text.chars());
+        let mut pattern_chars = pattern.chars();
+        let mut text_chars = text.chars();
         let own = text_chars.next();
         let fits = match pattern_chars.next() {
             None if text.is_empty() => return true,

@@ -211,7 +211,8 @@ fn plan_using(
     left_side: &Relation,
     right_side: &Relation,
 ) -> Result<(ExprNode, Vec<(usize, usize)>), SqlError> {
-    let (mut all, mut pairs) = (ExprNode::Value(Value::Boolean(true)), Vec::new());
+    let mut all = ExprNode::Value(Value::Boolean(true));
+    let mut pairs = Vec::new();
     for column in columns {
         let parts: Vec<_> = column.0.iter().filter_map(|part| part.as_ident().cloned()).collect();
         let name = parts.last().map(fold_case).unwrap_or_default();
@@ -290,7 +291,8 @@ fn run_join(
         session.spend_steps(left_side.rows.len().saturating_mul(right_side.rows.len()))?;
     }
     let null_row = |count: usize| -> Row { vec![Value::Null; count].into() };
-    let (mut rows, mut right_matched) = (Vec::new(), vec![false; right_side.rows.len()]);
+    let mut rows = Vec::new();
+    let mut right_matched = vec![false; right_side.rows.len()];
     for row in &left_side.rows {
         let mut has_match = false;
         let found = index.as_ref().map(|(left, index)| index.find(&right_side.rows, row, &[*left]));

@@ -25,7 +25,9 @@ impl Planner<'_, '_> {
         if function.over.is_some() || function.filter.is_some() {
             return Err(SqlError::not_modelled("OVER and FILTER").at(location));
         }
-        let (mut arguments, mut is_distinct, mut is_star) = (Vec::new(), false, false);
+        let mut arguments = Vec::new();
+        let mut is_distinct = false;
+        let mut is_star = false;
         if let FunctionArguments::List(list) = &function.args {
             is_distinct = list.duplicate_treatment == Some(DuplicateTreatment::Distinct);
             for argument in &list.args {

@@ -153,11 +153,14 @@ pub(crate) fn eval(
         "current_database" | "current_catalog" => text(&session.database),
         "current_schema" => text("public"),
         "gen_random_uuid" => {
-            let (high, low) = (session.random(), session.random());
+            let high = session.random();
+            let low = session.random();
             let digits = format!("{high:016x}{low:016x}");
             let variant = 8 + (low >> 62);
-            let (one, two, three, four) =
-                (&digits[..8], &digits[8..12], &digits[13..16], &digits[17..20]);
+            let one = &digits[..8];
+            let two = &digits[8..12];
+            let three = &digits[13..16];
+            let four = &digits[17..20];
             text(&format!("{one}-{two}-4{three}-{variant:x}{four}-{}", &digits[20..]))
         }
         "pg_sleep" => {
@@ -273,7 +276,8 @@ fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<V
 /// `pg_size_pretty`. Source: `size_pretty_units` in `dbsize.c`: a unit is used up to ten times the
 /// next one.
 fn size_pretty(bytes: i64) -> String {
-    let (mut size, mut unit) = (bytes, "bytes");
+    let mut size = bytes;
+    let mut unit = "bytes";
     for next in ["kB", "MB", "GB", "TB"] {
         if size.abs() < 10 * 1_024 {
             break;

@@ -21,7 +21,8 @@ pub(super) fn contains_aggregate(expression: &Expr) -> bool {
         return false;
     };
     tokens.retain(|token| !matches!(token, Token::Whitespace(_)));
-    let (mut depth, mut subquery_depth) = (0, None);
+    let mut depth = 0;
+    let mut subquery_depth = None;
     for (at, token) in tokens.iter().enumerate() {
         let next = tokens.get(at + 1);
         match token {

@@ -70,7 +70,8 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
         .map(|column| targets.iter().position(|own| *own == column))
         .collect();
     let defaults = (0..table.columns.len()).map(|column| plan_default(&table, column, session));
-    let (defaults, mut rows) = (defaults.collect::<Result<Vec<_>, _>>()?, Vec::new());
+    let defaults = defaults.collect::<Result<Vec<_>, _>>()?;
+    let mut rows = Vec::new();
     for mut values in new {
         let mut made = Vec::new();
         for (column, position) in positions.iter().enumerate() {
@@ -146,7 +147,9 @@ fn insert_rows(
 ) -> Result<Vec<Row>, SqlError> {
     let conflict = ConflictClause::parse(on, table)?;
     let mut checker = ConstraintChecker::new(name, table, rows.len(), session)?;
-    let (mut table, mut touched, mut old_rows) = (Table::clone(table), Vec::new(), Vec::new());
+    let mut table = Table::clone(table);
+    let mut touched = Vec::new();
+    let mut old_rows = Vec::new();
     let mut affected: BTreeSet<usize> = BTreeSet::new();
     for row in rows {
         checker.check(&table, &row, session)?;

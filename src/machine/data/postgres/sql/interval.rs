@@ -46,7 +46,8 @@ fn parse_unit(name: &str) -> Option<Unit> {
 fn parse_clock(text: &str) -> Option<i128> {
     let (sign, text) = text.strip_prefix('-').map_or((1, text), |text| (-1, text));
     let mut parts = text.split(':');
-    let (hours, minutes) = (parts.next()?.parse::<u32>().ok()?, parts.next()?.parse::<u8>().ok()?);
+    let hours = parts.next()?.parse::<u32>().ok()?;
+    let minutes = parts.next()?.parse::<u8>().ok()?;
     let seconds = parts.next().map_or(Some(0), parse_fixed_point)?;
     let is_at_end = parts.next().is_none();
     let whole = (i128::from(hours) * 60 + i128::from(minutes)) * 60 * FIXED_POINT_ONE + seconds;
@@ -75,7 +76,8 @@ impl Interval {
     }
 
     fn checked_new(months: i128, days: i128, micros: i128) -> Option<Self> {
-        let (months, days) = (i32::try_from(months).ok()?.into(), i32::try_from(days).ok()?.into());
+        let months = i32::try_from(months).ok()?.into();
+        let days = i32::try_from(days).ok()?.into();
         Some(Self { months, days, micros: micros.try_into().ok()? })
     }
 
@@ -108,7 +110,8 @@ impl Interval {
         }
         let (body, is_ago) =
             lower.strip_suffix("ago").map_or((lower.as_str(), false), |body| (body, true));
-        let (mut total, mut rest) = (Self::default(), body.trim_start_matches('@').trim());
+        let mut total = Self::default();
+        let mut rest = body.trim_start_matches('@').trim();
         if rest.is_empty() {
             return Err(invalid());
         }
@@ -182,9 +185,11 @@ impl fmt::Display for Interval {
             }
         }
         if self.micros != 0 || parts.is_empty() {
-            let (size, sign) = (self.micros.unsigned_abs(), if self.micros < 0 { "-" } else { "" });
+            let size = self.micros.unsigned_abs();
+            let sign = if self.micros < 0 { "-" } else { "" };
             let sign = if is_before && self.micros > 0 { "+" } else { sign };
-            let (seconds, rest) = (size / 1_000_000, size % 1_000_000);
+            let seconds = size / 1_000_000;
+            let rest = size % 1_000_000;
             let mut time = format!(
                 "{sign}{:02}:{:02}:{:02}",
                 seconds / 3_600,

@@ -51,7 +51,8 @@ pub(super) fn plan_default(
 ) -> Result<ExprNode, SqlError> {
     let definition = &table.columns[column];
     let Some(text) = &definition.default else { return Ok(ExprNode::Value(Value::Null)) };
-    let (expression, ctes) = (parse::expression(text)?, Ctes::new());
+    let expression = parse::expression(text)?;
+    let ctes = Ctes::new();
     let mut planner = Planner::new(session, &[], &ctes);
     let planned = planner
         .plan(&expression)
@@ -89,7 +90,8 @@ pub(super) fn plan_assignment(
         || kind.is_text()
         || is_time(planned.kind) && is_time(kind);
     if !is_assignable {
-        let (wanted, given) = (kind.name(), planned.kind.name());
+        let wanted = kind.name();
+        let given = planned.kind.name();
         let text =
             format!("column \"{name}\" is of type {wanted} but expression is of type {given}");
         let hint = "You will need to rewrite or cast the expression.";
@@ -176,7 +178,8 @@ fn plan_where(
     range_name: &str,
     session: &mut Session<'_>,
 ) -> Result<ExprNode, SqlError> {
-    let (fields, ctes) = (table_fields(table, range_name), Ctes::new());
+    let fields = table_fields(table, range_name);
+    let ctes = Ctes::new();
     match selection {
         Some(expression) => {
             Planner::new(session, &fields, &ctes).plan_condition("WHERE", expression)
@@ -238,7 +241,8 @@ pub(super) fn delete(statement: &Delete, session: &mut Session<'_>) -> Result<Ou
     }
     let (name, range_name, table) = resolve_target(only, session)?;
     let condition = plan_where(statement.selection.as_ref(), &table, &range_name, session)?;
-    let (mut remaining, mut old_rows) = (Vec::new(), Vec::new());
+    let mut remaining = Vec::new();
+    let mut old_rows = Vec::new();
     for row in &table.rows {
         let is_match = condition.eval(row, session)? == Value::Boolean(true);
         if is_match { old_rows.push(Arc::clone(row)) } else { remaining.push(Arc::clone(row)) }
@@ -313,7 +317,8 @@ pub(super) fn apply_returning(
     session: &mut Session<'_>,
 ) -> Result<Outcome, SqlError> {
     let Some(items) = items else { return Ok(Outcome::tagged(tag)) };
-    let (scope, ctes) = (table_fields(table, name), Ctes::new());
+    let scope = table_fields(table, name);
+    let ctes = Ctes::new();
     let outputs = select::projection(items, &mut Planner::new(session, &scope, &ctes))?;
     let project = |row: &Row| {
         outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>()

@@ -16,7 +16,8 @@ impl Planner<'_, '_> {
         right: &Expr,
         operator: &str,
     ) -> Result<(ExprNode, ExprNode, SqlType), SqlError> {
-        let (one, other) = (self.plan(left)?, self.plan(right)?);
+        let one = self.plan(left)?;
+        let other = self.plan(right)?;
         let kind = match one.kind.common_type(other.kind) {
             Some(SqlType::Unknown) => SqlType::Text,
             Some(kind) => kind,
@@ -39,7 +40,8 @@ impl Planner<'_, '_> {
         let mut kind = SqlType::Unknown;
         for (own, location) in planned.iter().zip(locations) {
             kind = kind.common_type(own.kind).ok_or_else(|| {
-                let (one, other) = (kind.name(), own.kind.name());
+                let one = kind.name();
+                let other = own.kind.name();
                 SqlError::new(format!("{construct} types {one} and {other} cannot be matched"))
                     .at(*location)
             })?;
@@ -70,7 +72,8 @@ impl Planner<'_, '_> {
                 }));
             }
             BinaryOperator::StringConcat => {
-                let (one, other) = (self.plan(left)?, self.plan(right)?);
+                let one = self.plan(left)?;
+                let other = self.plan(right)?;
                 if !one.kind.is_text() && !other.kind.is_text() {
                     return Err(no_operator(one.kind, "||", other.kind).at(operator_location(left)));
                 }
@@ -114,7 +117,8 @@ impl Planner<'_, '_> {
         name: &BinaryOperator,
         right: &Expr,
     ) -> Result<TypedExpr, SqlError> {
-        let (one, other) = (self.plan(left)?, self.plan(right)?);
+        let one = self.plan(left)?;
+        let other = self.plan(right)?;
         if is_time(one.kind) || is_time(other.kind) {
             let known = time_operator_types(operator, one.kind, other.kind);
             let Some((left_type, right_type, kind)) = known else {

@@ -26,7 +26,8 @@ fn check_depth(sql: &str) -> Result<(), SqlError> {
     let tokens = Tokenizer::new(&PostgreSqlDialect {}, sql).tokenize().unwrap_or_default();
     let mut tokens = tokens.iter().filter(|token| !matches!(token, Token::Whitespace(_)));
     // A comma resets the count to its value at the enclosing bracket.
-    let (mut chain, mut open) = (0, vec![0]);
+    let mut chain = 0;
+    let mut open = vec![0];
     let is_too_deep = tokens.any(|token| {
         match token {
             Token::SemiColon => (chain, open) = (0, vec![0]),

@@ -148,7 +148,8 @@ impl<'p, 'c> Planner<'p, 'c> {
             }
             Expr::Like { negated, expr, pattern, .. }
             | Expr::ILike { negated, expr, pattern, .. } => {
-                let (own, pattern) = (self.plan(expr)?, self.plan(pattern)?);
+                let own = self.plan(expr)?;
+                let pattern = self.plan(pattern)?;
                 let node = ExprNode::Like(
                     pair(own.node, pattern.node),
                     matches!(expression, Expr::ILike { .. }),
@@ -364,7 +365,9 @@ impl<'p, 'c> Planner<'p, 'c> {
         branches: &[sqlparser::ast::CaseWhen],
         otherwise: Option<&Expr>,
     ) -> Result<TypedExpr, SqlError> {
-        let (mut conditions, mut results, mut locations) = (Vec::new(), Vec::new(), Vec::new());
+        let mut conditions = Vec::new();
+        let mut results = Vec::new();
+        let mut locations = Vec::new();
         for branch in branches {
             conditions.push(match operand {
                 Some(operand) => {

@@ -41,8 +41,8 @@ pub(crate) fn run(
             return Err(SqlError::not_modelled("WITH RECURSIVE"));
         }
         for table in &with.cte_tables {
-            let (name, relation) =
-                (fold_case(&table.alias.name), run(&table.query, session, &local_ctes)?);
+            let name = fold_case(&table.alias.name);
+            let relation = run(&table.query, session, &local_ctes)?;
             let columns: Vec<String> =
                 table.alias.columns.iter().map(|column| fold_case(&column.name)).collect();
             local_ctes.insert(name.clone(), relation.with_alias(&name, &columns));
@@ -78,8 +78,8 @@ fn run_set_expr(
             Ok(Relation::from_table(&*session.table(&name)?, &name))
         }
         SetExpr::SetOperation { left, op: SetOperator::Union, set_quantifier, right } => {
-            let (one, other) =
-                (run_set_expr(left, session, ctes)?, run_set_expr(right, session, ctes)?);
+            let one = run_set_expr(left, session, ctes)?;
+            let other = run_set_expr(right, session, ctes)?;
             let mut all = union_all(one, other, session)
                 .map_err(|(error, column)| error.at(column_location(right, column)))?;
             if *set_quantifier != SetQuantifier::All {
@@ -100,7 +100,8 @@ fn values(rows: &[&[Expr]], session: &mut Session<'_>, ctes: &Ctes) -> Result<Re
         return Err(SqlError::new("VALUES lists must all be the same length").at(location));
     }
     let mut planner = Planner::new(session, &[], ctes);
-    let (mut fields, mut result_rows) = (Vec::new(), vec![Vec::new(); rows.len()]);
+    let mut fields = Vec::new();
+    let mut result_rows = vec![Vec::new(); rows.len()];
     for column in 0..width {
         let planned =
             rows.iter().map(|row| planner.plan(&row[column])).collect::<Result<Vec<_>, _>>()?;

@@ -42,9 +42,13 @@ impl<'c> Session<'c> {
         version: String,
         settings: BTreeMap<String, String>,
     ) -> Self {
-        let (user, database) = (request.user.clone(), request.database.clone());
+        let user = request.user.clone();
+        let database = request.database.clone();
         let ReplayState { now, dice } = moment;
-        let (notices, slept_micros, steps_spent, outer_rows) = (Vec::new(), 0, 0, Vec::new());
+        let notices = Vec::new();
+        let slept_micros = 0;
+        let steps_spent = 0;
+        let outer_rows = Vec::new();
         Self {
             cluster,
             user,

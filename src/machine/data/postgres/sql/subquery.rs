@@ -80,7 +80,8 @@ pub(super) fn scalar_value(found: &Relation) -> Result<Value, SqlError> {
 
 /// SQL `IN` with three-valued logic.
 pub(super) fn is_member<'v>(needle: &Value, values: impl Iterator<Item = &'v Value>) -> Value {
-    let (mut has_null, mut has_any) = (needle.is_null(), false);
+    let mut has_null = needle.is_null();
+    let mut has_any = false;
     for value in values {
         has_any = true;
         has_null |= value.is_null();

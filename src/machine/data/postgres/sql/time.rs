@@ -52,7 +52,9 @@ fn parse_date(text: &str) -> Result<Date, ParseError> {
         true => text.parse::<i16>().map_err(|_| ParseError::Syntax),
         false => Err(ParseError::Syntax),
     };
-    let (year, month, day) = (number(year)?, number(month)?, number(day)?);
+    let year = number(year)?;
+    let month = number(month)?;
+    let day = number(day)?;
     let made = i8::try_from(month).ok().zip(i8::try_from(day).ok());
     let made = made.filter(|_| year > 0).and_then(|(month, day)| Date::new(year, month, day).ok());
     made.ok_or(ParseError::Range(month > 12))

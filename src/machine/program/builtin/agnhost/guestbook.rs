@@ -94,7 +94,8 @@ impl Builtin for Guestbook {
     ) -> Reply {
         ctx.eprintln(&format!("GET {}", request.path));
         let (path, query) = split_target(&request.path);
-        let (key, command) = (parameter(request, "key"), parameter(request, "cmd").to_lowercase());
+        let key = parameter(request, "key");
+        let command = parameter(request, "cmd").to_lowercase();
         match (path, command.as_str()) {
             ("/register", _) => {
                 self.replicas.push(parameter(request, "host"));

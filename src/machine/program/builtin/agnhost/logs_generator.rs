@@ -42,10 +42,8 @@ impl Builtin for LogsGenerator {
             // Multiplicative hashing stands in for the random choices.
             let [method, namespace, pod, status] =
                 number.wrapping_mul(0x9e37_79b9).to_be_bytes().map(usize::from);
-            let (method, namespace) = (
-                ["GET", "POST", "PUT"][method % 3],
-                ["kube-system", "default", "ns"][namespace % 3],
-            );
+            let method = ["GET", "POST", "PUT"][method % 3];
+            let namespace = ["kube-system", "default", "ns"][namespace % 3];
             let time = format_time(ctx.unix_millis(), "%m%d %H:%M:%S%.6f");
             let request =
                 format!("{method} /api/v1/namespaces/{namespace}/pods/p{pod:02x} {}", 200 + status);

@@ -124,7 +124,8 @@ impl Builtin for ReadLoop {
         if ctx.now() >= self.until {
             return Err(i32::from(self.earlier_step_failed || self.last_read_failed));
         }
-        let (path, read) = (&self.path, ctx.read(&self.path));
+        let path = &self.path;
+        let read = ctx.read(&self.path);
         self.last_read_failed = read.is_err();
         ctx.println(&match &read {
             Ok(bytes) => format_content(path, bytes),

@@ -210,7 +210,8 @@ impl Netexec {
         let (pipe, writing) = ctx.kernel.pipe();
         ctx.kernel.retain(writing);
         let descriptor = ctx.kernel.install_descriptor(ctx.host, pipe)?;
-        let (argv, env) = (["/bin/sh".to_owned(), "-c".to_owned(), command], ctx.env());
+        let argv = ["/bin/sh".to_owned(), "-c".to_owned(), command];
+        let env = ctx.env();
         match ctx.kernel.start_child(ctx.host, &argv, env, &[(1, writing), (2, writing)]) {
             Ok(child) => {
                 self.shells.push(Shell { socket, child, pipe, descriptor, output: Vec::new() });

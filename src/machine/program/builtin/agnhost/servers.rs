@@ -18,7 +18,8 @@ struct Porter {
 }
 
 pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
-    let (env, mut bodies) = (ctx.env(), BTreeMap::new());
+    let env = ctx.env();
+    let mut bodies = BTreeMap::new();
     for (name, body) in env.iter() {
         let secure = name.strip_prefix("SERVE_TLS_PORT_");
         let Some(Ok(port)) = secure.or(name.strip_prefix("SERVE_PORT_")).map(str::parse) else {

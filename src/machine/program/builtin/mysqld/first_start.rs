@@ -17,7 +17,8 @@ pub(super) fn initialize(
     settings: &Settings,
     ctx: &mut ServerContext<'_, '_>,
 ) -> Result<Store, String> {
-    let (password, folder) = (root_password(settings, ctx)?, settings.text("datadir"));
+    let password = root_password(settings, ctx)?;
+    let folder = settings.text("datadir");
     if variable("USER", ctx).is_some_and(|user| user == "root") {
         return Err("[ERROR] [Entrypoint]: MYSQL_USER=\"root\", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user".into());
     }
@@ -51,7 +52,8 @@ pub(super) fn initialize(
     }
     if let Some((user, password)) = variable("USER", ctx).zip(variable("PASSWORD", ctx)) {
         note(&format!("Creating user {user}"), ctx);
-        let (user, password) = (quote(&user), quote(&password));
+        let user = quote(&user);
+        let password = quote(&password);
         server.run_script(
             &format!("GRANT ALL ON `{database}`.* TO {user} IDENTIFIED BY {password}"),
             "",

@@ -126,7 +126,8 @@ impl Mysqld {
         host: &str,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<Answer, MysqlError> {
-        let (catalog, user) = (&self.store.catalog, Some(session.user.as_str()));
+        let catalog = &self.store.catalog;
+        let user = Some(session.user.as_str());
         catalog.accounts.authenticate(&session.user, &session.password, host)?;
         match command {
             Command::Ping => {

@@ -19,7 +19,8 @@ pub(super) struct Settings(pub(super) BTreeMap<String, String>);
 
 impl Settings {
     pub(super) fn read(ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
-        let (mut settings, env) = (Self(BTreeMap::new()), ctx.env());
+        let mut settings = Self(BTreeMap::new());
+        let env = ctx.env();
         DEFAULTS.split(' ').for_each(|option| settings.set(option));
         let version = env
             .get("MARIADB_VERSION")
@@ -69,7 +70,8 @@ impl Settings {
     /// `name=value`, or the name of a switch.
     pub(super) fn set(&mut self, option: &str) {
         let (name, value) = option.split_once('=').unwrap_or((option, "ON"));
-        let (name, value) = (name.trim().replace('-', "_"), value.trim().trim_matches(['"', '\'']));
+        let name = name.trim().replace('-', "_");
+        let value = value.trim().trim_matches(['"', '\'']);
         let is_on = ["on", "1", "true"].contains(&value.to_lowercase().as_str());
         let (names, value): (&[&str], _) = match (name.as_str(), is_on) {
             ("skip_log_bin" | "disable_log_bin", _) => (&["log_bin"], "OFF"),

@@ -242,7 +242,8 @@ fn finish(
     response
         .headers
         .extend(added.map(|header| (header.arg(0).to_owned(), route.expand(header.arg(1), ctx))));
-    let (from, path) = (route.expand("$remote_addr", ctx), split_target(&request.path).0);
+    let from = route.expand("$remote_addr", ctx);
+    let path = split_target(&request.path).0;
     let format = route.inherited("access_log").next().and_then(|log| {
         route.scopes[0].all("log_format").find(|format| format.arg(0) == log.arg(1))
     });
@@ -301,12 +302,14 @@ fn config_file(ctx: &ServerContext<'_, '_>) -> String {
 fn daemonize(ctx: &mut ServerContext<'_, '_>) -> i32 {
     let globals =
         ["-g".to_owned(), format!("daemon off; {}", option("-g", ctx).unwrap_or_default())];
-    let (argv, env) = ([&ctx.argv()[..], &globals].concat(), ctx.env());
+    let argv = [&ctx.argv()[..], &globals].concat();
+    let env = ctx.env();
     i32::from(ctx.kernel.start_child(ctx.host, &argv, env, &[]).is_err())
 }
 
 fn read_config(ctx: &mut ServerContext<'_, '_>) -> Result<Config, String> {
-    let (file, globals) = (config_file(ctx), option("-g", ctx).unwrap_or_default());
+    let file = config_file(ctx);
+    let globals = option("-g", ctx).unwrap_or_default();
     let (main, files) =
         syntax::read(&file, &globals, &ctx.view().map_err(|error| error.to_string())?)?;
     let config = Config::new(main)?;

@@ -77,7 +77,8 @@ impl<'a> Route<'a> {
     pub(super) fn evaluate_maps(&mut self, ctx: &ServerContext<'_, '_>) {
         let http = self.scopes[0];
         for map in http.all("map") {
-            let (key, mut entries) = (self.expand(map.arg(0), ctx), map.children().iter());
+            let key = self.expand(map.arg(0), ctx);
+            let mut entries = map.children().iter();
             let exact = entries.clone().find(|entry| entry.name.eq_ignore_ascii_case(&key));
             let found = exact.or_else(|| {
                 entries.find(|entry| {

@@ -141,7 +141,8 @@ impl<'a> Route<'a> {
         mut failure: Option<u16>,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Action {
-        let (mut is_error_page, mut kept_status) = (false, None);
+        let mut is_error_page = false;
+        let mut kept_status = None;
         for _ in 0..=REDIRECTS_MAX {
             match failure
                 .take()

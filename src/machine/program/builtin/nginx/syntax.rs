@@ -102,8 +102,10 @@ impl Reader<'_> {
     ) -> Result<Vec<Directive>, String> {
         let mut all = Vec::new();
         loop {
-            let (name, args) = (lexer.word(), std::iter::from_fn(|| lexer.word()).collect());
-            let (has_name, end) = (name.is_some(), lexer.take());
+            let name = lexer.word();
+            let args = std::iter::from_fn(|| lexer.word()).collect();
+            let has_name = name.is_some();
+            let end = lexer.take();
             let mut directive = Directive {
                 name: name.unwrap_or_default(),
                 args,

@@ -77,7 +77,8 @@ impl Compiler<'_> {
     }
 
     fn conditional(&mut self, indent: usize, tokens: &mut Tokens<'_>) -> Option<()> {
-        let (condition, test) = (Expression::parse(tokens)?, self.reserve());
+        let condition = Expression::parse(tokens)?;
+        let test = self.reserve();
         self.suite(indent, tokens)?;
         let skip = self.reserve();
         self.code[test] = Instruction::JumpUnless(condition, self.code.len());

@@ -69,7 +69,8 @@ impl Expression {
 
     /// Arguments in parentheses, or as Ruby allows without.
     pub(super) fn parse_arguments(tokens: &mut Tokens<'_>) -> Option<Vec<Self>> {
-        let (is_enclosed, mut arguments) = (tokens.eat("("), Vec::new());
+        let is_enclosed = tokens.eat("(");
+        let mut arguments = Vec::new();
         while !matches!(tokens.peek(), None | Some(")" | ";")) {
             if tokens.eat("flush") {
                 tokens.expect(&["=", "True"])?;

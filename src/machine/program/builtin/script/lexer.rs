@@ -8,7 +8,8 @@ pub(super) struct Tokens<'a>(std::vec::IntoIter<&'a str>);
 
 impl<'a> Tokens<'a> {
     pub(super) fn new(line: &'a str) -> Option<Self> {
-        let (mut tokens, mut rest) = (Vec::new(), line.trim());
+        let mut tokens = Vec::new();
+        let mut rest = line.trim();
         let is_word = |letter: char| letter.is_ascii_alphanumeric() || "_.".contains(letter);
         while let Some(first) = rest.chars().next().filter(|first| *first != '#') {
             let length = match first {

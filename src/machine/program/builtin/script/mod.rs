@@ -77,7 +77,8 @@ impl Script {
         instruction: &Instruction,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Option<Result<(), i32>> {
-        let (env, language) = (ctx.env(), self.language);
+        let env = ctx.env();
+        let language = self.language;
         let value = |expression: &expression::Expression| {
             expression.evaluate(&self.variables, &env, language)
         };

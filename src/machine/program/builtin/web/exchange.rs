@@ -126,7 +126,8 @@ impl Exchange {
         unlisted: Option<u16>,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Result<HttpResponse, u16> {
-        let (path, file) = (split_target(&self.request.path).0, self.file(&self.request.path));
+        let path = split_target(&self.request.path).0;
+        let file = self.file(&self.request.path);
         let index = indexes
             .iter()
             .filter(|_| path.ends_with('/'))

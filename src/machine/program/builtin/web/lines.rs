@@ -29,10 +29,12 @@ impl Line {
 }
 
 pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
-    let (mut lines, mut words, mut word, mut quote) =
-        (Vec::new(), Vec::new(), None::<String>, None);
-    let (mut letters, mut number) =
-        (text.chars().filter(|letter| *letter != '\r').chain(['\n']).peekable(), 1);
+    let mut lines = Vec::new();
+    let mut words = Vec::new();
+    let mut word = None::<String>;
+    let mut quote = None;
+    let mut letters = text.chars().filter(|letter| *letter != '\r').chain(['\n']).peekable();
+    let mut number = 1;
     while let Some(letter) = letters.next() {
         match letter {
             '\\' => match letters.next_if(|next| matches!(next, '"' | ' ' | '\n')) {

@@ -123,7 +123,8 @@ impl Builtin for WebServer {
         request: &HttpRequest,
         ctx: &mut ServerContext<'_, '_>,
     ) -> Reply {
-        let ((settings, balancer), mut exchange) = (self.active.as_mut()?, Exchange::new(request));
+        let (settings, balancer) = self.active.as_mut()?;
+        let mut exchange = Exchange::new(request);
         let site = settings
             .sites
             .iter()

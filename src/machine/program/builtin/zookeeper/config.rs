@@ -31,7 +31,8 @@ impl Config {
             .map(|(name, value)| (name.trim(), value.trim()))
             .collect();
         let data_dir = (*values.get("dataDir").ok_or("dataDir is not set")?).to_owned();
-        let (mut members, mut client_port) = (BTreeMap::new(), values.get("clientPort").copied());
+        let mut members = BTreeMap::new();
+        let mut client_port = values.get("clientPort").copied();
         for (id, value) in values
             .iter()
             .filter_map(|(name, value)| Some((name.strip_prefix("server.")?.parse().ok()?, value)))

@@ -287,8 +287,8 @@ impl Zookeeper {
             ctx,
         );
         let role = if self.leader == Some(self.config.id) { "leader" } else { "follower" };
-        let (mode, count) =
-            (if self.peers.is_empty() { "standalone" } else { role }, self.tree.node_count());
+        let mode = if self.peers.is_empty() { "standalone" } else { role };
+        let count = self.tree.node_count();
         Some(match word {
             _ if word != "srvr"
                 && self.config.allowed_words != "*"

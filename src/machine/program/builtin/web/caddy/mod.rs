@@ -93,7 +93,8 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
             last.words[last.words.len() - 1]
         )
     });
-    let (mut top, mut open) = (Vec::new(), Vec::<Line>::new());
+    let mut top = Vec::new();
+    let mut open = Vec::<Line>::new();
     for mut line in lines {
         if open.len() > DEPTH_MAX {
             return Err(format!("{}: too many nested blocks", line.place()));

@@ -140,7 +140,8 @@ fn site(owner: &Json, is_tcp: bool, action: Action) -> Result<Site, String> {
 }
 
 fn parse(bootstrap: &Json) -> Result<Settings, String> {
-    let (mut settings, resources) = (Settings::default(), &bootstrap["static_resources"]);
+    let mut settings = Settings::default();
+    let resources = &bootstrap["static_resources"];
     note_other_fields(
         bootstrap,
         "admin node static_resources layered_runtime overload_manager",
@@ -192,10 +193,8 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
                     "malformed IP address: {host}. Consider setting resolver_name or setting cluster type to 'STRICT_DNS' or 'LOGICAL_DNS'"
                 ));
             }
-            let (weight, is_backup) = (
-                number(&entry["load_balancing_weight"]).unwrap_or(1),
-                number(&group["priority"]) > Some(0u32),
-            );
+            let weight = number(&entry["load_balancing_weight"]).unwrap_or(1);
+            let is_backup = number(&group["priority"]) > Some(0u32);
             members.push(Member {
                 weight,
                 is_backup,

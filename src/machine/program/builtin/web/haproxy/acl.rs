@@ -28,7 +28,8 @@ pub(super) fn text(format: &str) -> Text {
 fn test(words: &[&str], settings: &mut Settings) -> Condition {
     let Some((fetch, mut patterns)) = words.split_first() else { return NEVER };
     let (name, argument) = fetch.split_at(fetch.find('(').unwrap_or(fetch.len()));
-    let ((name, mut method), mut flags) = (name.split_once('_').unwrap_or((name, "str")), "");
+    let (name, mut method) = name.split_once('_').unwrap_or((name, "str"));
+    let mut flags = "";
     loop {
         match patterns {
             ["-i", rest @ ..] => (flags, patterns) = ("(?i)", rest),
@@ -74,7 +75,9 @@ impl Acls {
     }
 
     fn conjunction(&self, terms: &[&str], settings: &mut Settings) -> Result<Condition, String> {
-        let (mut all, mut words, mut is_negated) = (Vec::new(), terms.iter().copied(), false);
+        let mut all = Vec::new();
+        let mut words = terms.iter().copied();
+        let mut is_negated = false;
         while let Some(word) = words.next() {
             is_negated ^= word.starts_with('!');
             let term = match word.trim_start_matches('!') {

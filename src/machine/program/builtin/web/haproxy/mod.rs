@@ -121,8 +121,10 @@ fn read_files(args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Vec<Line
 }
 
 fn parse(lines: &[Line]) -> Result<Settings, String> {
-    let (mut settings, mut defaults, mut proxies, mut section) =
-        (Settings::default(), Proxy::default(), Vec::new(), "");
+    let mut settings = Settings::default();
+    let mut defaults = Proxy::default();
+    let mut proxies = Vec::new();
+    let mut section = "";
     for line in lines {
         let words = line.words();
         settings.logs_requests |= matches!(words[..], ["log", "stdout" | "stderr", ..]);

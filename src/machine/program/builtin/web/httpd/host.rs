@@ -60,7 +60,8 @@ impl<'l> Host<'l> {
         location: Option<&'l str>,
         settings: &mut Settings,
     ) -> Result<(), String> {
-        let (name, words) = (line.name().to_lowercase(), line.words());
+        let name = line.name().to_lowercase();
+        let words = line.words();
         let mut add_early = |action| {
             self.early.push(Rule(
                 location.map_or(ALWAYS, |path| settings.glob(Value::Path, &format!("{path}*"))),

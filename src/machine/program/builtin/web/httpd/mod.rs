@@ -71,14 +71,12 @@ impl Dialect for Httpd {
     }
 
     fn error_page(&self, status: u16) -> HttpResponse {
-        let (title, text) = (
-            reason_phrase(status),
-            match status {
-                403 => "<p>You don't have permission to access this resource.</p>\n",
-                404 => "<p>The requested URL was not found on this server.</p>\n",
-                _ => "",
-            },
-        );
+        let title = reason_phrase(status);
+        let text = match status {
+            403 => "<p>You don't have permission to access this resource.</p>\n",
+            404 => "<p>The requested URL was not found on this server.</p>\n",
+            _ => "",
+        };
         let head = format!(
             "<!DOCTYPE HTML PUBLIC \"-//IETF//DTD HTML 2.0//EN\">\n<html><head>\n<title>{status} {title}</title>\n</head>"
         );
@@ -94,7 +92,8 @@ impl Dialect for Httpd {
 }
 
 fn parse(lines: &[Line]) -> Result<Settings, String> {
-    let (mut settings, mut main) = (Settings::default(), Host::new());
+    let mut settings = Settings::default();
+    let mut main = Host::new();
     main.read(lines, &mut settings)?;
     let named = |name| lines.iter().filter(move |line| line.name().eq_ignore_ascii_case(name));
     for listen in named("listen") {

@@ -25,8 +25,10 @@ pub(super) fn text(word: &str) -> Text {
 
 /// In a `<Directory>` patterns see the path without its first slash.
 pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settings) -> Vec<Rule> {
-    let (mut rules, mut conditions, mut alternatives, mut is_on) =
-        (Vec::new(), Vec::new(), Vec::new(), false);
+    let mut rules = Vec::new();
+    let mut conditions = Vec::new();
+    let mut alternatives = Vec::new();
+    let mut is_on = false;
     for line in lines {
         let flags: Vec<&str> = line
             .words

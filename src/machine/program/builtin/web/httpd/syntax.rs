@@ -170,7 +170,8 @@ impl Reader {
 
 /// A section keeps its `<` and loses its `>`.
 fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
-    let (mut top, mut open) = (Vec::new(), Vec::<Line>::new());
+    let mut top = Vec::new();
+    let mut open = Vec::<Line>::new();
     for mut line in lines {
         if let Some(name) = line.name().trim_end_matches('>').strip_prefix("</") {
             let section = open.pop().ok_or_else(|| {
