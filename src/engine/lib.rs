@@ -8,10 +8,11 @@
 //! so a checkpoint is a clone.
 //!
 //! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`],
-//! [`vec_map`], [`fast_map`], [`sequence_map`].
+//! [`vec_map`], [`fast_map`], [`sequence_map`], [`fnv`].
 
 pub mod agenda;
 pub mod fast_map;
+pub mod fnv;
 pub mod history;
 pub mod journal;
 pub mod random;

@@ -5,6 +5,8 @@
 use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
+use super::fnv;
+
 use super::time::SimDuration;
 
 /// The alphabet of generated names: no vowels and no look-alikes. Source:
@@ -25,8 +27,8 @@ impl Seed {
     /// The stream of `owner`; the same seed and owner give the same stream.
     #[must_use]
     pub fn stream(self, owner: &str) -> Stream {
-        let high = fnv1a(self.0 ^ 0xcbf2_9ce4_8422_2325, owner.as_bytes());
-        let low = fnv1a(high ^ 0x9e37_79b9_7f4a_7c15, owner.as_bytes());
+        let high = fnv::extend_64a(self.0 ^ fnv::BASIS_64, owner.as_bytes());
+        let low = fnv::extend_64a(high ^ 0x9e37_79b9_7f4a_7c15, owner.as_bytes());
         Stream(Pcg64Mcg::new((u128::from(high) << 64) | u128::from(low)))
     }
 }
@@ -91,10 +93,6 @@ pub fn uuid_text(bytes: [u8; 16]) -> String {
         (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
     }
     String::from_utf8(text).expect("digits are ASCII")
-}
-
-fn fnv1a(basis: u64, bytes: &[u8]) -> u64 {
-    bytes.iter().fold(basis, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 #[cfg(test)]
