@@ -7,7 +7,7 @@ use podlab::engine::SimDuration;
 use podlab::scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path, lint};
 use podlab::tui::App;
 
-use crate::app::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press};
 
 fn titles(run: &Run, state: fn(&GoalState) -> bool) -> Vec<&str> {
     run.lesson()

@@ -75,7 +75,7 @@ fn a_class_is_played_in_chromium() {
 
 fn assert_passes(script: &str) {
     let Some(mut node) = node(script) else { return };
-    let output = node.env("PODLAB", crate::shipped::program()).output().unwrap();
+    let output = node.env("PODLAB", crate::harness::program()).output().unwrap();
     assert!(
         output.status.success(),
         "{}",

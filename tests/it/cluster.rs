@@ -2,7 +2,7 @@
 
 use podlab::engine::SimTime;
 
-use crate::ha::{cluster, kubectl};
+use crate::harness::{cluster, kubectl, kubectl_ok};
 
 #[test]
 fn a_cluster_boots_and_runs_a_deployment() {
@@ -40,10 +40,10 @@ fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
     assert_eq!(kubectl(&mut cluster, "exec polite -- echo hello"), "hello\n");
     assert_eq!(kubectl(&mut cluster, "exec deaf -- echo hello"), "hello\n");
     let deleted_at = cluster.now();
-    kubectl(&mut cluster, "delete pod polite");
+    kubectl_ok(&mut cluster, "delete pod polite");
     assert!(cluster.now().since(deleted_at).as_secs() < 5, "its trap was not heard");
     let deleted_at = cluster.now();
-    kubectl(&mut cluster, "delete pod deaf");
+    kubectl_ok(&mut cluster, "delete pod deaf");
     let took = cluster.now().since(deleted_at).as_secs();
     assert!((29..40).contains(&took), "SIGKILL came after {took} s");
     assert!(started.elapsed().as_secs() < 60, "two simulated minutes took {:?}", started.elapsed());

@@ -6,7 +6,7 @@ use podlab::cluster::{Cluster, ClusterSpec, Input};
 use podlab::engine::SimDuration;
 use podlab::scenario::command::Command;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{cluster_with, kubectl, kubectl_with_stdin};
 
 fn cluster(masters: u32, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
     let mut cluster = cluster_with(masters, 1, 1, |spec| {

@@ -1,7 +1,7 @@
 //! Deletion edge cases of namespaces, PriorityClasses and Jobs.
 
-use crate::ha::{kubectl, kubectl_with_stdin};
-use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster, wait};
+use crate::harness::{apply_ok, kubectl, kubectl_with_stdin, wait};
+use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster};
 
 /// The message of a condition of the namespace `shop`.
 fn condition_message(cluster: &mut podlab::cluster::Cluster, condition: &str) -> String {
@@ -107,7 +107,7 @@ metadata: {name: gold}
 value: 1000
 ",
     );
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&pod("early")));
+    apply_ok(&mut cluster, &pod("early"));
     wait(&mut cluster, 10);
     assert_output(&mut cluster, "delete priorityclass gold", &["deleted"]);
     assert_output(

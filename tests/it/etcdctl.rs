@@ -3,7 +3,7 @@
 use podlab::cluster::{ComponentName, Fault, Input};
 use podlab::engine::SimDuration;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl};
 
 const FLAGS: &str = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key";
 
@@ -84,7 +84,7 @@ fn without_a_quorum_a_member_says_only_what_it_knows_itself() {
         cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
     };
     wait(&mut cluster, 30);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(ETCDCTL_POD));
+    apply_ok(&mut cluster, ETCDCTL_POD);
     wait(&mut cluster, 8);
     for node in ["master-2", "master-3"] {
         cluster.submit(Input::Fault(Fault::StopComponent {

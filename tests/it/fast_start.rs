@@ -11,7 +11,7 @@ use podlab::scenario::{Scenario, catalog};
 use podlab::session::bench;
 use serde_json::json;
 
-use crate::ha::kubectl;
+use crate::harness::{kubectl, kubectl_ok};
 
 fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     let mut scenario = scenario.clone();
@@ -157,7 +157,7 @@ fn a_fast_start_keeps_warnings_and_ends_when_the_learner_arrives() {
         "podlab set up the cluster with fastStart, which records no causes"
     );
 
-    kubectl(&mut cluster, "run late --image=nginx");
+    kubectl_ok(&mut cluster, "run late --image=nginx");
     cluster.run_until(cluster.now() + SimDuration::from_millis(200));
     assert!(kubectl(&mut cluster, "get pod late").contains("ContainerCreating"));
     assert!(kubectl(&mut cluster, "describe pod late").contains("Successfully assigned"));

@@ -14,7 +14,7 @@ use podlab::model::{text, yaml};
 use podlab::scenario::{self, load};
 use podlab::session::attempt::{Attempt, Header};
 
-use crate::shipped::program;
+use crate::harness::program;
 
 const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n";
 const LESSON: &str = "\

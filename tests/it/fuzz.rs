@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::app::podlab;
+use crate::harness::podlab;
 
 fn assert_seeds_pass(first: u64) {
     let folder = tempfile::tempdir().unwrap();

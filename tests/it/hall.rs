@@ -5,7 +5,7 @@ use podlab::scenario::catalog;
 use podlab::scenario::command::Command;
 use serde_json::{Value, json};
 
-use crate::ha::{cluster_with, kubectl};
+use crate::harness::{cluster_with, kubectl};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {

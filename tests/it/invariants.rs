@@ -10,7 +10,7 @@ use podlab::model::core::Node;
 use podlab::model::resources::{Resources, pod_requests};
 use podlab::model::{Meta, Pod};
 
-use crate::ha::{cluster_with, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with};
 
 /// State from earlier checks, and the violations found.
 #[derive(Default)]
@@ -328,7 +328,7 @@ fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
 fn random_rollouts(seed: u64, strategy: &str) -> InvariantChecker {
     let mut cluster = booted_cluster(seed);
     let mut checker = InvariantChecker::default();
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&deployment("web", 6, 100, strategy)));
+    apply_ok(&mut cluster, &deployment("web", 6, 100, strategy));
     run_checked(&mut cluster, &mut checker, 30);
     let mut random = Seed(seed).stream("hands");
     for turn in 0..16 {

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, ClusterSpec, Input, NodePool};
-use podlab::engine::trace::Recording;
-use podlab::engine::{Seed, SimDuration, SimTime};
-use podlab::machine::Catalogue;
+use podlab::cluster::{Cluster, Input};
+use podlab::engine::SimDuration;
+
+use crate::harness::{cluster, wait};
 
 const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
+/// A cluster with the files that kubectl reads and writes. Its transcripts show exit codes.
 struct Prompt {
     cluster: Cluster,
     number: u64,
@@ -18,16 +19,8 @@ struct Prompt {
 
 impl Prompt {
     fn new(nodes: u32) -> Self {
-        let nodes = vec![NodePool { count: nodes, ..NodePool::default() }];
-        let spec = ClusterSpec {
-            control_planes: 1,
-            control_plane_nodes: false,
-            nodes,
-            ..ClusterSpec::default()
-        };
-        let catalogue = Arc::new(Catalogue::built_in().unwrap());
-        let mut cluster = Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap();
-        cluster.run_until(SimTime::from_secs(30));
+        let mut cluster = cluster(1, nodes, 1);
+        wait(&mut cluster, 30);
         Self { cluster, number: 0, files: BTreeMap::new() }
     }
 
@@ -49,12 +42,19 @@ impl Prompt {
         }
     }
 
+    #[must_use]
     fn run(&mut self, line: &str) -> String {
         self.pipe(line, None)
     }
 
+    #[track_caller]
+    fn run_ok(&mut self, line: &str) {
+        let output = self.run(line);
+        assert!(matches!(self.cluster.outcome_of(self.number), Some((0, _))), "{line}\n{output}");
+    }
+
     fn wait(&mut self, seconds: u64) {
-        self.cluster.run_until(self.cluster.now() + SimDuration::from_secs(seconds));
+        wait(&mut self.cluster, seconds);
     }
 }
 
@@ -153,7 +153,7 @@ fn a_watch_prints_every_step_of_a_pod() {
     let files = Arc::new(BTreeMap::new());
     prompt.cluster.submit(Input::Kubectl { invocation, line, files, stdin: None });
     prompt.wait(1);
-    prompt.run("run web --image=nginx:1.27");
+    prompt.run_ok("run web --image=nginx:1.27");
     prompt.wait(10);
     let shown = prompt.cluster.invocation(invocation).unwrap().output().to_owned();
     let states: Vec<&str> =
@@ -178,8 +178,8 @@ spec:
 #[test]
 fn files_go_into_containers_and_out_of_them() {
     let mut prompt = Prompt::new(1);
-    prompt.run("run web --image=nginx");
-    prompt.run("wait --for=condition=Ready pod/web --timeout=60s");
+    prompt.run_ok("run web --image=nginx");
+    prompt.run_ok("wait --for=condition=Ready pod/web --timeout=60s");
     for (name, text) in
         [("site/index.html", "a page\n"), ("site/deep/note", "x\n"), ("one.txt", "1\n")]
     {
@@ -220,8 +220,8 @@ fn files_go_into_containers_and_out_of_them() {
 #[test]
 fn containers_are_attached_to_and_looked_into() {
     let mut prompt = Prompt::new(1);
-    prompt.run("run web --image=nginx");
-    prompt.run("wait --for=condition=Ready pod/web --timeout=60s");
+    prompt.run_ok("run web --image=nginx");
+    prompt.run_ok("wait --for=condition=Ready pod/web --timeout=60s");
     let looked =
         prompt.run("debug web --image=busybox --target=web -i -c looker -- sh -c 'sleep 2; ps'");
     assert!(looked.starts_with("Targeting container \"web\"."), "{looked}");
@@ -235,7 +235,7 @@ fn containers_are_attached_to_and_looked_into() {
     assert_eq!(prompt.run("get pod copy -o jsonpath={.spec.containers[0].image}"), "nginx:1.27");
 
     assert_eq!(prompt.pipe("apply -f -", Some(ECHO)), "pod/echo created\n");
-    prompt.run("wait --for=condition=Ready pod/echo --timeout=60s");
+    prompt.run_ok("wait --for=condition=Ready pod/echo --timeout=60s");
     let output = prompt.pipe("attach -i -q echo", Some("hello\n"));
     assert_eq!(output, "<hello>\n");
     let done =
@@ -270,8 +270,8 @@ impl Prompt {
 #[test]
 fn a_shell_in_a_container_is_typed_into() {
     let mut prompt = Prompt::new(1);
-    prompt.run("run talk --image=busybox:1.36 -- sleep 600");
-    prompt.run("wait --for=condition=Ready pod/talk --timeout=30s");
+    prompt.run_ok("run talk --image=busybox:1.36 -- sleep 600");
+    prompt.run_ok("wait --for=condition=Ready pod/talk --timeout=30s");
     // Newlines in pasted text arrive as carriage returns.
     let typed = ["for i in 1 2; do\r  echo $i\rdone\r", "hostname\r", "exit 3\r"];
     insta::assert_snapshot!(prompt.at_terminal("exec -it talk -- sh", &typed), @r"

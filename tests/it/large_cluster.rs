@@ -7,7 +7,7 @@ use podlab::model::{Meta, Pod};
 use podlab::session::Session;
 use podlab::session::bench::{self, Bench};
 
-use crate::ha::kubectl;
+use crate::harness::{kubectl, kubectl_ok};
 
 #[test]
 fn components_goals_and_tables_leave_a_running_pod_compact() {
@@ -43,9 +43,9 @@ fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
     let managers_before = managers();
 
     cluster.run_until(cluster.now() + SimDuration::from_secs(11));
-    kubectl(&mut cluster, "run late --image=nginx");
-    kubectl(&mut cluster, "label nodes,deployments,replicasets,pods --all seen=yes");
-    kubectl(&mut cluster, "scale deployment load-160 --replicas=200");
+    kubectl_ok(&mut cluster, "run late --image=nginx");
+    kubectl_ok(&mut cluster, "label nodes,deployments,replicasets,pods --all seen=yes");
+    kubectl_ok(&mut cluster, "scale deployment load-160 --replicas=200");
     cluster.run_until(cluster.now() + SimDuration::from_secs(5));
 
     let after = read();

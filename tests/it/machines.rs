@@ -1,14 +1,10 @@
 //! Tests of static Pod manifests and graceful node shutdown in a whole cluster.
 
-use podlab::cluster::{Cluster, Fault, Input};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::cluster::{Fault, Input};
+use podlab::engine::SimTime;
 use podlab::kubelet::KubeletConfiguration;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
-}
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 #[test]
 fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
@@ -19,20 +15,20 @@ fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
             "debug node/master-1 --image=busybox -- mv /host{from}/kube-scheduler.yaml /host{to}/"
         )
     };
-    kubectl(&mut cluster, &move_manifest("/etc/kubernetes/manifests", "/tmp"));
+    kubectl_ok(&mut cluster, &move_manifest("/etc/kubernetes/manifests", "/tmp"));
     wait(&mut cluster, 20);
     let pods = kubectl(&mut cluster, "get pods -n kube-system -o name");
     assert!(
         pods.contains("kube-controller-manager-master-1") && !pods.contains("kube-scheduler"),
         "{pods}"
     );
-    kubectl(&mut cluster, "run web --image=nginx");
+    kubectl_ok(&mut cluster, "run web --image=nginx");
     wait(&mut cluster, 20);
     let web = kubectl(&mut cluster, "get pod web --no-headers");
     assert!(web.contains("Pending"), "{web}");
     // The scheduler is gone, so the Pod that restores its manifest sets `nodeName`.
     let back = "apiVersion: v1\nkind: Pod\nmetadata: {name: back}\nspec:\n  nodeName: master-1\n  restartPolicy: Never\n  volumes: [{name: host, hostPath: {path: /}}]\n  containers:\n  - {name: c, image: busybox, command: [mv, /host/tmp/kube-scheduler.yaml, /host/etc/kubernetes/manifests/], volumeMounts: [{name: host, mountPath: /host}]}\n";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(back));
+    apply_ok(&mut cluster, back);
     wait(&mut cluster, 45);
     let web = kubectl(&mut cluster, "get pod web --no-headers");
     assert!(web.contains("Running"), "{web}");
@@ -48,7 +44,7 @@ fn a_machine_that_is_shut_down_lets_its_pods_end_and_then_goes_off() {
         spec.nodes[0].kubelet = Some(kubelet);
     });
     cluster.run_until(SimTime::from_secs(25));
-    kubectl(&mut cluster, "create deployment web --image=nginx --replicas=2");
+    kubectl_ok(&mut cluster, "create deployment web --image=nginx --replicas=2");
     wait(&mut cluster, 20);
     cluster.submit(Input::Fault(Fault::NodeShutdown { node: "node-1".into() }));
     wait(&mut cluster, 1);

@@ -11,9 +11,9 @@ mod access;
 mod admission;
 /// The API and the in-process kubectl, in the cases that Kubernetes' own end-to-end tests cover.
 mod api;
-/// Sessions as text, and their replay.
-mod app;
+/// Exams, on-call nights and learning paths.
 mod assessment;
+/// Sessions as text, and their replay.
 mod attempt;
 /// The tools for authors of lessons.
 mod authoring;
@@ -21,16 +21,19 @@ mod authoring;
 mod breaking;
 /// The WebAssembly module in Node, the page in Chromium, and `podlab web`.
 mod browser;
+/// A class: server, seats, teacher and databases.
 mod classroom;
 /// Smoke tests of a whole cluster.
 mod cluster;
-/// The controller manager against an API server, with stand-ins for scheduler and kubelets.
+/// Control-plane nodes from inside: ssh, etcd members, certificates, upgrades.
 mod control_plane;
+/// The controller manager against an API server, with stand-ins for scheduler and kubelets.
 mod controllers;
 /// Deletion edge cases.
 mod deletion;
 /// `etcdctl`, with and without quorum.
 mod etcdctl;
+/// `fastStart` against the ordinary start.
 mod fast_start;
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
@@ -40,7 +43,9 @@ mod fuzz;
 mod growth;
 /// Failures of control-plane nodes.
 mod ha;
+/// Racks, power, cooling and repairs.
 mod hall;
+mod harness;
 /// Images, and the programs and files in containers.
 mod images;
 /// Several API servers whose steps happen in any order.
@@ -49,6 +54,7 @@ mod interleaving;
 mod invariants;
 /// The in-process kubectl against a whole cluster.
 mod kubectl;
+/// What only clusters of many nodes and Pods do.
 mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;
@@ -92,10 +98,11 @@ mod storage;
 mod terminal;
 /// Source conventions: crate dependencies, file sizes, module docs.
 mod tidy;
-/// The `why` explanations.
 /// Kubeconfigs, progress, attempts and pasted text, however podlab ends.
 mod user_data;
+/// CSI drivers, attachments, snapshots, and which file survives what.
 mod volumes;
+/// The `why` explanations.
 mod why;
 /// The Kubernetes API over HTTPS, with the real kubectl as client.
 mod wire;

@@ -5,16 +5,12 @@ use podlab::cluster::{Addon, Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::LoadSpec;
 
-use crate::ha::{cluster_with, kubectl};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 pub(crate) fn cluster(addons: Vec<Addon>) -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, |spec| spec.addons = addons);
     cluster.run_until(SimTime::from_secs(60));
     cluster
-}
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
 }
 
 /// One Pod that uses 2 ms of CPU per request, with an HPA that targets 50% of its 100m request.
@@ -74,7 +70,7 @@ fn an_autoscaler_follows_the_load_up_at_once_and_down_after_five_minutes() {
     assert_eq!(busy[0], format!("New size: 4; {above}"));
     let top = kubectl(&mut cluster, "top pods --sort-by=cpu --no-headers");
     assert_eq!(top.lines().count(), 5, "{top}");
-    kubectl(&mut cluster, "delete service shop");
+    kubectl_ok(&mut cluster, "delete service shop");
     let stopped = cluster.now();
     wait(&mut cluster, 270);
     assert_eq!(kubectl(&mut cluster, "get pods --no-headers").lines().count(), 5);
@@ -105,7 +101,7 @@ fn a_metrics_server_that_is_gone_leaves_its_api_unavailable() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
     deploy_shop(&mut cluster);
     wait(&mut cluster, 60);
-    kubectl(&mut cluster, "scale deployment metrics-server -n kube-system --replicas=0");
+    kubectl_ok(&mut cluster, "scale deployment metrics-server -n kube-system --replicas=0");
     wait(&mut cluster, 5);
     let service = kubectl(&mut cluster, "get apiservice v1beta1.metrics.k8s.io --no-headers");
     assert!(service.contains("False (MissingEndpoints)"), "{service}");
@@ -117,7 +113,7 @@ fn a_metrics_server_that_is_gone_leaves_its_api_unavailable() {
 fn kubelets_that_sign_their_own_certificates_are_not_believed_unless_told() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
     let patch = r#"[{"op":"replace","path":"/spec/strategy","value":{"type":"Recreate"}},{"op":"remove","path":"/spec/template/spec/containers/0/args/5"}]"#;
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         &format!("patch deployment metrics-server -n kube-system --type=json -p '{patch}'"),
     );
@@ -139,7 +135,7 @@ fn what_never_waits_burns_up_to_its_limit() {
             r#"{{"name":"{name}","image":"busybox:1.36","command":["sh","-c","while :; do :; done"]{limits}}}"#
         );
         let overrides = format!(r#"{{"spec":{{"containers":[{container}]}}}}"#);
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             &format!("run {name} --image=busybox:1.36 --overrides='{overrides}'"),
         );
@@ -162,7 +158,7 @@ fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() 
     let output =
         kubectl(&mut cluster, "create deployment crowd --image=podlab/idle:1 --replicas=60");
     assert!(output.contains("created"), "{output}");
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "set resources deployment heapster -n kube-system --limits=memory=56Mi --requests=memory=50Mi",
     );
@@ -186,7 +182,7 @@ fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() 
 #[test]
 fn the_kubelet_tells_what_its_containers_use() {
     let mut cluster = cluster(Vec::new());
-    kubectl(&mut cluster, "create deployment web --image=podlab/web:1");
+    kubectl_ok(&mut cluster, "create deployment web --image=podlab/web:1");
     wait(&mut cluster, 30);
     let node = kubectl(&mut cluster, "get pods -l app=web -o jsonpath={..nodeName}");
     let (_, summary) = cluster.ask_kubelet_server(&node, "/stats/summary").unwrap().unwrap();
@@ -217,10 +213,10 @@ fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     deploy_shop(&mut cluster);
     start_load(&mut cluster);
     let rule = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: alerts, namespace: monitoring}\ndata:\n  rules.yaml: |\n    groups: [{name: a, rules: [{alert: ShopErrors, expr: 'sum(rate(http_requests_total{service=\"shop\",code!=\"200\"}[1m])) > 5', for: 15s}]}]\n";
-    crate::ha::kubectl_with_stdin(&mut cluster, "apply -f -", Some(rule));
+    apply_ok(&mut cluster, rule);
     wait(&mut cluster, 120);
     assert_eq!(cluster.pages(), [], "nobody is called while all is well");
-    kubectl(&mut cluster, "scale deployment shop --replicas=0");
+    kubectl_ok(&mut cluster, "scale deployment shop --replicas=0");
     wait(&mut cluster, 60);
     assert!(cluster.pages().iter().any(|page| &*page.name == "ShopErrors" && page.is_firing()));
     let query = "exec -n monitoring deploy/prometheus -c prometheus -- promtool query instant http://localhost:9090";
@@ -229,7 +225,7 @@ fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
         output.contains("ALERTS{alertname=\"ShopErrors\", alertstate=\"firing\"} => 1 @["),
         "{output}"
     );
-    kubectl(&mut cluster, "scale deployment shop --replicas=1");
+    kubectl_ok(&mut cluster, "scale deployment shop --replicas=1");
     wait(&mut cluster, 120);
     assert!(cluster.pages().iter().all(|page| !page.is_firing()));
 }

@@ -9,8 +9,7 @@ use std::sync::Arc;
 use podlab::scenario::load;
 use podlab::session::Session;
 
-use crate::app::podlab;
-use crate::shipped::program;
+use crate::harness::{podlab, program};
 
 /// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the
 /// one-character form.

@@ -1,8 +1,8 @@
 //! Tests of owner references: adoption of orphans, custom resources as owners, and disruption
 //! budgets for owners without a scale.
 
-use crate::ha::{kubectl, kubectl_with_stdin};
-use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster, wait};
+use crate::harness::{apply_ok, kubectl, kubectl_with_stdin, wait};
+use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster};
 
 const DATABASE: &str = "apiVersion: apps/v1
 kind: StatefulSet
@@ -33,7 +33,7 @@ fn assert_orphans_adopted(manifest: &str, kind: &str, name: &str, pods: usize) {
     wait(&mut cluster, 10);
     let orphaned = kubectl(&mut cluster, list_owners);
     assert!(!orphaned.contains("Set"), "{orphaned}");
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest));
+    apply_ok(&mut cluster, manifest);
     wait(&mut cluster, 20);
     let after = kubectl(&mut cluster, list_owners);
     assert_eq!(before, after, "the same Pods with an owner of the same kind");
@@ -110,7 +110,7 @@ kind: CronTab
 metadata: {name: tab}
 spec: {replicas: 4}
 ";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(tab));
+    apply_ok(&mut cluster, tab);
     let uid = kubectl(&mut cluster, "get crontab tab -o jsonpath={.metadata.uid}");
     let owners = format!(
         "ownerReferences: [{{apiVersion: stable.example.com/v1, kind: CronTab, name: tab, uid: {uid}, controller: true, \
@@ -163,7 +163,7 @@ kind: PodDisruptionBudget
 metadata: {name: tab}
 spec: {minAvailable: 50%, selector: {matchLabels: {app: tab}}}
 ";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(budget));
+    apply_ok(&mut cluster, budget);
     wait(&mut cluster, 5);
     let jsonpath = "get pdb tab -o jsonpath={.status.expectedPods}/{.status.desiredHealthy}/{.status.currentHealthy}";
     assert_output(&mut cluster, jsonpath, &["4/2/1"]);

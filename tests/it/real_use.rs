@@ -2,10 +2,10 @@
 //! but idle and one busy without requests.
 
 use podlab::cluster::{Addon, Cluster};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimTime;
 use serde_json::json;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{cluster_with, kubectl, kubectl_with_stdin, wait};
 
 fn two_schedulers() -> Cluster {
     let by_use = json!({"schedulerName": "by-use", "plugins": {"score": {"enabled": [{"name": "RealUse", "weight": 5}]}}});
@@ -30,10 +30,6 @@ fn two_schedulers() -> Cluster {
     );
     wait(&mut cluster, 120);
     cluster
-}
-
-fn wait(cluster: &mut Cluster, secs: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
 fn create_pod(cluster: &mut Cluster, name: &str, spec: &str) {

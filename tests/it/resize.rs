@@ -1,9 +1,9 @@
 //! Tests of in-place Pod resize: validation, allocation, restarts and deferral.
 
 use podlab::cluster::{Cluster, NodePool};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimTime;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 /// One node of four CPUs and 8Gi, and a Pod on it.
 fn cluster_with_pods(manifests: &str) -> Cluster {
@@ -15,10 +15,6 @@ fn cluster_with_pods(manifests: &str) -> Cluster {
     assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
     wait(&mut cluster, 15);
     cluster
-}
-
-fn wait(cluster: &mut Cluster, secs: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
 fn pod(name: &str, resources: &str, more: &str) -> String {
@@ -114,14 +110,10 @@ fn what_does_not_fit_waits_until_somebody_leaves() {
             .contains(&format!("\"generation\":2,\"error\":\"{why}\"}}"))
     );
     // The scheduler counts the desired requests, so no other Pod takes the capacity.
-    kubectl_with_stdin(
-        &mut cluster,
-        "apply -f -",
-        Some(&pod("other", "{requests: {cpu: 100m}}", "")),
-    );
+    apply_ok(&mut cluster, &pod("other", "{requests: {cpu: 100m}}", ""));
     wait(&mut cluster, 5);
     assert_eq!(field(&mut cluster, "other", ".status.phase"), "Pending");
-    kubectl(&mut cluster, "delete pod big");
+    kubectl_ok(&mut cluster, "delete pod big");
     wait(&mut cluster, 10);
     assert_eq!(
         field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"),
@@ -169,7 +161,7 @@ fn the_api_refuses_what_no_node_could_do() {
         "The Pod \"web\" is invalid: spec.containers[0].resources.requests: Invalid value: \"3\": must be less than or equal \
          to cpu limit of 1\n"
     );
-    kubectl(&mut cluster, "create quota small --hard=requests.cpu=1");
+    kubectl_ok(&mut cluster, "create quota small --hard=requests.cpu=1");
     wait(&mut cluster, 5);
     assert_eq!(
         resize(&mut cluster, "web", r#"{"requests":{"cpu":"1500m"},"limits":{"cpu":"2"}}"#),
@@ -223,12 +215,12 @@ fn the_kubelet_admits_by_what_a_resized_or_deleted_pod_leaves() {
     let mut cluster = cluster_with_pods(&pod("web", "{requests: {cpu: 500m}}", ""));
     let phase_of_bound = |cluster: &mut Cluster, name: &str| {
         let manifest = pod(name, "{requests: {cpu: '2'}}", "  nodeName: node-1\n");
-        kubectl_with_stdin(cluster, "apply -f -", Some(&manifest));
+        apply_ok(cluster, &manifest);
         wait(cluster, 5);
         field(cluster, name, ".status.phase") + &field(cluster, name, ".status.reason")
     };
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"3"}}"#);
     assert_eq!(phase_of_bound(&mut cluster, "beside"), "FailedOutOfcpu");
-    kubectl(&mut cluster, "delete pod web");
+    kubectl_ok(&mut cluster, "delete pod web");
     assert_eq!(phase_of_bound(&mut cluster, "instead"), "Running");
 }

@@ -7,7 +7,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::LoadSpec;
 
-use crate::ha::{cluster, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster, kubectl, wait};
 
 const FIRST_LINES: &str = "\
 Command \"rolling-update\" is deprecated, use \"rollout\" instead
@@ -35,13 +35,9 @@ spec: {selector: {app: nginx}, ports: [{port: 80}]}
 fn cluster_with_old_controller() -> Cluster {
     let mut cluster = cluster(1, 2, 1);
     cluster.run_until(SimTime::from_secs(25));
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(OLD));
+    apply_ok(&mut cluster, OLD);
     wait(&mut cluster, 20);
     cluster
-}
-
-fn wait(cluster: &mut Cluster, secs: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
 /// Runs a command with a timeout of ten minutes.

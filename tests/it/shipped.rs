@@ -2,15 +2,10 @@
 //! features.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
-/// `PODLAB_SHIPPED` names a binary that was built without dev-dependencies.
-#[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
-pub(crate) fn program() -> PathBuf {
-    std::env::var_os("PODLAB_SHIPPED")
-        .map_or_else(|| PathBuf::from(env!("CARGO_BIN_EXE_podlab")), PathBuf::from)
-}
+use crate::harness::program;
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]

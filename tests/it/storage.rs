@@ -1,62 +1,13 @@
 //! Tests of persistent volumes and their data in a whole cluster.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
+use podlab::cluster::Cluster;
 
-use podlab::cluster::{Cluster, ClusterSpec, Input, NodePool};
-use podlab::engine::trace::Recording;
-use podlab::engine::{Seed, SimDuration};
-use podlab::machine::Catalogue;
+use crate::harness::{apply_ok, cluster, kubectl, kubectl_ok, wait};
 
-struct Harness {
-    cluster: Cluster,
-    next: u64,
-}
-
-impl Harness {
-    fn new() -> Self {
-        let spec = ClusterSpec {
-            control_planes: 1,
-            control_plane_nodes: false,
-            nodes: vec![NodePool { count: 2, ..NodePool::default() }],
-            ..ClusterSpec::default()
-        };
-        let catalogue = Arc::new(Catalogue::built_in().unwrap());
-        let cluster = Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap();
-        let mut harness = Self { cluster, next: 1 };
-        harness.wait(25);
-        harness
-    }
-
-    fn wait(&mut self, seconds: u64) {
-        let until = self.cluster.now() + SimDuration::from_secs(seconds);
-        self.cluster.run_until(until);
-    }
-
-    fn kubectl(&mut self, line: &str) -> String {
-        self.with_stdin(line, None)
-    }
-
-    fn apply(&mut self, manifest: &str) -> String {
-        self.with_stdin("apply -f -", Some(manifest.into()))
-    }
-
-    fn with_stdin(&mut self, line: &str, stdin: Option<String>) -> String {
-        let number = self.next;
-        self.next += 1;
-        let input = Input::Kubectl {
-            invocation: number,
-            line: line.to_owned(),
-            files: Arc::new(BTreeMap::new()),
-            stdin,
-        };
-        self.cluster.submit(input);
-        let end = self.cluster.now() + SimDuration::from_secs(60);
-        while self.cluster.outcome_of(number).is_none() && self.cluster.now() < end {
-            assert!(self.cluster.step());
-        }
-        self.cluster.outcome_of(number).unwrap().1.to_owned()
-    }
+fn two_nodes() -> Cluster {
+    let mut cluster = cluster(1, 2, 1);
+    wait(&mut cluster, 25);
+    cluster
 }
 
 const CLAIM: &str = r#"
@@ -90,33 +41,36 @@ spec:
 
 #[test]
 fn a_disk_is_made_attached_filled_and_moved_with_what_lies_on_it() {
-    let mut harness = Harness::new();
-    harness.apply(CLAIM);
-    harness.wait(5);
-    let nodes = harness.kubectl("get nodes -o name");
+    let mut cluster = two_nodes();
+    apply_ok(&mut cluster, CLAIM);
+    wait(&mut cluster, 5);
+    let nodes = kubectl(&mut cluster, "get nodes -o name");
     let names: Vec<String> =
         nodes.lines().map(|line| line.trim_start_matches("node/").to_owned()).collect();
-    let mut transcript = harness.kubectl("get pvc");
-    harness.apply(&pod(
-        "one",
-        &names[0],
-        "echo hello > /d/file; dd if=/dev/zero of=/d/big bs=1000000 count=2; ls /d; rm /d/big",
-    ));
-    harness.wait(20);
-    transcript += &harness.kubectl("get pod,pvc");
-    transcript += &harness.kubectl("logs one");
-    harness.apply(&pod("two", &names[1], "cat /d/file"));
-    harness.wait(10);
-    transcript += &harness.kubectl("get pod two");
-    harness.kubectl("delete pod one --wait=false");
-    harness.wait(60);
-    transcript += &harness.kubectl("get pods");
-    transcript += &harness.kubectl("logs two");
+    let mut transcript = kubectl(&mut cluster, "get pvc");
+    apply_ok(
+        &mut cluster,
+        &pod(
+            "one",
+            &names[0],
+            "echo hello > /d/file; dd if=/dev/zero of=/d/big bs=1000000 count=2; ls /d; rm /d/big",
+        ),
+    );
+    wait(&mut cluster, 20);
+    transcript += &kubectl(&mut cluster, "get pod,pvc");
+    transcript += &kubectl(&mut cluster, "logs one");
+    apply_ok(&mut cluster, &pod("two", &names[1], "cat /d/file"));
+    wait(&mut cluster, 10);
+    transcript += &kubectl(&mut cluster, "get pod two");
+    kubectl_ok(&mut cluster, "delete pod one --wait=false");
+    wait(&mut cluster, 60);
+    transcript += &kubectl(&mut cluster, "get pods");
+    transcript += &kubectl(&mut cluster, "logs two");
     for name in ["data", "one", "two"] {
         let events = format!(
             "get events --field-selector involvedObject.name={name} -o custom-columns=WHAT:.reason,TEXT:.message"
         );
-        transcript += &harness.kubectl(&events);
+        transcript += &kubectl(&mut cluster, &events);
     }
     let volume =
         transcript.split_whitespace().find(|word| word.starts_with("pvc-")).unwrap().to_owned();
@@ -195,16 +149,16 @@ spec: {containers: [{name: cli, image: "redis:8", command: [sleep, infinity]}]}
 
 #[test]
 fn what_a_redis_was_told_through_its_service_outlives_its_pod() {
-    let mut harness = Harness::new();
-    harness.apply(CLAIM);
-    harness.apply(CACHE);
-    harness.wait(30);
-    assert_eq!(harness.kubectl("exec client -- redis-cli -h cache incr visits"), "1\n");
-    harness.kubectl("delete pod cache-0");
-    harness.wait(30);
-    assert_eq!(harness.kubectl("exec client -- redis-cli -h cache incr visits"), "2\n");
+    let mut cluster = two_nodes();
+    apply_ok(&mut cluster, CLAIM);
+    apply_ok(&mut cluster, CACHE);
+    wait(&mut cluster, 30);
+    assert_eq!(kubectl(&mut cluster, "exec client -- redis-cli -h cache incr visits"), "1\n");
+    kubectl_ok(&mut cluster, "delete pod cache-0");
+    wait(&mut cluster, 30);
+    assert_eq!(kubectl(&mut cluster, "exec client -- redis-cli -h cache incr visits"), "2\n");
     // The client is a Redis image without a server.
-    let refused = harness.kubectl("exec client -- redis-cli ping");
+    let refused = kubectl(&mut cluster, "exec client -- redis-cli ping");
     assert!(
         refused.starts_with("Could not connect to Redis at 127.0.0.1:6379: Connection refused\n"),
         "{refused}"
@@ -237,11 +191,11 @@ spec:
 
 #[test]
 fn a_postgres_wants_a_folder_of_its_own_on_a_disk_and_keeps_its_rows_there() {
-    let mut harness = Harness::new();
-    harness.apply(&CLAIM[..CLAIM.rfind("---").unwrap()]);
-    harness.apply(DATABASE);
-    harness.wait(40);
-    let log = harness.kubectl("logs db");
+    let mut cluster = two_nodes();
+    apply_ok(&mut cluster, &CLAIM[..CLAIM.rfind("---").unwrap()]);
+    apply_ok(&mut cluster, DATABASE);
+    wait(&mut cluster, 40);
+    let log = kubectl(&mut cluster, "logs db");
     assert!(
         log.contains("It contains a lost+found directory, perhaps due to it being a mount point."),
         "{log}"
@@ -253,10 +207,10 @@ fn a_postgres_wants_a_folder_of_its_own_on_a_disk_and_keeps_its_rows_there() {
     for (sql, output) in
         [("create table a(n int)", "CREATE TABLE\n"), ("select * from a", " n \n---\n(0 rows)\n\n")]
     {
-        harness.kubectl("delete pod db --now");
-        harness.apply(&below);
-        harness.wait(40);
+        kubectl_ok(&mut cluster, "delete pod db --now");
+        apply_ok(&mut cluster, &below);
+        wait(&mut cluster, 40);
         let run = "run cli -i --rm --quiet --restart=Never --image=postgres:17 --env=PGPASSWORD=secret -- psql -h db -U postgres -c";
-        assert_eq!(harness.kubectl(&format!("{run} '{sql}'")), output);
+        assert_eq!(kubectl(&mut cluster, &format!("{run} '{sql}'")), output);
     }
 }

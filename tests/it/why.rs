@@ -11,8 +11,8 @@ use podlab::session::{
     TimedEvent, Why,
 };
 
-use crate::ha::kubectl;
-use crate::workloads::{settled_cluster, wait};
+use crate::harness::{apply_ok, kubectl_ok, wait};
+use crate::workloads::settled_cluster;
 
 const WEB: &str = "apiVersion: apps/v1
 kind: Deployment
@@ -40,7 +40,7 @@ fn pods(cluster: &Cluster) -> Vec<String> {
 fn a_rollout_says_what_it_waits_for() {
     let mut cluster = settled_cluster(WEB);
     assert_eq!(explain(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Complete));
-    kubectl(&mut cluster, "set image deployment/web web=nginx:nope");
+    kubectl_ok(&mut cluster, "set image deployment/web web=nginx:nope");
     wait(&mut cluster, 20);
     let Some(RolloutStatus::WaitsForNewPods(waiting)) =
         explain(&cluster, Kind::Deployment, "web").standing
@@ -50,7 +50,7 @@ fn a_rollout_says_what_it_waits_for() {
     assert_eq!((waiting.updated, waiting.total, waiting.available), ((1, 3), (4, 4), (3, 3)));
     assert_eq!(waiting.pods.len(), 1);
     assert!(waiting.pods[0].reason.contains("Image"), "{waiting:?}");
-    kubectl(&mut cluster, "rollout pause deployment/web");
+    kubectl_ok(&mut cluster, "rollout pause deployment/web");
     wait(&mut cluster, 2);
     assert_eq!(explain(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Paused));
 }
@@ -59,7 +59,7 @@ fn a_rollout_says_what_it_waits_for() {
 fn who_goes_first_is_known_before_and_after() {
     let mut cluster = settled_cluster(WEB);
     let names = pods(&cluster);
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         &format!("annotate pod {} controller.kubernetes.io/pod-deletion-cost=-5", names[1]),
     );
@@ -73,7 +73,7 @@ fn who_goes_first_is_known_before_and_after() {
         );
         assert_eq!((order.len(), order[2].1), (3, None));
     }
-    kubectl(&mut cluster, "scale deployment web --replicas=2");
+    kubectl_ok(&mut cluster, "scale deployment web --replicas=2");
     wait(&mut cluster, 1);
     let chain = explain(&cluster, Kind::Pod, &names[1]).chain;
     let text = format!("3 Pods, 2 wanted: deleting {} (DeletionCost)", names[1]);
@@ -113,7 +113,7 @@ value: 30
     let mut cluster = settled_cluster(&manifests);
     let nodes = cluster.nodes().len();
     assert_eq!(nodes, 3);
-    crate::ha::kubectl_with_stdin(&mut cluster, "apply -f -", Some(&full("vip", "high")));
+    apply_ok(&mut cluster, &full("vip", "high"));
     wait(&mut cluster, 3);
     for name in ["b", "vip"] {
         let (preemptor, preemption) = explain(&cluster, Kind::Pod, name)
@@ -145,8 +145,8 @@ fn whoever_would_have_to_act_and_does_not_is_named() {
         cluster.submit(Input::Fault(Fault::StopComponent { component, node: None }));
     }
     wait(&mut cluster, 5);
-    kubectl(&mut cluster, "run lonely --image=nginx");
-    kubectl(&mut cluster, "scale deployment web --replicas=5");
+    kubectl_ok(&mut cluster, "run lonely --image=nginx");
+    kubectl_ok(&mut cluster, "scale deployment web --replicas=5");
     wait(&mut cluster, 5);
     assert_eq!(
         explain(&cluster, Kind::Pod, "lonely").absent,
@@ -194,7 +194,7 @@ spec:
         other => panic!("{other:?}"),
     }
     assert!(matches!(status(Kind::CronJob, "nightly"), Some(RolloutStatus::SleepsUntil(_))));
-    kubectl(&mut cluster, "get pods");
+    kubectl_ok(&mut cluster, "get pods");
 }
 
 const POLITE: &str = "apiVersion: v1
@@ -216,7 +216,7 @@ spec:
 #[test]
 fn who_left_when_asked_says_who_asked() {
     let mut cluster = settled_cluster(POLITE);
-    kubectl(&mut cluster, "delete pod polite --wait=false");
+    kubectl_ok(&mut cluster, "delete pod polite --wait=false");
     wait(&mut cluster, 5);
     let chain = explain(&cluster, Kind::Pod, "polite").chain;
     let verbs: Vec<&str> = chain.iter().map(|link| link.verb).collect();
@@ -227,7 +227,7 @@ fn who_left_when_asked_says_who_asked() {
 #[test]
 fn an_end_is_told_in_the_order_of_causes() {
     let mut cluster = settled_cluster(POLITE);
-    kubectl(&mut cluster, "delete pod deaf --wait=false");
+    kubectl_ok(&mut cluster, "delete pod deaf --wait=false");
     wait(&mut cluster, 8);
     let end = pod_terminations(&cluster).remove(0);
     let position = |is_it: fn(&TimedEvent<TerminationEvent>) -> bool| {

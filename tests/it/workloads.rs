@@ -6,7 +6,7 @@ use podlab::engine::{SimDuration, SimTime};
 
 use podlab::model::feature_gates::FeatureGates;
 
-use crate::ha::{cluster, cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster, cluster_with, kubectl, kubectl_with_stdin, wait};
 
 /// A cluster in which these objects have been applied a minute ago.
 pub(crate) fn settled_cluster(manifests: &str) -> Cluster {
@@ -16,10 +16,6 @@ pub(crate) fn settled_cluster(manifests: &str) -> Cluster {
     assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
     wait(&mut cluster, 60);
     cluster
-}
-
-pub(crate) fn wait(cluster: &mut Cluster, secs: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
 /// No controller has a key that keeps being retried.
@@ -173,7 +169,7 @@ spec:
     metadata: {labels: {app: db}}
     spec: {containers: [{name: db, image: nginx, lifecycle: {preStop: {sleep: {seconds: 5}}}}]}
 ";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(set));
+    apply_ok(&mut cluster, set);
     wait(&mut cluster, 60);
     assert_output(&mut cluster, "set image sts/db db=nginx:1.27", &["image updated"]);
     wait(&mut cluster, 2);

@@ -7,7 +7,8 @@ use podlab::apiserver::{Request, User, Verb};
 use podlab::cluster::{Cluster, Input};
 use podlab::model::Kind;
 
-use super::{cluster, kubectl, wait};
+use super::{cluster, kubectl};
+use crate::harness::{kubectl_ok, wait};
 
 const REJECTED: &str = "Error from server (TooManyRequests): the server has received too many requests and has asked us to try again later\n";
 const SERVED: &str = "pod/one\n";
@@ -75,7 +76,7 @@ fn a_greedy_client_starves_its_own_flow_but_no_other_level() {
     let mut cluster = flooded(true, SHORT_QUEUES, "ByNamespace");
     assert_eq!(get_pod(&mut cluster, "modest"), (REJECTED.into(), 0));
     assert_eq!(kubectl(&mut cluster, "--context=modest get nodes -o name"), "node/node-1\n");
-    kubectl(&mut cluster, "delete flowschema,prioritylevelconfiguration staff");
+    kubectl_ok(&mut cluster, "delete flowschema,prioritylevelconfiguration staff");
     assert_eq!(get_pod(&mut cluster, "modest"), (SERVED.into(), 0));
     wait(&mut cluster, 12);
     let usage = &cluster.deciding_server().server.flow_control().usage()["greedy"];

@@ -8,12 +8,12 @@ mod users;
 use std::sync::Arc;
 
 use podlab::cluster::{Cluster, ClusterSpec};
+use podlab::engine::Seed;
 use podlab::engine::trace::Recording;
-use podlab::engine::{Seed, SimDuration};
 use podlab::machine::Catalogue;
 use podlab::model::yaml;
 
-use crate::ha::{kubectl, kubectl_with_stdin};
+use crate::harness::{kubectl, kubectl_with_stdin, wait};
 
 fn spec(text: &str) -> ClusterSpec {
     let documents = yaml::read("spec.yaml", &format!("nodes: [{{count: 1}}]\n{text}")).unwrap();
@@ -34,10 +34,6 @@ fn cluster(spec_text: &str, manifests: &str) -> Cluster {
     assert!(output.lines().all(|line| line.ends_with(" created")), "{output}");
     wait(&mut cluster, 20);
     cluster
-}
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
 }
 
 /// Each line is for the prompt, or `sleep SECONDS`.

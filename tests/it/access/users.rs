@@ -1,6 +1,7 @@
 //! Credentials, roles and the chain of authorisers, as seen from kubectl.
 
 use super::{cluster, kubectl, spec, transcript};
+use crate::harness::kubectl_ok;
 
 const SHOP: &str = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}";
 
@@ -76,13 +77,13 @@ fn each_credential_and_role_gets_what_it_should() {
 fn a_service_account_token_works_until_the_account_is_deleted() {
     let mut cluster = cluster("", "{apiVersion: v1, kind: ServiceAccount, metadata: {name: bot}}");
     let token = kubectl(&mut cluster, "create token bot");
-    kubectl(&mut cluster, &format!("config set-credentials bot --token={token}"));
-    kubectl(&mut cluster, "config set-context bot --user=bot");
+    kubectl_ok(&mut cluster, &format!("config set-credentials bot --token={token}"));
+    kubectl_ok(&mut cluster, "config set-context bot --user=bot");
     assert!(
         kubectl(&mut cluster, "--context=bot auth whoami")
             .contains("system:serviceaccount:default:bot")
     );
-    kubectl(&mut cluster, "delete serviceaccount bot");
+    kubectl_ok(&mut cluster, "delete serviceaccount bot");
     assert!(kubectl(&mut cluster, "--context=bot get pods").contains("Unauthorized"));
 }
 

@@ -1,7 +1,7 @@
 //! Admission defaults from RuntimeClasses, IngressClasses and node topology labels.
 
-use super::{apply, booted_cluster, wait};
-use crate::ha::kubectl;
+use super::{apply, booted_cluster};
+use crate::harness::{kubectl, kubectl_ok, wait};
 
 #[test]
 fn classes_come_into_what_names_them() {
@@ -45,7 +45,7 @@ spec: {{runtimeClassName: {class}, containers: [{{name: c, image: nginx}}]{more}
         "get pod a -o jsonpath='{.spec.overhead.cpu} {.spec.nodeSelector.sandbox}'",
     );
     assert_eq!(output, "250m yes");
-    kubectl(&mut cluster, "create ingress shop --rule=a.b/=x:80");
+    kubectl_ok(&mut cluster, "create ingress shop --rule=a.b/=x:80");
     assert_eq!(
         kubectl(&mut cluster, "get ingress shop -o jsonpath='{.spec.ingressClassName}'"),
         "nginx"
@@ -55,8 +55,8 @@ spec: {{runtimeClassName: {class}, containers: [{{name: c, image: nginx}}]{more}
 #[test]
 fn a_pod_carries_the_zone_of_its_node() {
     let mut cluster = booted_cluster();
-    kubectl(&mut cluster, "label nodes --all topology.kubernetes.io/zone=a");
-    kubectl(&mut cluster, "run web --image=nginx");
+    kubectl_ok(&mut cluster, "label nodes --all topology.kubernetes.io/zone=a");
+    kubectl_ok(&mut cluster, "run web --image=nginx");
     wait(&mut cluster, 2);
     let output = kubectl(&mut cluster, "get pod web -o jsonpath='{.metadata.labels}'");
     assert_eq!(output, "{\"run\":\"web\",\"topology.kubernetes.io/zone\":\"a\"}");

@@ -3,19 +3,19 @@
 
 use podlab::cluster::Cluster;
 
-use super::{apply, booted_cluster, wait};
-use crate::ha::kubectl;
+use super::{apply, booted_cluster};
+use crate::harness::{kubectl, kubectl_ok, wait};
 
 fn cluster_with_three_pods() -> Cluster {
     let mut cluster = booted_cluster();
-    kubectl(&mut cluster, "create deployment web --image=nginx --replicas=3");
+    kubectl_ok(&mut cluster, "create deployment web --image=nginx --replicas=3");
     wait(&mut cluster, 2);
     cluster
 }
 
 /// Scales the Deployment and returns a field of all its Pods, sorted.
 fn scale(cluster: &mut Cluster, replicas: u32, field: &str) -> Vec<String> {
-    kubectl(cluster, &format!("scale deployment web --replicas={replicas}"));
+    kubectl_ok(cluster, &format!("scale deployment web --replicas={replicas}"));
     wait(cluster, 2);
     let output =
         kubectl(cluster, &format!("get pods --no-headers -o 'custom-columns=FIELD:{field}'"));
@@ -50,7 +50,7 @@ spec: {limits: [{type: Container, defaultRequest: {cpu: 50m}}]}";
 #[test]
 fn a_changed_service_account_takes_the_token_from_the_later_ones() {
     let mut cluster = cluster_with_three_pods();
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         r#"patch serviceaccount default -p '{"automountServiceAccountToken":false}'"#,
     );
@@ -61,14 +61,17 @@ fn a_changed_service_account_takes_the_token_from_the_later_ones() {
 #[test]
 fn a_label_of_the_namespace_refuses_the_later_ones() {
     let mut cluster = cluster_with_three_pods();
-    kubectl(&mut cluster, "label namespace default pod-security.kubernetes.io/enforce=restricted");
+    kubectl_ok(
+        &mut cluster,
+        "label namespace default pod-security.kubernetes.io/enforce=restricted",
+    );
     assert_eq!(scale(&mut cluster, 5, ".metadata.name").len(), 3);
 }
 
 #[test]
 fn a_quota_counts_each() {
     let mut cluster = cluster_with_three_pods();
-    kubectl(&mut cluster, "create quota few --hard=pods=7");
+    kubectl_ok(&mut cluster, "create quota few --hard=pods=7");
     wait(&mut cluster, 2);
     assert_eq!(scale(&mut cluster, 12, ".metadata.name").len(), 7);
 }

@@ -6,13 +6,9 @@ mod policies;
 mod webhooks;
 
 use podlab::cluster::Cluster;
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimTime;
 
-use crate::ha::{cluster, kubectl_with_stdin};
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
-}
+use crate::harness::{cluster, kubectl_with_stdin};
 
 fn booted_cluster() -> Cluster {
     let mut cluster = cluster(1, 2, 1);
@@ -20,6 +16,7 @@ fn booted_cluster() -> Cluster {
     cluster
 }
 
+#[must_use]
 fn apply(cluster: &mut Cluster, manifests: &str) -> String {
     kubectl_with_stdin(cluster, "apply -f -", Some(manifests))
 }

@@ -1,7 +1,7 @@
 //! Tests of ValidatingAdmissionPolicy and MutatingAdmissionPolicy.
 
-use super::{apply, booted_cluster, wait};
-use crate::ha::{kubectl, kubectl_with_stdin};
+use super::{apply, booted_cluster};
+use crate::harness::{apply_ok, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 #[test]
 fn a_policy_in_cel_denies_warns_and_takes_parameters() {
@@ -54,15 +54,15 @@ spec:
         kubectl(&mut cluster, "scale deployment ok --replicas=5"),
         "deployment.apps/ok scaled\n"
     );
-    kubectl(&mut cluster, "delete configmap limits");
+    kubectl_ok(&mut cluster, "delete configmap limits");
     assert!(kubectl(&mut cluster, "create deployment lost --image=nginx").ends_with(
         "denied request: failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction\n"
     ));
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "patch validatingadmissionpolicybinding few-here --type=merge -p '{\"spec\":{\"validationActions\":[\"Warn\",\"Audit\"]}}'",
     );
-    kubectl(&mut cluster, "create configmap limits --from-literal=most=3");
+    kubectl_ok(&mut cluster, "create configmap limits --from-literal=most=3");
     assert_eq!(
         kubectl(&mut cluster, "create deployment warned --image=nginx --replicas=4"),
         "Warning: Validation failed for ValidatingAdmissionPolicy 'few' with binding 'few-here': at most 3 replicas in default\n\
@@ -125,12 +125,12 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
     applyConfiguration:
       expression: 'Object{spec: Object.specx{replicas: 1}}'
 ";
-    apply(&mut cluster, &mutating_policy("whole", "deployments", selector));
+    apply_ok(&mut cluster, &mutating_policy("whole", "deployments", selector));
     let denied = "error: failed to create deployment: policy 'whole' with binding 'whole-here' denied request: error applying patch: \
                   invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.selector\n";
     assert_eq!(kubectl(&mut cluster, "create deployment web --image=nginx"), denied);
-    kubectl(&mut cluster, "delete mutatingadmissionpolicy whole");
-    apply(&mut cluster, &mutating_policy("wrong", "deployments", wrong));
+    kubectl_ok(&mut cluster, "delete mutatingadmissionpolicy whole");
+    apply_ok(&mut cluster, &mutating_policy("wrong", "deployments", wrong));
     let output = kubectl(&mut cluster, "create deployment web --image=nginx");
     assert!(
         output.ends_with(
@@ -139,7 +139,7 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
         ),
         "{output}"
     );
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "patch mutatingadmissionpolicy wrong --type=merge -p '{\"spec\":{\"failurePolicy\":\"Ignore\"}}'",
     );
@@ -152,7 +152,7 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
 #[test]
 fn a_policy_asks_what_the_user_may_do_and_is_told_what_is_wrong_with_it() {
     let mut cluster = booted_cluster();
-    apply(
+    apply_ok(
         &mut cluster,
         "apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -194,7 +194,10 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: ann}]
         "apps/v1, Kind=Deployment: ERROR: <input>:1:7: undefined field 'replicas'\n | object.replicas < 9\n | ......^\n"
     );
     let rule = "'[{\"op\":\"remove\",\"path\":\"/spec/validations/1\"}]'";
-    kubectl(&mut cluster, &format!("patch validatingadmissionpolicy owners --type=json -p {rule}"));
+    kubectl_ok(
+        &mut cluster,
+        &format!("patch validatingadmissionpolicy owners --type=json -p {rule}"),
+    );
     let prod = "apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, labels: {prod: 'yes'}}

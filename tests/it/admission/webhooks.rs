@@ -3,14 +3,14 @@
 use podlab::cluster::Cluster;
 use podlab::engine::SimDuration;
 
-use super::{apply, booted_cluster, wait};
-use crate::ha::kubectl;
+use super::{apply, booted_cluster};
+use crate::harness::{kubectl, kubectl_ok, wait};
 
 /// Deploys a webhook server with `rules` in the namespace `guard`, waits 30 s and applies
 /// `webhooks`.
 fn cluster_with_webhook(rules: &str, webhooks: &str) -> Cluster {
     let mut cluster = booted_cluster();
-    kubectl(&mut cluster, "create namespace guard");
+    kubectl_ok(&mut cluster, "create namespace guard");
     let rules: String = rules.lines().map(|line| format!("    {line}\n")).collect();
     let output = apply(
         &mut cluster,
@@ -77,7 +77,7 @@ fn a_validating_webhook_refuses_in_its_own_words() {
     let output = kubectl(&mut cluster, "run web --image=nginx:1.27");
     assert_eq!(output, "Warning: the guard has looked at it\npod/web created\n");
     // A controller reports the rejection in an event.
-    kubectl(&mut cluster, "create deployment shop --image=nginx:latest");
+    kubectl_ok(&mut cluster, "create deployment shop --image=nginx:latest");
     wait(&mut cluster, 5);
     let events = kubectl(&mut cluster, "get events --field-selector reason=FailedCreate");
     assert!(
@@ -111,9 +111,9 @@ fn the_guard_locked_inside() {
     let mut cluster = cluster_with_webhook("[]", &configuration("Validating", "pods", ""));
     assert_eq!(kubectl(&mut cluster, "run before --image=nginx:1.27"), "pod/before created\n");
     // Remove the webhook's only Pod; its replacement needs the webhook's approval.
-    kubectl(&mut cluster, "scale -n guard deploy/guard --replicas=0");
+    kubectl_ok(&mut cluster, "scale -n guard deploy/guard --replicas=0");
     wait(&mut cluster, 20);
-    kubectl(&mut cluster, "scale -n guard deploy/guard --replicas=1");
+    kubectl_ok(&mut cluster, "scale -n guard deploy/guard --replicas=1");
     wait(&mut cluster, 20);
     let why = "Internal error occurred: failed calling webhook \"guard.podlab.dev\": failed to call webhook: Post \
                \"https://guard.guard.svc:443/review?timeout=10s\": no endpoints available for service \"guard\"";
@@ -124,7 +124,7 @@ fn the_guard_locked_inside() {
     let events = kubectl(&mut cluster, "get events -n guard --field-selector reason=FailedCreate");
     assert!(events.contains(&format!("Error creating: {why}")), "{events}");
     // Webhook configurations are exempt from webhooks.
-    kubectl(&mut cluster, "delete validatingwebhookconfiguration guard");
+    kubectl_ok(&mut cluster, "delete validatingwebhookconfiguration guard");
     assert_eq!(kubectl(&mut cluster, "run after --image=nginx:1.27"), "pod/after created\n");
 }
 
@@ -142,7 +142,7 @@ fn a_webhook_that_hangs_takes_its_time_and_fails_as_it_was_told() {
          Post \"https://guard.guard.svc:443/review?timeout=3s\": context deadline exceeded\n"
     );
     assert!(cluster.now().since(started) >= SimDuration::from_secs(3));
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"replace\",\"path\":\"/webhooks/0/failurePolicy\",\"value\":\"Ignore\"}]'",
     );
@@ -158,7 +158,7 @@ fn selectors_and_conditions_say_who_is_asked() {
     let mut cluster =
         cluster_with_webhook("- deny: never", &configuration("Validating", "configmaps", more));
     assert_eq!(kubectl(&mut cluster, "create configmap free"), "configmap/free created\n");
-    kubectl(&mut cluster, "label namespace default guarded=yes");
+    kubectl_ok(&mut cluster, "label namespace default guarded=yes");
     let output = kubectl(&mut cluster, "create configmap caught");
     assert!(
         output.contains("admission webhook \"guard.podlab.dev\" denied the request: never"),
@@ -166,7 +166,7 @@ fn selectors_and_conditions_say_who_is_asked() {
     );
     // The match condition excludes writes by controllers.
     wait(&mut cluster, 1);
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "delete configmap kube-root-ca.crt --as=system:robot --as-group=system:masters",
     );

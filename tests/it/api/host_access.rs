@@ -1,7 +1,7 @@
 //! The network and the files of the node, as the kubelet and Pods use them.
 
 use super::{agnhost, apply, assert_transcript, cluster_with};
-use crate::ha::kubectl;
+use crate::harness::{kubectl, kubectl_ok};
 
 #[test]
 fn hooks_and_probes_go_to_the_host_that_they_name() {
@@ -12,7 +12,7 @@ fn hooks_and_probes_go_to_the_host_that_they_name() {
     let probe = format!("readinessProbe: {{tcpSocket: {{host: {ip}, port: 8080}}}}");
     apply(cluster, &agnhost("client", &format!("{hooks}, {probe}"), ""));
     assert_transcript(cluster, "$ wait pod/client --for=condition=Ready\npod/client condition met");
-    kubectl(cluster, "delete pod client");
+    kubectl_ok(cluster, "delete pod client");
     let log = kubectl(cluster, "logs server");
     assert!(log.contains("GET /echo?msg=hello") && log.contains("GET /echo?msg=bye"), "{log}");
 }

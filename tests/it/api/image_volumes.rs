@@ -1,7 +1,7 @@
 //! Volumes that hold the files of an image.
 
 use super::{agnhost, assert_transcript, cluster_with};
-use crate::ha::kubectl;
+use crate::harness::kubectl;
 
 fn pod(image: &str) -> String {
     let volumes = format!("volumes: [{{name: data, image: {{reference: '{image}'}}}}]");

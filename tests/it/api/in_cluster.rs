@@ -2,8 +2,8 @@
 
 use podlab::cluster::Cluster;
 
-use super::{agnhost, apply, cluster_with, wait};
-use crate::ha::{kubectl, kubectl_with_stdin};
+use super::{agnhost, apply, cluster_with};
+use crate::harness::{kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 const CLIENT: &str = "apiVersion: v1
 kind: Pod
@@ -40,13 +40,16 @@ fn a_pod_may_do_what_its_account_may() {
         CONFIG_MAPS,
         r#"system:serviceaccount:default:default\" cannot list"#,
     );
-    kubectl(cluster, "create rolebinding edit --clusterrole=edit --serviceaccount=default:default");
+    kubectl_ok(
+        cluster,
+        "create rolebinding edit --clusterrole=edit --serviceaccount=default:default",
+    );
     let post = TOKEN.to_owned()
         + r#" -H "Content-Type: application/yaml" -d "metadata: {name: made}" -w %{http_code}"#;
     assert_curl(cluster, &post, CONFIG_MAPS, "}201");
     assert_curl(cluster, TOKEN, CONFIG_MAPS, r#""name": "made""#);
     assert_curl(cluster, TOKEN, "/api/v1/watch/pods", "is not modelled");
-    kubectl(cluster, "delete serviceaccount default");
+    kubectl_ok(cluster, "delete serviceaccount default");
     wait(cluster, 5);
     assert_curl(cluster, TOKEN, CONFIG_MAPS, "Unauthorized");
 }
@@ -63,7 +66,7 @@ fn the_token_of_a_pod_names_it_and_ends_with_it() {
     {
         assert!(output.contains(wanted), "{output}");
     }
-    kubectl(cluster, "delete pod client");
+    kubectl_ok(cluster, "delete pod client");
     let output = kubectl_with_stdin(cluster, "create -f - -o jsonpath={.status}", Some(&review));
     assert!(output.contains("has been invalidated"), "{output}");
 }
@@ -74,7 +77,7 @@ fn the_root_certificate_comes_back() {
     for line in
         ["delete cm kube-root-ca.crt", r#"patch cm kube-root-ca.crt -p '{"data":{"ca.crt":""}}'"#]
     {
-        kubectl(cluster, line);
+        kubectl_ok(cluster, line);
         wait(cluster, 2);
         assert!(kubectl(cluster, "get cm kube-root-ca.crt -o yaml").contains("BEGIN CERTIFICATE"));
     }
@@ -83,7 +86,7 @@ fn the_root_certificate_comes_back() {
 #[test]
 fn a_token_is_verified_with_the_published_key() {
     let key = podlab::wire::token_key::generate().unwrap();
-    let cluster = &mut crate::ha::cluster_with(1, 1, 1, |spec| spec.signing_key = Some(key));
+    let cluster = &mut crate::harness::cluster_with(1, 1, 1, |spec| spec.signing_key = Some(key));
     wait(cluster, 25);
     apply(cluster, &agnhost("client", "args: [inclusterclient, --poll-interval=2]", ""));
     let log = kubectl(cluster, "logs client");

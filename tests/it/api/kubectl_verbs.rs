@@ -1,7 +1,7 @@
 //! Verbs of the in-process kubectl with several objects, selectors and less common kinds.
 
 use super::{CONFIG_MAPS, assert_transcript, cluster_with, workload};
-use crate::ha::{kubectl, kubectl_with_stdin};
+use crate::harness::{kubectl, kubectl_ok, kubectl_with_stdin};
 
 #[test]
 fn rollout_names_the_kind_that_has_no_history() {
@@ -80,7 +80,7 @@ fn load_balancer_addresses_are_printed_whole() {
     );
     let status =
         r#"{"status":{"loadBalancer":{"ingress":[{"hostname":"a-long-name.lb.example.com"}]}}}"#;
-    kubectl(&mut cluster, &format!("patch svc web --subresource=status -p '{status}'"));
+    kubectl_ok(&mut cluster, &format!("patch svc web --subresource=status -p '{status}'"));
     let output = kubectl(&mut cluster, "get svc web -o wide");
     assert!(output.contains(" a-long-name.lb.example.com "), "{output}");
 }

@@ -13,13 +13,9 @@ mod volumes;
 mod webhook_certificates;
 
 use podlab::cluster::Cluster;
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimTime;
 
-use crate::ha::{cluster, kubectl, kubectl_with_stdin};
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
-}
+use crate::harness::{cluster, kubectl, kubectl_with_stdin, wait};
 
 /// A cluster of one node, 20 s after `manifests` were applied.
 fn cluster_with(manifests: &str) -> Cluster {

@@ -1,7 +1,7 @@
 //! ControllerRevisions whose names or numbers collide.
 
-use super::{apply, cluster_with, wait, workload};
-use crate::ha::kubectl;
+use super::{apply, cluster_with, workload};
+use crate::harness::{kubectl, kubectl_ok, wait};
 
 #[test]
 fn a_taken_name_counts_as_a_collision() {
@@ -10,7 +10,7 @@ fn a_taken_name_counts_as_a_collision() {
         let mut cluster = cluster_with(&manifest);
         let name =
             kubectl(&mut cluster, "get controllerrevisions -o jsonpath={.items[0].metadata.name}");
-        kubectl(&mut cluster, &format!("delete {kind} a"));
+        kubectl_ok(&mut cluster, &format!("delete {kind} a"));
         wait(&mut cluster, 40);
         let other = format!(
             "apiVersion: apps/v1\nkind: ControllerRevision\nmetadata: {{name: {name}}}\ndata: {{a: b}}\n"
@@ -39,7 +39,7 @@ fn of_equal_revisions_the_older_goes_first_and_then_the_lower_name() {
         &workload("apps/v1", "StatefulSet", "a", "selector: {matchLabels: {app: a}}"),
     );
     for (limit, kept) in [(2, "b c"), (1, "c")] {
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             &format!(r#"patch statefulset a -p '{{"spec": {{"revisionHistoryLimit": {limit}}}}}'"#),
         );

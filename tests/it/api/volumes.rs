@@ -46,7 +46,7 @@ allowVolumeExpansion: true";
         $ get pvc,pv -o jsonpath={..capacity.storage}{..conditions}
         3Gi 3Gi"#,
     );
-    let events = crate::ha::kubectl(&mut cluster, "events --for pvc/data");
+    let events = crate::harness::kubectl(&mut cluster, "events --for pvc/data");
     assert!(
         ["ExternalExpanding", "Resizing", "VolumeResizeSuccessful"]
             .iter()

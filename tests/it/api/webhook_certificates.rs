@@ -5,7 +5,7 @@ use serde_json::json;
 use podlab::model::ByteString;
 
 use super::{apply, cluster_with};
-use crate::ha::kubectl;
+use crate::harness::{kubectl, kubectl_ok};
 
 const SERVER: &str = "apiVersion: v1
 kind: Secret
@@ -42,7 +42,7 @@ fn the_bundle_must_vouch_for_the_name_of_the_service() {
         ("other", &pem, "x509: certificate is valid for guard.default.svc, not other.default.svc"),
         ("guard", &pem, "configmap/a created"),
     ] {
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             &format!("expose pod guard --name={service} --port=443 --target-port=8443"),
         );

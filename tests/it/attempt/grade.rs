@@ -8,7 +8,7 @@ use podlab::scenario::{LessonAction, load};
 use podlab::session::Session;
 
 use super::SAMPLE;
-use crate::app::podlab;
+use crate::harness::podlab;
 
 const LESSON: &str = include_str!("../classroom/lesson.yaml");
 

@@ -11,7 +11,7 @@ use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
-use crate::app::{Terminal, assert_shows, at_home, podlab, press};
+use crate::harness::{Terminal, assert_shows, at_home, podlab, press};
 
 fn started(folder: &Path) -> App {
     let mut app = at_home();

@@ -5,9 +5,8 @@ use serde_json::json;
 
 use super::access::{seated, upload};
 use super::server::Server;
+use crate::harness::{Terminal, podlab};
 #[cfg(unix)]
-use crate::app::Terminal;
-use crate::app::podlab;
 
 fn typed(invocation: u64, line: &str) -> String {
     format!(

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 
 use super::server::{LESSON, Postgres};
-use crate::shipped::program;
+use crate::harness::program;
 
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
 fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {

@@ -1,6 +1,6 @@
 //! `podlab classroom` and PostgreSQL as processes on loopback.
 
-use std::io::{BufRead, BufReader, Write};
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::sync::LazyLock;
@@ -12,7 +12,7 @@ use tokio::runtime::Runtime;
 use podlab::class_server::client::{Address, Client};
 use podlab::class_server::tls::Trust;
 
-use crate::shipped::program;
+use crate::harness::program;
 
 pub(super) const LESSON: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");

@@ -10,7 +10,7 @@ use podlab::classroom::teacher_client::TeacherClient;
 use podlab::tui::App;
 
 use super::server::{RUNTIME, Server};
-use crate::app::{Terminal, at_home, podlab, press};
+use crate::harness::{Terminal, at_home, podlab, press};
 
 pub(super) const TEACHER: usize = 0;
 

@@ -9,9 +9,8 @@ mod tools;
 mod web_servers;
 
 use podlab::cluster::{Cluster, ClusterSpec};
-use podlab::engine::SimDuration;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{cluster_with, kubectl, kubectl_with_stdin, wait};
 
 const AGNHOST: &str = "image: 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'";
 
@@ -32,7 +31,7 @@ impl Transcript {
     }
 
     fn wait(&mut self, secs: u64) {
-        self.cluster.run_until(self.cluster.now() + SimDuration::from_secs(secs));
+        wait(&mut self.cluster, secs);
     }
 
     fn apply(&mut self, manifest: &str) {

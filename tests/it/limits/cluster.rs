@@ -9,20 +9,7 @@ use podlab::model::limits::Limit;
 use podlab::model::{Kind, Object};
 
 use super::FILL_FILES;
-use crate::ha::{cluster, kubectl, kubectl_with_stdin};
-
-fn wait(cluster: &mut Cluster, seconds: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
-}
-
-#[track_caller]
-fn wait_until(cluster: &mut Cluster, is_reached: impl Fn(&Cluster) -> bool) {
-    let end = cluster.now() + SimDuration::from_secs(1_200);
-    while !is_reached(cluster) {
-        assert!(cluster.now() < end, "it never happened");
-        cluster.run_until(cluster.now() + SimDuration::from_millis(100));
-    }
-}
+use crate::harness::{cluster, kubectl, kubectl_ok, kubectl_with_stdin, wait, wait_until};
 
 fn one_node() -> Cluster {
     let mut cluster = cluster(1, 1, 1);
@@ -36,7 +23,7 @@ fn running(script: &str) -> Cluster {
     let created =
         kubectl(&mut cluster, &format!("run box --image=busybox:1.36 -- sh -c '{script}'"));
     assert_eq!(created, "pod/box created\n");
-    kubectl(&mut cluster, "wait --for=condition=Ready pod/box");
+    kubectl_ok(&mut cluster, "wait --for=condition=Ready pod/box");
     cluster
 }
 
@@ -66,7 +53,7 @@ fn a_million_replicas_stop_at_the_limit_and_can_be_scaled_down() {
     assert!(refusal.contains("is forbidden: podlab holds at most 10110 Pods here"), "{refusal}");
     assert_eq!(kubectl(&mut cluster, "create configmap other"), "configmap/other created\n");
 
-    kubectl(&mut cluster, &format!("scale replicaset web --replicas={}", max - 100));
+    kubectl_ok(&mut cluster, &format!("scale replicaset web --replicas={}", max - 100));
     wait_until(&mut cluster, |cluster| cluster.count_of(Kind::Pod) <= max - 100);
     assert_eq!(kubectl(&mut cluster, "run one-more --image=nginx"), "pod/one-more created\n");
     assert_eq!(cluster.exceeded_limits().len(), 1);
@@ -117,7 +104,7 @@ fn large_objects_are_refused_until_etcd_has_forgotten_the_deleted_ones() {
     assert_eq!(cluster.count_of(Kind::ConfigMap) - before, 268);
     assert_eq!(kubectl(&mut cluster, "create configmap small"), "configmap/small created\n");
 
-    kubectl(&mut cluster, "delete configmap large-0 large-1");
+    kubectl_ok(&mut cluster, "delete configmap large-0 large-1");
     wait(&mut cluster, 600);
     create(&mut cluster, "again");
     assert_eq!(kubectl(&mut cluster, "get configmap again -o name"), "configmap/again\n");
@@ -133,7 +120,7 @@ fn files_can_be_written_again_once_the_others_are_deleted() {
     let refusal = kubectl(&mut cluster, write);
     assert!(refusal.contains("podlab: its own limit on files and logs is reached"), "{refusal}");
 
-    kubectl(&mut cluster, "exec box -- sh -c 'rm /f*'");
+    kubectl_ok(&mut cluster, "exec box -- sh -c 'rm /f*'");
     wait(&mut cluster, 12);
     assert_eq!(kubectl(&mut cluster, write), "hello\n");
 }
@@ -142,7 +129,7 @@ fn files_can_be_written_again_once_the_others_are_deleted() {
 fn fork_bombs_in_many_pods_stop_at_the_limit() {
     let mut cluster = one_node();
     let script = "i=0; while [ $i -lt 120 ]; do sleep 1d & i=$((i+1)); done; wait";
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         &format!("create deployment forks --image=busybox:1.36 --replicas=100 -- sh -c '{script}'"),
     );
@@ -189,8 +176,8 @@ fn after_a_rotation_logs_shows_the_new_file_and_a_follower_reads_on() {
 #[test]
 fn a_burner_uses_a_core_in_top() {
     let mut cluster = crate::metrics::cluster(vec![podlab::cluster::Addon::MetricsServer]);
-    kubectl(&mut cluster, "run dd --image=busybox:1.36 -- dd if=/dev/zero of=/dev/null");
-    kubectl(&mut cluster, "run sha --image=busybox:1.36 -- sha1sum /dev/zero");
+    kubectl_ok(&mut cluster, "run dd --image=busybox:1.36 -- dd if=/dev/zero of=/dev/null");
+    kubectl_ok(&mut cluster, "run sha --image=busybox:1.36 -- sha1sum /dev/zero");
     wait(&mut cluster, 120);
 
     let top = kubectl(&mut cluster, "top pods --no-headers");

@@ -3,7 +3,7 @@
 use podlab::cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
-use crate::app::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press};
 
 fn run_filler() -> String {
     format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")
@@ -29,7 +29,7 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let exceeded = app.session().unwrap().exceeded_limit();
     drop(app);
 
-    let (_, grade) = crate::app::podlab(folder.path(), "grade -o json hello-pod-1.jsonl");
+    let (_, grade) = crate::harness::podlab(folder.path(), "grade -o json hello-pod-1.jsonl");
     assert!(grade.contains("podlab holds at most 256 MiB of files and logs"), "{grade}");
 
     let mut app = started();
@@ -49,7 +49,7 @@ mod capped {
     use std::process::{Command, Stdio};
 
     use super::*;
-    use crate::shipped::program;
+    use crate::harness::program;
 
     /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of
     /// processor time.

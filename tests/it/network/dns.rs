@@ -3,8 +3,7 @@
 use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Addon, Cluster, DnsSpec, Fault, Input};
 
-use super::wait;
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 const MANIFESTS: &str = "\
 apiVersion: v1
@@ -50,7 +49,7 @@ fn dns_cluster(addons: &[Addon], domain: &str) -> Cluster {
         );
     });
     wait(&mut cluster, 60);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
+    apply_ok(&mut cluster, MANIFESTS);
     wait(&mut cluster, 40);
     cluster
 }
@@ -78,7 +77,7 @@ fn trace(cluster: &Cluster, host: &str) -> Trace {
 
 fn edit_corefile(cluster: &mut Cluster, change: impl Fn(&str) -> String) {
     let map = kubectl(cluster, "get configmap coredns -n kube-system -o yaml");
-    kubectl_with_stdin(cluster, "apply -f -", Some(&change(&map)));
+    apply_ok(cluster, &change(&map));
 }
 
 #[test]
@@ -110,7 +109,7 @@ fn coredns_answers_in_its_pods_as_the_schema_says() {
 #[test]
 fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
     let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
-    kubectl(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
+    kubectl_ok(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
     wait(&mut cluster, 30);
     // The rule of a Service without endpoints refuses at once.
     let (output, secs) = exec(&mut cluster, "curl -sS http://web");
@@ -130,7 +129,7 @@ fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
     );
 
     // Without the Service there is no reject rule, so queries time out.
-    kubectl(&mut cluster, "delete service kube-dns -n kube-system");
+    kubectl_ok(&mut cluster, "delete service kube-dns -n kube-system");
     wait(&mut cluster, 3);
     let (output, secs) = exec(&mut cluster, "curl -sS http://web");
     assert_eq!(output.lines().next(), Some("curl: (6) Could not resolve host: web"));
@@ -170,7 +169,7 @@ fn the_corefile_is_read_again_and_a_wrong_one_is_not_used() {
     );
     assert_eq!(exec(&mut cluster, "dig +short ldap.corp.example").0, "10.150.0.9\n");
     // A Pod that starts with the broken Corefile crashes.
-    kubectl(&mut cluster, "rollout restart deployment coredns -n kube-system");
+    kubectl_ok(&mut cluster, "rollout restart deployment coredns -n kube-system");
     wait(&mut cluster, 30);
     let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns");
     assert!(pods.contains("Error") || pods.contains("CrashLoopBackOff"), "{pods}");
@@ -181,7 +180,7 @@ fn a_cache_on_the_node_outlives_coredns_for_a_while() {
     let mut cluster = dns_cluster(&[Addon::CoreDns, Addon::NodeLocalDns], "cluster.local");
     let known = exec(&mut cluster, "dig +short web.default.svc.cluster.local").0;
     assert!(known.starts_with("10."), "{known}");
-    kubectl(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
+    kubectl_ok(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
     wait(&mut cluster, 10);
     assert_eq!(exec(&mut cluster, "dig +short web.default.svc.cluster.local").0, known);
     wait(&mut cluster, 30);
@@ -191,7 +190,7 @@ fn a_cache_on_the_node_outlives_coredns_for_a_while() {
 #[test]
 fn what_coredns_has_heard_it_goes_on_saying_without_an_api_server() {
     let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
-    kubectl(&mut cluster, "create service clusterip late --tcp=80");
+    kubectl_ok(&mut cluster, "create service clusterip late --tcp=80");
     cluster.submit(Input::Fault(Fault::StopComponent {
         node: Some("master-1".into()),
         component: podlab::cluster::ComponentName::KubeApiserver,
@@ -255,7 +254,7 @@ fn with_autopath_the_first_question_is_enough() {
         map.replace("pods insecure", "pods verified")
             .replace("        ready", "        ready\n        autopath @kubernetes")
     });
-    kubectl(&mut cluster, "rollout restart deployment coredns -n kube-system");
+    kubectl_ok(&mut cluster, "rollout restart deployment coredns -n kube-system");
     wait(&mut cluster, 40);
     assert_eq!(count_queries(&mut cluster), 1);
 }
@@ -268,7 +267,7 @@ fn the_cache_of_a_node_keeps_questions_out_of_the_table_where_they_race() {
             spec.kube_proxy.dns_race = 50;
         });
         wait(&mut cluster, 60);
-        kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
+        apply_ok(&mut cluster, MANIFESTS);
         wait(&mut cluster, 40);
         let node = kubectl(&mut cluster, "get pod tools -o jsonpath={.spec.nodeName}");
         let slow = (0..8)
@@ -306,7 +305,7 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
         }
     };
     cluster.submit(Input::Fault(proxy(false)));
-    kubectl(&mut cluster, &format!("delete pod -n kube-system {} --now", busy.name));
+    kubectl_ok(&mut cluster, &format!("delete pod -n kube-system {} --now", busy.name));
     wait(&mut cluster, 20);
     let count_answered = |cluster: &mut Cluster, command: &str| {
         (0..4).filter(|_| exec(cluster, command).0.starts_with("10.")).count()
@@ -347,7 +346,7 @@ fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
         }));
         wait(&mut cluster, 1);
     }
-    kubectl(&mut cluster, "create service clusterip late --tcp=80");
+    kubectl_ok(&mut cluster, "create service clusterip late --tcp=80");
     wait(&mut cluster, 2);
     // The Pod is not ready, so it is reachable by its IP but not through the Service.
     assert!(dig(&mut cluster, "web").starts_with(";; communications error"));

@@ -5,8 +5,8 @@ use podlab::cluster::{Cluster, Fault, Input, NetworkSpec, NodePool};
 use podlab::engine::SimDuration;
 use podlab::network::{LoadSource, LoadSpec, Outcome, Plugin};
 
-use super::{cluster_with_plugin, trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use super::{cluster_with_plugin, trace_from};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 const TWO_PODS: &str = "\
 apiVersion: v1
@@ -72,7 +72,7 @@ fn policies_hold_only_where_the_plugin_holds_them() {
     let mut ends = String::new();
     for plugin in [Plugin::Flannel, Plugin::Calico, Plugin::Weave] {
         let mut cluster = cluster_with_plugin(plugin, |_| (), TWO_PODS);
-        kubectl_with_stdin(&mut cluster, "apply -f -", Some(DENY));
+        apply_ok(&mut cluster, DENY);
         wait(&mut cluster, 2);
         let trace = trace_from(&cluster, "far", "web", 80);
         let hops: Vec<String> = trace
@@ -106,12 +106,12 @@ fn what_a_policy_drops_is_counted_as_its_own_cause() {
     wait(&mut cluster, 5);
     let before = cluster.loads()[load].total();
     assert!(before.of(Outcome::Ok) > 30 && before.lost() == 0, "{before:?}");
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(DENY));
+    apply_ok(&mut cluster, DENY);
     wait(&mut cluster, 10);
     let after = cluster.loads()[load].total();
     assert!(after.of(Outcome::Denied) > 50, "{after:?}");
     assert_eq!(after.lost(), after.of(Outcome::Denied));
-    kubectl(&mut cluster, "delete pod far --now");
+    kubectl_ok(&mut cluster, "delete pod far --now");
     wait(&mut cluster, 5);
     let sent = cluster.loads()[load].total().total();
     wait(&mut cluster, 5);
@@ -129,17 +129,13 @@ fn without_a_plugin_nodes_are_not_ready_until_one_is_installed() {
         "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: \
          cni plugin not initialized"
     );
-    kubectl_with_stdin(
-        &mut cluster,
-        "apply -f -",
-        Some(include_str!("../../../assets/addons/flannel.yaml")),
-    );
+    apply_ok(&mut cluster, include_str!("../../../assets/addons/flannel.yaml"));
     wait(&mut cluster, 40);
     let nodes = kubectl(&mut cluster, "get nodes");
     assert_eq!(nodes.matches(" Ready ").count(), 2, "{nodes}");
     let pods = kubectl(&mut cluster, "get pods -n kube-flannel");
     assert_eq!(pods.matches("1/1     Running").count(), 2, "{pods}");
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(TWO_PODS));
+    apply_ok(&mut cluster, TWO_PODS);
     wait(&mut cluster, 20);
     assert!(trace_from(&cluster, "far", "web", 80).arrives);
 }
@@ -150,7 +146,7 @@ fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
     for plugin in [Plugin::Flannel, Plugin::Calico, Plugin::Weave] {
         let mut cluster = cluster_with_plugin(plugin, |_| (), TWO_PODS);
         fault(&mut cluster, Fault::BreakNetworkPlugin { node: "node-3".into() });
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             "run late --image=busybox:1.36 --overrides='{\"spec\":{\"nodeName\":\"node-3\"}}' -- sleep infinity",
         );
@@ -173,7 +169,7 @@ fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
             Plugin::Calico => ("kube-system", "k8s-app=calico-node"),
             _ => ("kube-system", "name=weave-net"),
         };
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             &format!(
                 "delete pods -n {namespace} -l {label} --field-selector spec.nodeName=node-3 --now"
@@ -268,7 +264,7 @@ fn a_range_of_addresses_runs_out() {
         large,
         "apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n",
     );
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "create deployment many -n many --image=registry.k8s.io/pause:3.10 --replicas=256",
     );
@@ -285,9 +281,9 @@ fn a_range_of_addresses_runs_out() {
 
 #[test]
 fn api_servers_are_reached_from_pods_though_masters_are_no_nodes() {
-    let mut cluster = crate::ha::cluster(3, 2, 1);
+    let mut cluster = crate::harness::cluster(3, 2, 1);
     wait(&mut cluster, 25);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(TWO_PODS));
+    apply_ok(&mut cluster, TWO_PODS);
     wait(&mut cluster, 20);
     let trace = trace_from(&cluster, "far", "kubernetes", 443);
     assert!(

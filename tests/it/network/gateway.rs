@@ -4,8 +4,7 @@ use podlab::cluster::trace::{Source, Target};
 use podlab::cluster::{Addon, Cluster};
 
 use super::ingress::{SHOP, cluster_with_addons, curl, tls_secret};
-use super::wait;
-use crate::ha::{kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 const GATEWAY: &str = "\
 apiVersion: gateway.networking.k8s.io/v1
@@ -79,11 +78,7 @@ fn a_gateway_waits_for_somebody_who_follows_its_class() {
             .contains("Accepted=Unknown Pending Waiting for controller")
     );
 
-    kubectl_with_stdin(
-        &mut cluster,
-        "apply -f -",
-        Some(include_str!("../../../assets/addons/traefik.yaml")),
-    );
+    apply_ok(&mut cluster, include_str!("../../../assets/addons/traefik.yaml"));
     wait(&mut cluster, 40);
     let got = kubectl(&mut cluster, "get gateway door");
     assert!(got.contains("192.168.10.240") && got.contains("True"), "{got}");
@@ -120,7 +115,10 @@ fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
         "{}",
         lost.end
     );
-    kubectl(&mut cluster, "patch httproute shop --type=merge -p '{\"spec\":{\"hostnames\":null}}'");
+    kubectl_ok(
+        &mut cluster,
+        "patch httproute shop --type=merge -p '{\"spec\":{\"hostnames\":null}}'",
+    );
     wait(&mut cluster, 5);
     let found = cluster.trace_url(&Source::Outside, &target).unwrap();
     assert_eq!(found.end, "arrives at pod/web, port 8080");
@@ -138,7 +136,7 @@ fn a_route_joins_only_where_it_is_let_in_and_shares_by_weight() {
     let mut cluster =
         cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
     apply(&mut cluster, GATEWAY);
-    kubectl(&mut cluster, "create namespace team");
+    kubectl_ok(&mut cluster, "create namespace team");
     let foreign = "apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata: {name: team, namespace: team}
@@ -158,7 +156,7 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: tea
 ";
     apply(&mut cluster, grant);
     let open = "patch gateway door --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/listeners/0/allowedRoutes\",\"value\":{\"namespaces\":{\"from\":\"All\"}}}]'";
-    kubectl(&mut cluster, open);
+    kubectl_ok(&mut cluster, open);
     wait(&mut cluster, 5);
     let output = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
     assert!(
@@ -167,7 +165,7 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: tea
     );
 
     let shares = "[{\"op\":\"replace\",\"path\":\"/spec/rules/0/backendRefs\",\"value\":[{\"name\":\"web\",\"port\":80,\"weight\":3},{\"name\":\"missing\",\"port\":80,\"weight\":1}]}]";
-    kubectl(&mut cluster, &format!("patch httproute shop --type=json -p '{shares}'"));
+    kubectl_ok(&mut cluster, &format!("patch httproute shop --type=json -p '{shares}'"));
     wait(&mut cluster, 5);
     let fine = (0..20).filter(|_| status_code(&mut cluster, "/") == "200").count();
     assert_eq!(fine, 15, "a quarter goes where nobody is");

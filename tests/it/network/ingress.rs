@@ -4,8 +4,7 @@
 use podlab::cluster::trace::Source;
 use podlab::cluster::{Addon, Cluster, Fault, Input};
 
-use super::wait;
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 pub(super) const POOL: &str = "\
 apiVersion: metallb.io/v1beta1
@@ -61,7 +60,7 @@ pub(super) fn cluster_with_addons(addons: &[Addon], manifests: &str) -> Cluster 
         let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(POOL));
         assert!(output.contains("created"), "{output}");
     }
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
+    apply_ok(&mut cluster, manifests);
     wait(&mut cluster, 30);
     cluster
 }
@@ -93,7 +92,7 @@ pub(super) fn curl(cluster: &mut Cluster, arguments: &str) -> String {
 fn a_load_balancer_is_pending_until_a_controller_comes_and_has_a_pool() {
     let mut cluster = cluster_with_addons(&[], SHOP);
     let expose = "expose pod web --name=door --type=LoadBalancer --port=80 --target-port=8080";
-    kubectl(&mut cluster, expose);
+    kubectl_ok(&mut cluster, expose);
     wait(&mut cluster, 60);
     let service = kubectl(&mut cluster, "get service door");
     assert!(service.contains("LoadBalancer") && service.contains("<pending>"), "{service}");
@@ -102,17 +101,13 @@ fn a_load_balancer_is_pending_until_a_controller_comes_and_has_a_pool() {
         "No resources found in default namespace.\n"
     );
 
-    kubectl_with_stdin(
-        &mut cluster,
-        "apply -f -",
-        Some(include_str!("../../../assets/addons/metallb.yaml")),
-    );
+    apply_ok(&mut cluster, include_str!("../../../assets/addons/metallb.yaml"));
     wait(&mut cluster, 40);
     let events = "get events --field-selector involvedObject.name=door -o jsonpath='{range .items[*]}{.type} {.reason} {.message}{\"\\n\"}{end}'";
     let refused =
         "Warning AllocationFailed Failed to allocate IP for \"default/door\": no available IPs";
     assert!(!kubectl(&mut cluster, "get service door").contains("192.168.10."));
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(POOL));
+    apply_ok(&mut cluster, POOL);
     wait(&mut cluster, 10);
     let service = kubectl(&mut cluster, "get service door");
     assert!(service.contains(" 192.168.10.240 "), "{service}");
@@ -122,20 +117,20 @@ fn a_load_balancer_is_pending_until_a_controller_comes_and_has_a_pool() {
     assert_eq!(trace.end, "arrives at pod/web, port 8080");
 
     for name in ["second", "third"] {
-        kubectl(&mut cluster, &expose.replace("door", name));
+        kubectl_ok(&mut cluster, &expose.replace("door", name));
     }
     wait(&mut cluster, 5);
     assert!(kubectl(&mut cluster, "get service second").contains("192.168.10.241"));
     assert!(kubectl(&mut cluster, "get service third").contains("<pending>"));
     let output = kubectl(&mut cluster, &events.replace("name=door", "name=third"));
     assert_eq!(output.trim(), refused.replace("door", "third"));
-    kubectl(&mut cluster, "delete service second");
+    kubectl_ok(&mut cluster, "delete service second");
     wait(&mut cluster, 5);
     assert!(
         kubectl(&mut cluster, "get service third").contains("192.168.10.241"),
         "what is given back is given again"
     );
-    kubectl(&mut cluster, "patch service third -p '{\"spec\":{\"type\":\"ClusterIP\"}}'");
+    kubectl_ok(&mut cluster, "patch service third -p '{\"spec\":{\"type\":\"ClusterIP\"}}'");
     wait(&mut cluster, 5);
     assert!(kubectl(&mut cluster, "get service third").contains("<none>"));
 }
@@ -163,8 +158,8 @@ fn external_addresses_work_and_are_told_to_be_on_their_way_out() {
 fn each_status_of_an_ingress_names_a_cause() {
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::IngressNginx], SHOP);
     // Keep the controller off the node that is partitioned later, so that it can still respond.
-    kubectl(&mut cluster, "cordon node-1");
-    kubectl(&mut cluster, "delete pod -n ingress-nginx --all");
+    kubectl_ok(&mut cluster, "cordon node-1");
+    kubectl_ok(&mut cluster, "delete pod -n ingress-nginx --all");
     wait(&mut cluster, 30);
     let got = kubectl(&mut cluster, "get ingress shop");
     assert!(got.contains("nginx   shop.example   192.168.10.240   80"), "{got}");
@@ -203,8 +198,8 @@ fn each_status_of_an_ingress_names_a_cause() {
 fn an_ingress_without_a_class_is_nobodys_and_one_with_a_certificate_redirects() {
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::IngressNginx], SHOP);
     wait(&mut cluster, 20);
-    kubectl(&mut cluster, "create ingress nobodys --rule=nobodys.example/*=web:80");
-    kubectl(
+    kubectl_ok(&mut cluster, "create ingress nobodys --rule=nobodys.example/*=web:80");
+    kubectl_ok(
         &mut cluster,
         "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=missing'",
     );
@@ -234,7 +229,7 @@ pub(super) fn tls_secret(name: &str, hosts: &[&str]) -> String {
 #[test]
 fn a_client_sees_which_certificate_an_ingress_shows() {
     let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::IngressNginx], SHOP);
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "create ingress safe --class=nginx '--rule=safe.example/*=web:80,tls=safe'",
     );
@@ -258,16 +253,16 @@ fn a_client_sees_which_certificate_an_ingress_shows() {
     );
 
     // A certificate for another host is not used.
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&tls_secret("safe", &["other.example"])));
+    apply_ok(&mut cluster, &tls_secret("safe", &["other.example"]));
     wait(&mut cluster, 5);
-    kubectl(&mut cluster, "annotate ingress safe touched=yes");
+    kubectl_ok(&mut cluster, "annotate ingress safe touched=yes");
     assert!(request(&mut cluster, "").contains("self-signed certificate"));
 
-    kubectl(&mut cluster, "delete secret safe");
+    kubectl_ok(&mut cluster, "delete secret safe");
     let right = tls_secret("safe", &["safe.example"]);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&right));
+    apply_ok(&mut cluster, &right);
     let trust = "apiVersion: v1\nkind: Pod\nmetadata: {name: trusting}\nspec: {containers: [{name: shell, image: 'nginx:1.27', volumeMounts: [{name: ca, mountPath: /ca}]}], volumes: [{name: ca, secret: {secretName: safe}}]}\n";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(trust));
+    apply_ok(&mut cluster, trust);
     wait(&mut cluster, 20);
     let line = format!(
         "exec trusting -- curl -sS --cacert /ca/tls.crt --resolve safe.example:443:{ip} https://safe.example/"
@@ -306,7 +301,7 @@ fn annotations_of_an_ingress_do_what_people_want_and_what_they_fear() {
         ingress("slow", &format!("{nginx}/proxy-read-timeout: '3'"), "/", "web"),
         ingress("limited", &format!("{nginx}/limit-rps: '5'"), "/", "web"),
     ];
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&all.concat()));
+    apply_ok(&mut cluster, &all.concat());
     wait(&mut cluster, 5);
     assert_eq!(status_code(&mut cluster, "closed.example", "/"), "403");
     assert_eq!(status_code(&mut cluster, "moved.example", "/"), "301");
@@ -355,7 +350,7 @@ spec:
   - host: shop.example
     http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: next, port: {number: 80}}}}]}
 ";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(canary));
+    apply_ok(&mut cluster, canary);
     wait(&mut cluster, 15);
     let ip = kubectl(
         &mut cluster,
@@ -394,8 +389,8 @@ fn haproxy_goes_straight_to_the_endpoints_whatever_the_nodes_have_programmed() {
             component: podlab::cluster::ComponentName::KubeProxy,
         }));
     }
-    kubectl(&mut cluster, "delete pod web --now");
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(SHOP.split("---").next().unwrap()));
+    kubectl_ok(&mut cluster, "delete pod web --now");
+    apply_ok(&mut cluster, SHOP.split("---").next().unwrap());
     wait(&mut cluster, 15);
     assert_eq!(status_code(&mut cluster, "/"), "200");
     let past = curl(&mut cluster, "-m 2 -o /dev/null -w '%{http_code}' http://web/");

@@ -8,8 +8,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::{LoadSource, LoadSpec, Mode, Outcome};
 
-use super::wait;
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 /// How long the server works on a request.
 const LATENCY: SimDuration = SimDuration::from_secs(4);
@@ -111,7 +110,7 @@ fn run_rolling_update(pre_stop: &str, grace: u32) -> ((u64, u64), (f64, f64)) {
     // IPVS balances round-robin rather than at random, so the shares are exact.
     let mut cluster = cluster_with(1, 3, 1, |spec| spec.kube_proxy.mode = Mode::Ipvs);
     wait(&mut cluster, 20);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&shop(pre_stop, grace)));
+    apply_ok(&mut cluster, &shop(pre_stop, grace));
     wait(&mut cluster, 20);
     let load = cluster.add_load(LoadSpec {
         name: "customers".into(),
@@ -122,7 +121,7 @@ fn run_rolling_update(pre_stop: &str, grace: u32) -> ((u64, u64), (f64, f64)) {
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });
-    kubectl(&mut cluster, "rollout restart deployment web");
+    kubectl_ok(&mut cluster, "rollout restart deployment web");
     let mut observer = Observer::default();
     for _ in 0..RATE * 15 {
         cluster.run_until(cluster.now() + SimDuration::from_secs(1) / u64::from(RATE));

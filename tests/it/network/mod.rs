@@ -17,10 +17,9 @@ mod traffic;
 
 use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Cluster, ClusterSpec, NetworkSpec, NodePool};
-use podlab::engine::SimDuration;
 use podlab::network::Plugin;
 
-use crate::ha::{cluster_with, kubectl_with_stdin};
+use crate::harness::{cluster_with, kubectl_with_stdin, wait};
 
 /// Three worker nodes with `plugin` installed and `manifests` applied.
 fn cluster_with_plugin(
@@ -39,10 +38,6 @@ fn cluster_with_plugin(
     assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 30);
     cluster
-}
-
-fn wait(cluster: &mut Cluster, secs: u64) {
-    cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
 fn trace_from(cluster: &Cluster, pod: &str, host: &str, port: u16) -> Trace {

@@ -5,7 +5,7 @@ use podlab::network::Plugin;
 use podlab::network::proxy::Mode;
 
 use crate::control_plane::play;
-use crate::ha::cluster_with;
+use crate::harness::cluster_with;
 
 fn hostnames(set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, set_up);

@@ -3,8 +3,7 @@
 use podlab::cluster::Cluster;
 
 use super::reference_model::{Labels, Peer, Policy, PolicyPort, Rule};
-use super::wait;
-use crate::ha::{kubectl, kubectl_with_stdin};
+use crate::harness::{kubectl_ok, kubectl_with_stdin, wait};
 
 fn labels(labels: Labels) -> String {
     labels.map_or_else(
@@ -64,7 +63,7 @@ fn policy_yaml(policy: &Policy, index: usize) -> String {
 
 pub(super) fn apply_policies(cluster: &mut Cluster, policies: &[Policy]) {
     for namespace in ["default", "other"] {
-        kubectl(cluster, &format!("delete networkpolicy --all -n {namespace}"));
+        kubectl_ok(cluster, &format!("delete networkpolicy --all -n {namespace}"));
     }
     if !policies.is_empty() {
         let text: String =

@@ -4,8 +4,8 @@ use podlab::cluster::trace::Source;
 use podlab::cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePool};
 use podlab::network::Mode;
 
-use super::{trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use super::trace_from;
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 /// Three servers that respond with their hostname, and a client Pod.
 const SHOP: &str = "\
@@ -90,7 +90,7 @@ fn a_client_keeps_its_endpoint_for_as_long_as_the_service_says() {
     let first = responders(&mut cluster, "sticky", 8);
     assert_eq!(distinct(&first), 1, "{first:?}");
     // More endpoints change nothing for a client that is known.
-    kubectl(&mut cluster, "scale deployment web --replicas=6");
+    kubectl_ok(&mut cluster, "scale deployment web --replicas=6");
     wait(&mut cluster, 15);
     assert_eq!(responders(&mut cluster, "sticky", 4), first[..4]);
     let traced = trace_from(&cluster, "visitor", "sticky", 80);
@@ -101,7 +101,7 @@ fn a_client_keeps_its_endpoint_for_as_long_as_the_service_says() {
             .any(|hop| hop.what.ends_with("the same as before (sessionAffinity: ClientIP)"))
     );
     // When its endpoint is removed, the client sticks to a new one.
-    kubectl(&mut cluster, &format!("delete pod {} --now", first[0]));
+    kubectl_ok(&mut cluster, &format!("delete pod {} --now", first[0]));
     wait(&mut cluster, 5);
     let second = responders(&mut cluster, "sticky", 4);
     assert!(distinct(&second) == 1 && second[0] != first[0], "{second:?}");
@@ -144,9 +144,9 @@ fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
         "200",
         "old rules go on leading"
     );
-    kubectl(&mut cluster, "delete pod -l app=web --now");
-    kubectl(&mut cluster, "create service clusterip late --tcp=80:8080");
-    kubectl(&mut cluster, "set selector service late app=web");
+    kubectl_ok(&mut cluster, "delete pod -l app=web --now");
+    kubectl_ok(&mut cluster, "create service clusterip late --tcp=80:8080");
+    kubectl_ok(&mut cluster, "set selector service late app=web");
     wait(&mut cluster, 30);
     let end = |cluster: &Cluster, node: &str, host: &str| {
         cluster.trace_request(&Source::Node(node.into()), host, 80).unwrap().end
@@ -204,7 +204,7 @@ fn a_full_connection_table_drops_new_connections_until_old_ones_are_forgotten() 
     assert!(cluster.network().conntrack.dropped("node-3") > 0);
     wait(&mut cluster, 125);
     let look = "debug node/node-3 -i --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- dmesg";
-    let log = crate::ha::kubectl(&mut cluster, look);
+    let log = crate::harness::kubectl(&mut cluster, look);
     assert!(log.contains("] nf_conntrack: nf_conntrack: table full, dropping packet"), "{log}");
     assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
 }
@@ -214,7 +214,7 @@ fn questions_that_race_cost_five_seconds_unless_they_go_one_by_one() {
     let mut cluster = shop_cluster(|spec| spec.kube_proxy.dns_race = 30);
     let apart = "apiVersion: v1\nkind: Pod\nmetadata: {name: careful}\nspec: {dnsConfig: {options: [{name: single-request-reopen}]}, \
                  containers: [{name: shell, image: 'nginx:1.27'}]}\n";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(apart));
+    apply_ok(&mut cluster, apart);
     wait(&mut cluster, 15);
     let mut took = |pod: &str| -> Vec<u64> {
         (0..10)
@@ -265,10 +265,10 @@ fn traffic_stays_in_its_zone_or_on_its_node_while_somebody_serves_there() {
     let zonal = responders(&mut cluster, "zonal", 12);
     assert!(distinct(&zonal) == 2 && !zonal.contains(&"at-far-1".to_owned()), "{zonal:?}");
     assert_eq!(responders(&mut cluster, "nodal", 6), ["at-node-3"; 6]);
-    kubectl(&mut cluster, "delete pod at-node-3 --now");
+    kubectl_ok(&mut cluster, "delete pod at-node-3 --now");
     wait(&mut cluster, 3);
     assert_eq!(responders(&mut cluster, "nodal", 6), ["at-node-1"; 6], "the zone is next");
-    kubectl(&mut cluster, "delete pod at-node-1 --now");
+    kubectl_ok(&mut cluster, "delete pod at-node-1 --now");
     wait(&mut cluster, 3);
     assert_eq!(responders(&mut cluster, "zonal", 3), ["at-far-1"; 3], "and then whoever is left");
     let slices = kubectl(

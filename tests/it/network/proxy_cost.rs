@@ -3,16 +3,16 @@
 use podlab::cluster::{Addon, Cluster};
 use podlab::engine::{SimDuration, SimTime};
 
-use crate::ha::{cluster_with, kubectl};
+use crate::harness::{cluster_with, kubectl, kubectl_ok};
 
 fn restart_in_mode(cluster: &mut Cluster, mode: &str) {
-    kubectl(
+    kubectl_ok(
         cluster,
         &format!(
             r#"-n kube-system patch cm kube-proxy -p '{{"data":{{"config.conf":"mode: {mode}"}}}}'"#
         ),
     );
-    kubectl(cluster, "-n kube-system rollout restart daemonset kube-proxy");
+    kubectl_ok(cluster, "-n kube-system rollout restart daemonset kube-proxy");
     cluster.run_until(cluster.now() + SimDuration::from_secs(20));
 }
 

@@ -8,12 +8,12 @@ use podlab::cluster::Cluster;
 use podlab::cluster::trace::Source;
 use podlab::network::{Mode, Plugin};
 
+use super::cluster_with_plugin;
 use super::policy_manifests::apply_policies;
 use super::reference_model::{
     Client, EntryPoint, Labels, Model, ModelPod, ModelService, PORT, Peer, Policy, PolicyPort, Rule,
 };
-use super::{cluster_with_plugin, wait};
-use crate::ha::kubectl;
+use crate::harness::{kubectl, kubectl_ok, wait};
 
 const BALANCER: &str = "192.168.10.240";
 const EXTERNAL: &str = "198.51.100.9";
@@ -88,7 +88,7 @@ fn set_up(mode: Mode) -> (Cluster, Vec<ModelPod>, Vec<Ipv4Addr>) {
     for (name, ip) in [("lb", BALANCER.to_owned()), ("lb-local", "192.168.10.241".to_owned())] {
         let patch =
             format!("{{\"status\":{{\"loadBalancer\":{{\"ingress\":[{{\"ip\":\"{ip}\"}}]}}}}}}");
-        kubectl(
+        kubectl_ok(
             &mut cluster,
             &format!("patch service {name} --subresource=status --type=merge -p '{patch}'"),
         );

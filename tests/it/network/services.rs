@@ -2,8 +2,8 @@
 
 use podlab::cluster::{Cluster, NodePool};
 
-use super::{trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use super::trace_from;
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 fn booted_cluster() -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, |_| ());
@@ -22,13 +22,12 @@ const PORT: &str = "ports: [{port: 80}]";
 fn what_a_service_may_not_say() {
     let mut cluster = booted_cluster();
     let mut transcript = String::new();
-    kubectl_with_stdin(
+    apply_ok(
         &mut cluster,
-        "apply -f -",
-        Some(&service(
+        &service(
             "first",
             "clusterIP: 10.96.0.77, type: NodePort, ports: [{port: 80, nodePort: 30080}], selector: {a: b}",
-        )),
+        ),
     );
     for spec in [
         "clusterIP: 10.96.0.77, PORT",
@@ -62,13 +61,12 @@ fn what_a_service_may_not_say() {
 fn what_a_service_is_given() {
     let mut cluster = booted_cluster();
     let mut created_field = |spec: &str, path: &str| {
-        kubectl_with_stdin(
-            &mut cluster,
-            "create -f -",
-            Some(&service("x", &spec.replace("PORT", PORT))),
-        );
+        let manifest = service("x", &spec.replace("PORT", PORT));
+        let created = kubectl_with_stdin(&mut cluster, "create -f -", Some(&manifest));
+        assert!(created.ends_with("service/x created\n"), "{created}");
+
         let got = kubectl(&mut cluster, &format!("get service x -o jsonpath={path}"));
-        kubectl(&mut cluster, "delete service x");
+        kubectl_ok(&mut cluster, "delete service x");
         got
     };
     let families = "{.spec.ipFamilyPolicy}{.spec.ipFamilies}";
@@ -103,19 +101,19 @@ fn what_a_service_is_given() {
 #[test]
 fn a_pod_knows_by_its_environment_only_the_services_that_were_there_before_it() {
     let mut cluster = booted_cluster();
-    kubectl(&mut cluster, "create service clusterip early --tcp=80");
+    kubectl_ok(&mut cluster, "create service clusterip early --tcp=80");
     wait(&mut cluster, 2);
-    kubectl(&mut cluster, "run shell --image=busybox:1.36 -- sleep infinity");
+    kubectl_ok(&mut cluster, "run shell --image=busybox:1.36 -- sleep infinity");
     wait(&mut cluster, 15);
-    kubectl(&mut cluster, "create service clusterip late --tcp=80");
+    kubectl_ok(&mut cluster, "create service clusterip late --tcp=80");
     wait(&mut cluster, 2);
     let seen = |cluster: &mut Cluster| {
         let env = kubectl(cluster, "exec shell -- env");
         (env.contains("EARLY_SERVICE_HOST=10."), env.contains("LATE_SERVICE_HOST"))
     };
     assert_eq!(seen(&mut cluster), (true, false));
-    kubectl(&mut cluster, "delete pod shell --now");
-    kubectl(&mut cluster, "run shell --image=busybox:1.36 -- sleep infinity");
+    kubectl_ok(&mut cluster, "delete pod shell --now");
+    kubectl_ok(&mut cluster, "run shell --image=busybox:1.36 -- sleep infinity");
     wait(&mut cluster, 15);
     assert_eq!(seen(&mut cluster), (true, true));
 }
@@ -153,7 +151,7 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
         "last",
         "selector: {app: leaver}, ports: [{name: http, port: 80, targetPort: front}]",
     );
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&(PODS.to_owned() + &services)));
+    apply_ok(&mut cluster, &(PODS.to_owned() + &services));
     wait(&mut cluster, 20);
     let end = |cluster: &Cluster, host: &str| trace_from(cluster, "visitor", host, 80).end;
     assert!(
@@ -163,7 +161,7 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
     );
     assert_eq!(end(&cluster, "lax"), "arrives at pod/never, port 8080");
     assert_eq!(end(&cluster, "last"), "arrives at pod/leaver, port 8080");
-    kubectl(&mut cluster, "delete pod leaver --wait=false");
+    kubectl_ok(&mut cluster, "delete pod leaver --wait=false");
     wait(&mut cluster, 5);
     let slice = "get endpointslices -l kubernetes.io/service-name=last -o jsonpath={.items[0].endpoints[0].conditions}";
     assert_eq!(
@@ -171,7 +169,7 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
         r#"{"ready":false,"serving":true,"terminating":true}"#
     );
     assert_eq!(end(&cluster, "last"), "arrives at pod/leaver, port 8080", "nobody else is left");
-    kubectl(&mut cluster, "run leaver-2 --image=podlab/web:1 --labels=app=leaver --port=8080");
+    kubectl_ok(&mut cluster, "run leaver-2 --image=podlab/web:1 --labels=app=leaver --port=8080");
     wait(&mut cluster, 10);
     // Its port has no name, so the Service finds none on it.
     assert_eq!(end(&cluster, "last"), "arrives at pod/leaver, port 8080");
@@ -187,16 +185,16 @@ fn a_pod_that_is_made_again_has_another_address_and_a_node_has_so_many_to_give()
     });
     wait(&mut cluster, 20);
     let ip = |cluster: &mut Cluster| {
-        kubectl(cluster, "run one --image=registry.k8s.io/pause:3.10");
+        kubectl_ok(cluster, "run one --image=registry.k8s.io/pause:3.10");
         wait(cluster, 10);
         let ip = kubectl(cluster, "get pod one -o jsonpath={.status.podIP}");
-        kubectl(cluster, "delete pod one --now");
+        kubectl_ok(cluster, "delete pod one --now");
         ip
     };
     let first = ip(&mut cluster);
     let second = ip(&mut cluster);
     assert!(first.starts_with("10.244.0.") && first != second, "{first} and {second}");
-    kubectl(
+    kubectl_ok(
         &mut cluster,
         "create deployment crowd --image=registry.k8s.io/pause:3.10 --replicas=256",
     );

@@ -6,7 +6,7 @@ use podlab::cluster::Cluster;
 use podlab::cluster::trace::{Source, Trace};
 use podlab::engine::{SimDuration, SimTime};
 
-use crate::ha::{cluster, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster, kubectl, kubectl_ok};
 
 const MANIFESTS: &str = "\
 apiVersion: v1
@@ -63,7 +63,7 @@ spec: {selector: {app: nobody}, ports: [{port: 80}]}
 fn cluster_with_services() -> Cluster {
     let mut cluster = cluster(1, 2, 1);
     cluster.run_until(SimTime::from_secs(25));
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
+    apply_ok(&mut cluster, MANIFESTS);
     cluster.run_until(cluster.now() + SimDuration::from_secs(20));
     cluster
 }
@@ -160,7 +160,7 @@ fn a_trace_says_at_which_hop_a_request_dies_and_why() {
         "{}",
         from_node.end
     );
-    kubectl(&mut cluster, "delete pod far --now");
+    kubectl_ok(&mut cluster, "delete pod far --now");
     cluster.run_until(cluster.now() + SimDuration::from_secs(5));
     let gone = cluster.trace_request(&Source::Pod("default".into(), "far".into()), "web", 80);
     assert_eq!(

@@ -6,8 +6,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::SimDuration;
 use podlab::network::{LoadSource, LoadSpec, Outcome};
 
-use super::wait;
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
 
 fn shop(replicas: u32, env: &str) -> String {
     format!(
@@ -32,7 +31,7 @@ spec: {{selector: {{app: web}}, ports: [{{port: 80, targetPort: 8080}}]}}
 fn shop_cluster(replicas: u32, env: &str) -> Cluster {
     let mut cluster = cluster_with(1, 3, 1, |_| ());
     wait(&mut cluster, 20);
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&shop(replicas, env)));
+    apply_ok(&mut cluster, &shop(replicas, env));
     wait(&mut cluster, 20);
     cluster
 }
@@ -60,14 +59,14 @@ fn connections_that_are_kept_never_find_new_pods() {
     let load =
         start_load(&mut cluster, LoadSpec { rate: 20, connections: 4, ..LoadSpec::default() });
     wait(&mut cluster, 5);
-    kubectl(&mut cluster, "scale deployment web --replicas=4");
+    kubectl_ok(&mut cluster, "scale deployment web --replicas=4");
     wait(&mut cluster, 30);
     let idle = requests_per_pod(&mut cluster).values().filter(|count| **count == 0).count();
     assert_eq!(idle, 3, "the first Pod does all the work");
     // Its connections end with it, and the next ones are spread.
     let busy =
         requests_per_pod(&mut cluster).into_iter().max_by_key(|(_, count)| *count).unwrap().0;
-    kubectl(&mut cluster, &format!("delete {busy} --wait=false"));
+    kubectl_ok(&mut cluster, &format!("delete {busy} --wait=false"));
     wait(&mut cluster, 20);
     let shared = requests_per_pod(&mut cluster).values().filter(|count| **count > 0).count();
     assert!(shared > 1, "{:?}", requests_per_pod(&mut cluster));
@@ -85,7 +84,7 @@ fn who_tries_again_loses_less_and_waits_longer() {
     let patient =
         start_load(&mut cluster, LoadSpec { rate: 50, retries: 5, ..LoadSpec::default() });
     wait(&mut cluster, 5);
-    kubectl(&mut cluster, "rollout restart deployment web");
+    kubectl_ok(&mut cluster, "rollout restart deployment web");
     wait(&mut cluster, 40);
     let [hasty, patient] = [hasty, patient].map(|load| &cluster.loads()[load]);
     assert!(hasty.total().lost() > 0, "{:?}", hasty.total());
@@ -141,8 +140,8 @@ fn an_address_that_is_remembered_outlives_its_service() {
     let dns_cache = SimDuration::from_secs(30);
     let cached = start_load(&mut cluster, LoadSpec { rate: 10, dns_cache, ..LoadSpec::default() });
     wait(&mut cluster, 5);
-    kubectl(&mut cluster, "delete service web");
-    kubectl(&mut cluster, "expose deployment web --port=80 --target-port=8080");
+    kubectl_ok(&mut cluster, "delete service web");
+    kubectl_ok(&mut cluster, "expose deployment web --port=80 --target-port=8080");
     wait(&mut cluster, 60);
     let [uncached, cached] = [uncached, cached].map(|load| cluster.loads()[load].total());
     assert!(uncached.lost() < 20, "{uncached:?}");
@@ -163,7 +162,7 @@ fn a_crowd_fares_the_same_whether_it_is_sent_one_by_one_or_in_bundles() {
             start_load(&mut cluster, LoadSpec { rate: 450, one_by_one, ..LoadSpec::default() });
         wait(&mut cluster, 20);
         let calm = cluster.loads()[load].total();
-        kubectl(&mut cluster, "scale deployment web --replicas=1");
+        kubectl_ok(&mut cluster, "scale deployment web --replicas=1");
         wait(&mut cluster, 30);
         let stats = cluster.loads()[load].total();
         (

@@ -10,9 +10,8 @@ use serde_json::Value;
 use podlab::session::Progress;
 use podlab::session::attempt::{Attempt, scenario_hash};
 
-use crate::app::{Terminal, podlab};
 use crate::classroom::server::Server;
-use crate::shipped::program;
+use crate::harness::{Terminal, podlab, program};
 
 fn sample(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/released/d709d36").join(name)

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::{LESSON, folder_with, names, read};
-use crate::app::{Terminal, podlab};
+use crate::harness::{Terminal, podlab};
 
 const PANICS: &str = "get podlab-test-panic";
 

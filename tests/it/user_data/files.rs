@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::{PermissionsExt, symlink};
 
 use super::{LESSON, folder_with, read};
-use crate::app::{Terminal, command, podlab};
+use crate::harness::{Terminal, command, podlab};
 
 const ATTEMPT: &str = include_str!("../attempt/version-1.jsonl");
 

@@ -9,8 +9,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Value, json};
 
 use super::{LESSON, folder_with, names, read, send_signal};
-use crate::app::podlab;
-use crate::shipped::program;
+use crate::harness::{podlab, program};
 
 /// Its user has the name that podlab's has in a file of its own.
 const WORK: &str = "\

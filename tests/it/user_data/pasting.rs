@@ -6,7 +6,7 @@ use podlab::tui::App;
 use podlab::tui::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 
 use super::LESSON;
-use crate::app::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press};
 
 const MANIFEST: &str =
     "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
@@ -62,7 +62,7 @@ fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
 #[cfg(unix)]
 fn a_terminal_without_bracketed_paste_makes_no_staircase() {
     let folder = super::folder_with(LESSON);
-    let mut terminal = crate::app::Terminal::start(folder.path(), "play flag.yaml");
+    let mut terminal = crate::harness::Terminal::start(folder.path(), "play flag.yaml");
     terminal.sees("Goals").types(";vi new.yaml\r").sees("ctrl-s");
     terminal
         .types(&MANIFEST.replace('\n', "\r"))

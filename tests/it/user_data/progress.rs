@@ -12,7 +12,7 @@ use podlab::tui::App;
 use podlab::tui::theme::Theme;
 
 use super::{LESSON, folder_with, names, read};
-use crate::app::{assert_shows, press};
+use crate::harness::{assert_shows, press};
 
 const SOLVE: &str = "; 'create configmap flag' enter wait:1s";
 

@@ -9,9 +9,9 @@ const ATTACHED_TO: &str = "get volumeattachments -o jsonpath={..nodeName}";
 #[test]
 fn a_disk_is_detached_from_a_silent_node_six_minutes_after_its_pod_is_gone() {
     let mut lab = lab_with_claim("default-storage-class", "standard");
-    lab.run("exec one -- sh -c '(sleep 400; echo late > /data/file) > /dev/null 2>&1 &'");
+    lab.run_ok("exec one -- sh -c '(sleep 400; echo late > /data/file) > /dev/null 2>&1 &'");
     lab.fault(json!({"kind": "Partition", "nodes": ["a-1"]}));
-    lab.run("delete pod one --force");
+    lab.run_ok("delete pod one --force");
     lab.apply(&pod("two", "a-2", &claimed("data")));
     lab.assert_event(
         "two",
@@ -40,7 +40,7 @@ fn of_two_pods_that_start_together_only_one_gets_the_disk() {
 fn a_new_controller_manager_detaches_what_the_old_one_attached() {
     let mut lab = lab_with_claim("default-storage-class", "standard");
     lab.fault(json!({"kind": "StopComponent", "component": "kube-controller-manager"}));
-    lab.run("delete pod one");
+    lab.run_ok("delete pod one");
     lab.apply(&pod("two", "a-2", &claimed("data")));
     assert_eq!(lab.run(ATTACHED_TO), "a-1");
     lab.fault(json!({"kind": "StartComponent", "component": "kube-controller-manager"}));
@@ -52,15 +52,15 @@ fn a_new_controller_manager_detaches_what_the_old_one_attached() {
 #[test]
 fn a_disk_moves_only_while_the_controller_of_its_driver_runs() {
     let mut lab = lab_with_claim("aws-ebs-csi", "gp3");
-    lab.run("-n kube-system scale deployment ebs-csi-controller --replicas=0");
-    lab.run("delete pod one");
+    lab.run_ok("-n kube-system scale deployment ebs-csi-controller --replicas=0");
+    lab.run_ok("delete pod one");
     lab.apply(&pod("two", "a-2", &claimed("data")));
     assert_eq!(lab.run(ATTACHED_TO), "a-1");
     lab.assert_shows(
         "get volumeattachments -o jsonpath={..finalizers}",
         "external-attacher/ebs-csi-aws-com",
     );
-    lab.run("-n kube-system scale deployment ebs-csi-controller --replicas=1");
+    lab.run_ok("-n kube-system scale deployment ebs-csi-controller --replicas=1");
     lab.wait(20);
     assert_eq!(lab.read("two"), "first");
 }
@@ -72,7 +72,7 @@ fn a_csi_node_lists_the_node_plugins_that_run() {
         lab.run("get csinode b-1 -o jsonpath={..nodeID}"),
         "projects/podlab/zones/zone-b/instances/b-1"
     );
-    lab.run("-n kube-system delete daemonset csi-gce-pd-node");
+    lab.run_ok("-n kube-system delete daemonset csi-gce-pd-node");
     lab.wait(5);
     lab.apply(
         &(pod("two", "a-1", &claimed("data"))

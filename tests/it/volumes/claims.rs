@@ -10,7 +10,7 @@ fn a_full_disk_grows_while_it_is_mounted() {
         let mut lab = lab_with_claim(addon, class);
         let fill = "exec one -- dd if=/dev/zero of=/data/big bs=1M count=1500";
         lab.assert_shows(fill, "No space left on device");
-        lab.run(GROW);
+        lab.run_ok(GROW);
         lab.wait(65);
         lab.assert_shows(fill, "1500+0 records out");
         assert_eq!(lab.run("get pvc,pv -o jsonpath={..capacity.storage}{..conditions}"), "2Gi 2Gi");
@@ -20,8 +20,8 @@ fn a_full_disk_grows_while_it_is_mounted() {
 #[test]
 fn the_file_system_of_an_unused_cloud_disk_grows_at_the_next_mount() {
     let mut lab = lab_with_claim("gce-pd-csi", "standard-rwo");
-    lab.run("delete pod one");
-    lab.run(GROW);
+    lab.run_ok("delete pod one");
+    lab.run_ok(GROW);
     lab.wait(5);
     assert_eq!(
         lab.run("get pvc,pv -o jsonpath='{..capacity.storage} {..conditions[0].type}'"),
@@ -46,7 +46,7 @@ fn an_in_tree_class_is_served_by_the_driver_in_an_allowed_zone() {
         "1Gi zone-b pvc-",
     );
     lab.assert_shows("describe pod one", "didn't match PersistentVolume's node affinity");
-    lab.run("delete pod/one pvc/data");
+    lab.run_ok("delete pod/one pvc/data");
     lab.apply(&claim("shared", "storageClassName: old").replace("Once", "Many"));
     lab.assert_event("shared", "specified multi writer with mount access type");
     assert_eq!(lab.run("get pv -o name"), "");
@@ -64,7 +64,7 @@ fn fs_group_opens_a_disk_and_on_root_mismatch_skips_one_that_is_open() {
     };
     assert!(start(&mut lab, "plain", "runAsGroup: 1000").contains("Permission denied"));
     assert_eq!(start(&mut lab, "group", "fsGroup: 2000"), "");
-    lab.run("exec one -- chmod 600 /data/file");
+    lab.run_ok("exec one -- chmod 600 /data/file");
     assert!(
         start(&mut lab, "lazy", "fsGroup: 2000, fsGroupChangePolicy: OnRootMismatch")
             .contains("Permission denied")

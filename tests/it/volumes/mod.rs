@@ -9,10 +9,9 @@ mod types;
 mod view;
 
 use podlab::cluster::{Cluster, ClusterSpec, Fault, Input};
-use podlab::engine::SimDuration;
 use podlab::model::yaml;
 
-use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 #[derive(Clone)]
 struct Lab(Cluster);
@@ -37,11 +36,17 @@ impl Lab {
     }
 
     fn wait(&mut self, seconds: u64) {
-        self.0.run_until(self.0.now() + SimDuration::from_secs(seconds));
+        wait(&mut self.0, seconds);
     }
 
+    #[must_use]
     fn run(&mut self, line: &str) -> String {
         kubectl(&mut self.0, line)
+    }
+
+    #[track_caller]
+    fn run_ok(&mut self, line: &str) {
+        kubectl_ok(&mut self.0, line);
     }
 
     #[track_caller]

@@ -27,7 +27,7 @@ fn a_snapshot_restores_a_deleted_claim_in_another_zone() {
             "true 1Gi"
         );
         lab.write("one", "second");
-        lab.run("delete pod/one pvc/data");
+        lab.run_ok("delete pod/one pvc/data");
         let source =
             "dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: monday}";
         let restore = |name| {
@@ -36,7 +36,7 @@ fn a_snapshot_restores_a_deleted_claim_in_another_zone() {
         };
         lab.apply(&restore("two"));
         assert_eq!(lab.read("two"), "first");
-        lab.run("delete vs monday");
+        lab.run_ok("delete vs monday");
         assert_eq!(lab.run("get vs,vsc -o name"), "");
         lab.apply(&restore("three"));
         lab.assert_event("three", "volumesnapshots.snapshot.storage.k8s.io \"monday\" not found");

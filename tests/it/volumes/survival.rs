@@ -83,22 +83,22 @@ fn reboot_node(lab: &mut Lab) {
 }
 
 fn replace_pods(lab: &mut Lab) {
-    lab.run("delete pods --all");
+    lab.run_ok("delete pods --all");
     create_pods(lab, "a-1");
 }
 
 fn lose_node(lab: &mut Lab) {
     lab.fault(json!({"kind": "NodeDown", "node": "a-1"}));
-    lab.run("taint node a-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+    lab.run_ok("taint node a-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
     lab.wait(90);
     create_pods(lab, "a-2");
 }
 
 fn delete_claims(lab: &mut Lab) {
-    lab.run("delete pods,pvc --all");
+    lab.run_ok("delete pods,pvc --all");
     lab.wait(5);
     for volume in lab.run("get pv -o name").lines() {
-        lab.run(&format!(r#"patch {volume} -p '{{"spec":{{"claimRef":null}}}}'"#));
+        lab.run_ok(&format!(r#"patch {volume} -p '{{"spec":{{"claimRef":null}}}}'"#));
     }
     create_claims(lab);
     create_pods(lab, "a-1");
@@ -124,15 +124,15 @@ fn observe(lab: &mut Lab, index: usize) -> &'static str {
 #[test]
 fn the_documented_table_is_what_the_simulation_does() {
     let mut lab = Lab::new("addons: [default-storage-class, gce-pd-csi, aws-ebs-csi]");
-    lab.run("create configmap data --from-literal=file=default");
-    lab.run("create secret generic data --from-literal=file=default");
+    lab.run_ok("create configmap data --from-literal=file=default");
+    lab.run_ok("create secret generic data --from-literal=file=default");
     lab.apply(
         &(class("retain", "provisioner: podlab.dev/disk, reclaimPolicy: Retain") + LOCAL_VOLUME),
     );
     create_claims(&mut lab);
     create_pods(&mut lab, "a-1");
     for index in 0..TYPES.len() {
-        lab.run(&format!("exec p{index} -- sh -c 'mkdir -p /data; echo written > /data/file'"));
+        lab.run_ok(&format!("exec p{index} -- sh -c 'mkdir -p /data; echo written > /data/file'"));
     }
     let mut rows = TYPES.map(|(caption, _)| format!("| {caption} |"));
     for (event, happen) in EVENTS {

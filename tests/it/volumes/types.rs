@@ -47,7 +47,7 @@ fn a_cloud_disk_attaches_to_one_node_of_its_zone() {
         "InvalidVolume.ZoneMismatch: The volume 'vol-1' is not in the same availability zone",
     );
     lab.assert_event("typo", "InvalidVolume.NotFound: The volume 'vol-2' does not exist.");
-    lab.run("delete pods --all");
+    lab.run_ok("delete pods --all");
     lab.apply(&(pod("gce", "a-1", GCE) + &pod("ebs", "a-1", EBS)));
     assert_eq!([lab.read("gce"), lab.read("ebs")], ["google", "amazon"]);
     lab.apply(&pod("second", "a-2", GCE));
@@ -104,8 +104,8 @@ fn nodes_that_share_an_export_keep_each_others_files() {
         ]
         .concat(),
     );
-    lab.run("exec one -- touch /data/one");
-    lab.run("exec two -- touch /data/two");
+    lab.run_ok("exec one -- touch /data/one");
+    lab.run_ok("exec two -- touch /data/two");
     assert_eq!(lab.run("exec one -- ls /data"), "one\ntwo\n");
     lab.assert_event("typo", "mount.nfs: access denied by server while mounting files:/x");
 }
@@ -164,8 +164,11 @@ fn files_can_be_created_beside_a_mount_point() {
 #[test]
 fn the_api_server_warns_of_a_removed_type() {
     let manifest = pod("old", "a-1", "glusterfs: {endpoints: a, path: a}");
-    let output =
-        crate::ha::kubectl_with_stdin(&mut Lab::new("").0, "apply -f -", Some(manifest.as_str()));
+    let output = crate::harness::kubectl_with_stdin(
+        &mut Lab::new("").0,
+        "apply -f -",
+        Some(manifest.as_str()),
+    );
     assert!(
         output.contains("spec.volumes[0].glusterfs: deprecated in v1.25, non-functional in v1.26+"),
         "{output}"

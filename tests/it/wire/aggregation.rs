@@ -25,7 +25,7 @@ fn their_resources_are_discovered_and_served_to_those_who_may() {
     };
     assert_says("create --validate=false -f -", API_SERVICE, "created");
     assert_says("get --raw /apis/wardle.example.com/v1alpha1", "", "(ServiceUnavailable)");
-    served.run("run wardle --image=registry.k8s.io/e2e-test-images/sample-apiserver:1.29.2 --port=443 --expose");
+    served.run_ok("run wardle --image=registry.k8s.io/e2e-test-images/sample-apiserver:1.29.2 --port=443 --expose");
     served.skip(15);
     assert_says("api-resources", "", "Flunder");
     assert_says(

@@ -30,9 +30,9 @@ fn an_approved_request_gives_a_certificate_to_log_in_with() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     request_certificate(&served, "ann", "shop");
-    served.run("certificate approve ann");
-    served.run("get csr ann -o 'go-template={{base64decode .status.certificate}}' > ann.crt");
-    served.run("config set-credentials ann --client-certificate=ann.crt --client-key=ann.key");
+    served.run_ok("certificate approve ann");
+    served.run_ok("get csr ann -o 'go-template={{base64decode .status.certificate}}' > ann.crt");
+    served.run_ok("config set-credentials ann --client-certificate=ann.crt --client-key=ann.key");
     let user = served.run("--user=ann auth whoami -o 'jsonpath={..username} {..groups}'").out;
     assert_eq!(user, r#"ann ["shop","system:authenticated"]"#);
 }
@@ -42,14 +42,14 @@ fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     request_certificate(&served, "bob", "system:masters");
-    served.run("create clusterrole csr --verb=get,update --resource=csr,csr/approval");
-    served.run("create clusterrolebinding csr --clusterrole=csr --user=bob");
+    served.run_ok("create clusterrole csr --verb=get,update --resource=csr,csr/approval");
+    served.run_ok("create clusterrolebinding csr --clusterrole=csr --user=bob");
     let refusal = served.run("--as=bob certificate approve bob").out;
     assert!(
         refusal.contains("user not permitted to approve requests with signerName"),
         "{refusal}"
     );
-    served.run("certificate approve bob");
+    served.run_ok("certificate approve bob");
     assert_eq!(
         served.run("get csr bob -o jsonpath={..certificate}{.status..type}").out,
         "Approved Failed"

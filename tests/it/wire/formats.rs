@@ -58,7 +58,7 @@ fn json_is_indented_for_people() {
 fn a_scale_has_a_table_and_a_review_has_none() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
-    served.run("create deployment web --image=nginx:1.27 --replicas=2");
+    served.run_ok("create deployment web --image=nginx:1.27 --replicas=2");
     served.run_until(
         "get deploy web --subresource=scale",
         "NAME   DESIRED   AVAILABLE   AGE\nweb    2         2 ",
@@ -72,7 +72,7 @@ fn a_scale_has_a_table_and_a_review_has_none() {
 fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
-    served.run("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
+    served.run_ok("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
     served.run_until("logs a", "alive");
     // Each reader waits for its timeout, so they wait together.
     let mut readers = Vec::new();
@@ -119,7 +119,7 @@ fn a_body_without_a_version_has_that_of_the_path() {
         "create --raw /apis/events.k8s.io/v1/namespaces/default/events -f -",
         event,
     );
-    served.run(r#"patch events.v1.events.k8s.io e -p '{"note": "second"}'"#);
+    served.run_ok(r#"patch events.v1.events.k8s.io e -p '{"note": "second"}'"#);
     assert_eq!(
         served.run("get event e -o 'jsonpath={.involvedObject.name} {.message}'").out,
         "web second"
@@ -131,7 +131,7 @@ fn kubectl_computes_ages_in_a_cluster_that_is_ahead_of_its_clock() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     served.skip(30);
-    served.run("run web --image=nginx:1.27");
+    served.run_ok("run web --image=nginx:1.27");
     served.skip(130);
     for line in ["describe pod web", "events --for pod/web"] {
         let output = served.run(line).out;

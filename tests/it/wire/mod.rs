@@ -124,8 +124,16 @@ impl ServedCluster {
     }
 
     /// Runs the real kubectl, with stderr merged into stdout.
+    #[must_use = "look at the output, or call `run_ok`"]
     pub(super) fn run(&self, line: &str) -> CommandOutput {
         self.run_with_stdin(line, "")
+    }
+
+    /// Runs a command that sets a test up. If it fails, so does the test.
+    #[track_caller]
+    pub(super) fn run_ok(&self, line: &str) {
+        let output = self.run(line);
+        assert_eq!(output.code, 0, "kubectl {line}\n{}", output.out);
     }
 
     pub(super) fn run_with_stdin(&self, line: &str, stdin: &str) -> CommandOutput {

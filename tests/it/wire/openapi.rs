@@ -54,6 +54,6 @@ fn version_2_has_custom_resources_while_they_are_defined() {
         let text = served.run(&format!("explain sites --output={format}")).out;
         assert!(text.contains("APIVersion defines") && text.contains("Where it is."), "{text}");
     }
-    served.run("delete crd sites.example.com");
+    served.run_ok("delete crd sites.example.com");
     assert!(definitions(&served)["com.example.v2.Site"].is_null());
 }

@@ -7,8 +7,8 @@ use super::{ServedCluster, kubectl};
 fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
-    served.run("create role one --verb=get --resource=pods/proxy --resource-name=http --resource-name=http:mine:80");
-    served.run("create rolebinding one --role=one --user=ann");
+    served.run_ok("create role one --verb=get --resource=pods/proxy --resource-name=http --resource-name=http:mine:80");
+    served.run_ok("create rolebinding one --role=one --user=ann");
     let get = |name: &str| {
         served.run(&format!("--as=ann get --raw /api/v1/namespaces/default/pods/{name}/proxy/")).out
     };
@@ -22,7 +22,7 @@ fn links_lead_through_the_proxy_again() {
     let Some(kubectl) = kubectl() else { return };
     let served = ServedCluster::start(kubectl);
     let prefix = "/api/v1/namespaces/default/pods/web/proxy";
-    served.run("run web --image=nginx:1.27");
+    served.run_ok("run web --image=nginx:1.27");
     served.run_until(&format!("get --raw {prefix}/"), "Welcome");
     let page = |prefix| {
         format!(r#"<a id="/a" href="{prefix}/b?c=/d"> src=/e <img src="f"><a href="//g/">"#)

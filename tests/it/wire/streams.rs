@@ -246,7 +246,7 @@ fn forwarded_ports_carry_other_protocols() {
         "cache --image=redis",
         "db --image=postgres --env=POSTGRES_PASSWORD=secret",
     ] {
-        served.run(&format!("run {line}"));
+        served.run_ok(&format!("run {line}"));
     }
     served.skip(30);
     let talk = |target: &str, dialogue: &[(&str, &str)]| {

@@ -1,4 +1,4 @@
-//! The app driven by keys, and the program in a pseudo-terminal.
+//! The program in a pseudo-terminal.
 
 use std::io::{Read, Write};
 use std::path::Path;
@@ -6,60 +6,7 @@ use std::process::Command;
 
 use portable_pty::{Child, CommandBuilder, PtySize, native_pty_system};
 
-use podlab::cli::play::{Options, app};
-use podlab::tui::screenshot::{Keys, run_keys};
-use podlab::tui::theme::Theme;
-use podlab::tui::{App, picture};
-
-use crate::shipped::program;
-
-pub(crate) fn at_home() -> App {
-    app(
-        None,
-        Options {
-            seed: 1,
-            speed: 1_000,
-            language: None,
-            progress: None,
-            theme: Theme::detect(|name| (name == "LANG").then(|| "C.UTF-8".to_owned())),
-        },
-    )
-    .unwrap()
-}
-
-/// Returns the screen afterwards, at 80×24.
-pub(crate) fn press(app: &mut App, keys: &str) -> String {
-    picture::text(&run_keys(app, Keys::parse(keys).unwrap(), (80, 24)))
-}
-
-#[track_caller]
-pub(crate) fn assert_shows(app: &mut App, keys: &str, expected: &str) {
-    let screen = press(app, keys);
-    assert!(screen.contains(expected), "no {expected:?} in\n{screen}");
-}
-
-/// Runs the program in `folder`, which is its data folder too. Returns the exit code and all that
-/// it printed.
-pub(crate) fn podlab(folder: &Path, line: &str) -> (i32, String) {
-    let output = Command::new(program())
-        .args(line.split(' '))
-        .current_dir(folder)
-        .env("PODLAB_DATA", folder)
-        .output()
-        .unwrap();
-    (
-        output.status.code().unwrap(),
-        String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
-    )
-}
-
-/// The program is killed with SIGKILL when this is dropped.
-pub(crate) struct Terminal {
-    child: Box<dyn Child + Send + Sync>,
-    output: Box<dyn Read + Send>,
-    input: Box<dyn Write + Send>,
-    parser: vt100::Parser,
-}
+use super::program;
 
 /// The program in `folder`, which is its data folder too, for a pseudo-terminal.
 pub(crate) fn command(folder: &Path, line: &str) -> CommandBuilder {
@@ -74,6 +21,14 @@ pub(crate) fn command(folder: &Path, line: &str) -> CommandBuilder {
     // A backtrace would scroll the message of a panic off the screen.
     command.env("RUST_BACKTRACE", "0");
     command
+}
+
+/// The program is killed with SIGKILL when this is dropped.
+pub(crate) struct Terminal {
+    child: Box<dyn Child + Send + Sync>,
+    output: Box<dyn Read + Send>,
+    input: Box<dyn Write + Send>,
+    parser: vt100::Parser,
 }
 
 impl Terminal {

@@ -1,0 +1,31 @@
+//! The app in this process, driven by keys.
+
+use podlab::cli::play::{Options, app};
+use podlab::tui::screenshot::{Keys, run_keys};
+use podlab::tui::theme::Theme;
+use podlab::tui::{App, picture};
+
+pub(crate) fn at_home() -> App {
+    app(
+        None,
+        Options {
+            seed: 1,
+            speed: 1_000,
+            language: None,
+            progress: None,
+            theme: Theme::detect(|name| (name == "LANG").then(|| "C.UTF-8".to_owned())),
+        },
+    )
+    .unwrap()
+}
+
+/// Returns the screen afterwards, at 80×24.
+pub(crate) fn press(app: &mut App, keys: &str) -> String {
+    picture::text(&run_keys(app, Keys::parse(keys).unwrap(), (80, 24)))
+}
+
+#[track_caller]
+pub(crate) fn assert_shows(app: &mut App, keys: &str, expected: &str) {
+    let screen = press(app, keys);
+    assert!(screen.contains(expected), "no {expected:?} in\n{screen}");
+}

@@ -1,0 +1,15 @@
+//! What the tests share: a cluster, the app, and the program with and without a terminal.
+
+mod app;
+mod cluster;
+mod program;
+mod terminal;
+
+pub(crate) use app::{assert_shows, at_home, press};
+pub(crate) use cluster::{
+    apply_ok, cluster, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait, wait_until,
+};
+pub(crate) use program::{podlab, program};
+pub(crate) use terminal::Terminal;
+#[cfg(unix)]
+pub(crate) use terminal::command;
