@@ -1,5 +1,4 @@
-//! The browser version, whose site `PODLAB_SITE` names. The gate builds one; without one these
-//! tests say that they are skipped.
+//! The browser version, whose site `PODLAB_SITE` names. The gate builds one.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -12,23 +11,18 @@ use podlab::scenario::run::Run;
 use podlab::session::history::history;
 use serde_json::{Value, json};
 
-#[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
-fn node(script: &str) -> Option<Command> {
-    if std::env::var_os("PODLAB_SITE").is_none() {
-        // Not `eprintln!`, which the test harness hides.
-        let message =
-            format!("SKIPPED {script}: run `node web/build.mjs` and set PODLAB_SITE=target/site\n");
-        std::io::stderr().write_all(message.as_bytes()).unwrap();
-        return None;
-    }
+use crate::harness::{Judge, needs, real};
+
+fn node(script: &str) -> Command {
     let mut command = Command::new("node");
-    command.arg(script);
-    Some(command)
+    command.arg(script).env("PODLAB_SITE", real(Judge::Site));
+    command
 }
 
+#[needs(site)]
 #[test]
 fn every_solution_has_the_same_history_in_the_module() {
-    let Some(mut node) = node("web/tests/histories.mjs") else { return };
+    let mut node = node("web/tests/histories.mjs");
     let mut node = node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut replies = BufReader::new(node.stdout.take().unwrap()).lines();
     for scenario in catalog::all().unwrap() {
@@ -63,18 +57,20 @@ fn every_solution_has_the_same_history_in_the_module() {
     assert!(node.wait().unwrap().success());
 }
 
+#[needs(site)]
 #[test]
 fn the_page_works_in_chromium() {
     assert_passes("web/tests/page.test.mjs");
 }
 
+#[needs(site)]
 #[test]
 fn a_class_is_played_in_chromium() {
     assert_passes("web/tests/class.test.mjs");
 }
 
 fn assert_passes(script: &str) {
-    let Some(mut node) = node(script) else { return };
+    let mut node = node(script);
     let output = node.env("PODLAB", crate::harness::program()).output().unwrap();
     assert!(
         output.status.success(),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::program;
+use crate::harness::{Judge, needs, program, real};
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]
@@ -93,10 +93,11 @@ $ grep -c '\"isSolved\": true' progress.json
     );
 }
 
+#[needs(kubectl)]
 #[test]
 #[cfg(unix)]
 fn a_bare_cluster_is_ready_for_tutorials_unless_it_is_described() {
-    let Some(kubectl) = crate::wire::kubectl() else { return };
+    let kubectl = real(Judge::Kubectl);
     let served = |flags: &str, command: &str| {
         let command = command.replace("kubectl", &format!("'{}'", kubectl.display()));
         format!(
@@ -125,10 +126,11 @@ $ echo 'nodes: [{{name: one}}]' > nodes.yaml
     ));
 }
 
+#[needs(kubectl)]
 #[test]
 #[cfg(unix)]
 fn the_signing_key_of_a_served_cluster_does_not_follow_from_the_seed() {
-    let Some(kubectl) = crate::wire::kubectl() else { return };
+    let kubectl = real(Judge::Kubectl);
     let kubectl = kubectl.display();
     let save_key = format!(
         "$ export KUBECONFIG=config HOME=.; rm -f out; mkfifo out; podlab serve --like kubeadm --kubeconfig config > out & \

@@ -7,6 +7,7 @@ use podlab::classroom::seat_client::SavedSeat;
 use super::access::{action, seated, upload};
 use super::server::{Postgres, Server};
 use super::workshop::{Room, TEACHER};
+use crate::harness::needs;
 
 const COPY: &str = "CREATE TABLE older AS TABLE podlab_classes";
 /// No connection breaks, so nothing but the rows tells the servers.
@@ -44,9 +45,10 @@ fn signal(server: &Server, name: &str) {
     assert!(sent.unwrap().success());
 }
 
+#[needs(postgres)]
 #[test]
 fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let folder = tempfile::tempdir().unwrap();
     let start = || Server::start(folder.path(), &["--database", &postgres.url()]);
     let first = start();
@@ -104,9 +106,10 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     assert!(teacher_view(&first, action(Value::Null))["version"].as_u64() > version);
 }
 
+#[needs(postgres)]
 #[test]
 fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let mut room = Room::with(&["hello-pod", "--database", &postgres.url()]);
     let ada_secret = room.server.join("Ada");
     let ada = room.sit_down(SavedSeat::new(ada_secret.clone()));

@@ -13,6 +13,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 use podlab::class_server::client::Client;
 
 use super::server::{Postgres, RUNTIME, Server};
+use crate::harness::needs;
 
 /// The pace of the real clients.
 const CALL_INTERVAL: Duration = Duration::from_millis(100);
@@ -246,9 +247,8 @@ fn balancer(sockets: [String; 3]) -> String {
 }
 
 async fn kill_a_replica(seats: usize, time: Duration) {
-    let (Some(postgres), folder) = (Postgres::start(), tempfile::tempdir().unwrap()) else {
-        return;
-    };
+    let postgres = Postgres::start();
+    let folder = tempfile::tempdir().unwrap();
     let start =
         || Server::start(folder.path(), &["--seats", "3000", "--database", &postgres.url()]);
     let mut servers = std::thread::scope(|scope| {
@@ -275,6 +275,7 @@ fn a_killed_server_loses_nothing_that_it_has_acknowledged() {
     RUNTIME.block_on(kill_the_server(30, Duration::from_secs(1)));
 }
 
+#[needs(postgres)]
 #[test]
 #[cfg(unix)]
 fn three_replicas_share_a_class_and_survive_the_loss_of_one_and_a_crash_of_postgres() {

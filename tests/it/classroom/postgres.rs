@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 
 use super::server::{LESSON, Postgres};
-use crate::harness::program;
+use crate::harness::{needs, program};
 
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
 fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
@@ -62,9 +62,10 @@ fn serve(postgres: &Postgres, certificate: String, key: &KeyPair) -> u16 {
     port
 }
 
+#[needs(postgres)]
 #[test]
 fn addresses_mean_what_they_mean_to_libpq() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     postgres.sql("CREATE ROLE app LOGIN SUPERUSER PASSWORD 'hunter2 /@'");
     let rules = "hostssl all podlab all cert\nhostssl all app all scram-sha-256\n";
     write(&postgres, "data/pg_hba.conf", rules.to_owned());
@@ -154,9 +155,10 @@ fn addresses_mean_what_they_mean_to_libpq() {
     );
 }
 
+#[needs(postgres)]
 #[test]
 fn a_role_that_may_not_create_tables_is_told_what_to_ask_for() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     postgres.sql("CREATE ROLE app LOGIN; REVOKE CREATE ON SCHEMA public FROM PUBLIC");
     let url = postgres.url().replace("user=podlab", "user=app");
 

@@ -12,7 +12,7 @@ use tokio::runtime::Runtime;
 use podlab::class_server::client::{Address, Client};
 use podlab::class_server::tls::Trust;
 
-use crate::harness::program;
+use crate::harness::{Judge, program, real};
 
 pub(super) const LESSON: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
@@ -117,19 +117,12 @@ pub(super) struct Postgres {
 }
 
 impl Postgres {
-    /// `PODLAB_POSTGRES` names the folder of `pg_ctl`. The gate sets it.
-    #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
-    pub(super) fn start() -> Option<Self> {
-        let Some(programs) = std::env::var_os("PODLAB_POSTGRES") else {
-            std::io::stderr()
-                .write_all(b"SKIPPED: set PODLAB_POSTGRES to the folder of pg_ctl\n")
-                .unwrap();
-            return None;
-        };
-        let postgres = Self { programs: programs.into(), folder: tempfile::tempdir().unwrap() };
+    pub(super) fn start() -> Self {
+        let postgres =
+            Self { programs: real(Judge::Postgres), folder: tempfile::tempdir().unwrap() };
         postgres.control("init -o '--no-sync --username=podlab --encoding=UTF8 --locale=C'");
         postgres.control("start -o \"-k $PWD -h ''\"");
-        Some(postgres)
+        postgres
     }
 
     pub(super) fn control(&self, words: &str) {

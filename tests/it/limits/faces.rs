@@ -3,7 +3,7 @@
 use podlab::cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{Judge, assert_shows, at_home, needs, press, real};
 
 fn run_filler() -> String {
     format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")
@@ -129,9 +129,10 @@ mod capped {
         assert!(printed.contains("NotFound"), "{printed}");
     }
 
+    #[needs(kubectl)]
     #[test]
     fn serve_warns_and_keeps_answering() {
-        let Some(kubectl) = crate::wire::kubectl() else { return };
+        let kubectl = real(Judge::Kubectl);
         let folder = tempfile::tempdir().unwrap();
         let arguments = [
             "serve",

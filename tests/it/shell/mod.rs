@@ -2,7 +2,7 @@
 //! give identical output.
 //!
 //! `scripts/` has one file per topic; each script follows a line that begins with `###`. No
-//! expected output is stored: the real dash and bash (and busybox, if installed) run every time,
+//! expected output is stored: the real dash, bash and busybox run every time,
 //! with `sleep` shortened by [`MILLIS_PER_SECOND`]. A title that ends in `(not busybox)` skips that
 //! shell.
 
@@ -16,6 +16,8 @@ use std::path::Path;
 
 use podlab_shell::Sandbox;
 use real_shell::RealShell;
+
+use crate::harness::needs;
 
 /// Real milliseconds per second of `sleep`, for the first attempt and each retry.
 const MILLIS_PER_SECOND: [u32; 3] = [50, 200, 800];
@@ -82,7 +84,7 @@ fn cases(subject: &Path) -> Vec<Case> {
 
 /// Runs all scripts in one family of shells and lists where podlab's differs.
 fn differences(dialect: &str) -> String {
-    let Some(real) = RealShell::find(dialect) else { return String::new() };
+    let real = RealShell::find(dialect);
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/shell/scripts");
     let mut files: Vec<_> =
         std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
@@ -113,18 +115,21 @@ fn differences(dialect: &str) -> String {
     found
 }
 
+#[needs(dash)]
 #[test]
 fn dash_does_what_dash_does() {
     let found = differences("dash");
     assert!(found.is_empty(), "{found}");
 }
 
+#[needs(bash)]
 #[test]
 fn bash_does_what_bash_does() {
     let found = differences("bash");
     assert!(found.is_empty(), "{found}");
 }
 
+#[needs(busybox)]
 #[test]
 fn busybox_does_what_busybox_does() {
     let found = differences("busybox");

@@ -7,31 +7,24 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use super::{ScriptOutput, without_pids};
+use crate::harness::{Judge, real};
 
 const PARALLELISM: usize = 24;
 
 pub(super) struct RealShell {
-    program: &'static str,
+    program: PathBuf,
     name: &'static str,
     folder: tempfile::TempDir,
 }
 
 impl RealShell {
-    /// The shell of this family, if the machine has it.
-    #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
-    pub(super) fn find(dialect: &str) -> Option<Self> {
-        let (program, name) = match dialect {
-            "dash" => ("/usr/bin/dash", "sh"),
-            "bash" => ("/usr/bin/bash", "bash"),
-            _ => ("/usr/bin/busybox", "sh"),
+    pub(super) fn find(dialect: &str) -> Self {
+        let (judge, name) = match dialect {
+            "dash" => (Judge::Dash, "sh"),
+            "bash" => (Judge::Bash, "bash"),
+            _ => (Judge::Busybox, "sh"),
         };
-        if !Path::new(program).exists() {
-            // A missing shell is skipped unless `PODLAB_NEEDS_SHELLS` is set.
-            let is_needed = std::env::var_os("PODLAB_NEEDS_SHELLS").is_some();
-            assert!(!is_needed, "these tests need {program}");
-            return None;
-        }
-        Some(Self { program, name, folder: tempfile::tempdir().unwrap() })
+        Self { program: real(judge), name, folder: tempfile::tempdir().unwrap() }
     }
 
     /// Runs each script in an empty directory; `sleep 1` lasts `scale` milliseconds.
@@ -41,15 +34,15 @@ impl RealShell {
         let sleep = format!("#!/bin/sh\nexec /bin/sleep \"$(($1 * {scale}))e-3\"\n");
         if self.program.ends_with("busybox") {
             // Use busybox's applets, as its image does.
-            let applets = Command::new(self.program).arg("--list").output().unwrap();
+            let applets = Command::new(&self.program).arg("--list").output().unwrap();
             for applet in String::from_utf8(applets.stdout).unwrap().lines() {
-                std::os::unix::fs::symlink(self.program, tools.join(applet)).unwrap_or_default();
+                std::os::unix::fs::symlink(&self.program, tools.join(applet)).unwrap_or_default();
             }
             fs::remove_file(tools.join("sleep")).unwrap_or_default();
         }
         fs::write(tools.join("sleep"), sleep).unwrap();
         fs::set_permissions(tools.join("sleep"), fs::Permissions::from_mode(0o755)).unwrap();
-        std::os::unix::fs::symlink(self.program, tools.join(self.name)).unwrap_or_default();
+        std::os::unix::fs::symlink(&self.program, tools.join(self.name)).unwrap_or_default();
         let mut results = Vec::new();
         for (group, scripts) in scripts.chunks(PARALLELISM).enumerate() {
             let started: Vec<(Child, PathBuf)> = scripts

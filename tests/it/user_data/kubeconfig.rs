@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Value, json};
 
 use super::{LESSON, folder_with, names, read, send_signal};
-use crate::harness::{podlab, program};
+use crate::harness::{Judge, needs, podlab, program, real};
 
 /// Its user has the name that podlab's has in a file of its own.
 const WORK: &str = "\
@@ -106,9 +106,10 @@ fn the_cluster_is_added_and_afterwards_the_file_is_as_before() {
     }
 }
 
+#[needs(kubectl)]
 #[test]
 fn what_kubectl_has_changed_meanwhile_stays() {
-    let Some(kubectl) = crate::wire::kubectl() else { return };
+    let kubectl = real(Judge::Kubectl);
     let folder = folder_with_config(WORK);
     let served = Served::start(folder.path());
 

@@ -1,6 +1,7 @@
 //! API servers behind an APIService.
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
 const API_SERVICE: &str = "apiVersion: apiregistration.k8s.io/v1
 kind: APIService
@@ -15,10 +16,10 @@ spec:
 const FLUNDER: &str =
     "apiVersion: wardle.example.com/v1alpha1\nkind: Flunder\nmetadata: {name: first}";
 
+#[needs(kubectl)]
 #[test]
 fn their_resources_are_discovered_and_served_to_those_who_may() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let assert_says = |line: &str, stdin: &str, wanted: &str| {
         let ran = served.run_with_stdin(line, stdin);
         assert!(ran.out.contains(wanted), "{line}: {ran:?}");

@@ -10,8 +10,9 @@ use std::time::Duration;
 use podlab::engine::{Seed, Stream};
 use serde_json::{Value, json};
 
+use super::ServedCluster;
 use super::socket::{Reply, Socket};
-use super::{ServedCluster, kubectl};
+use crate::harness::{Judge, needs, real};
 
 const PODS: &str = "/api/v1/namespaces/default/pods";
 const CONFIGS: &str = "/api/v1/namespaces/default/configmaps";
@@ -59,10 +60,10 @@ fn assert_status(reply: &Reply, what: &str) -> Value {
     status
 }
 
+#[needs(kubectl)]
 #[test]
 fn whoever_has_no_credentials_is_refused() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let ran = served.run("get pods --token=wrong");
     assert!(ran.out.contains("error: You must be logged in to the server"), "{}", ran.out);
     let ran = served.run("get --raw /api/v1/nodes --token=wrong");
@@ -98,10 +99,10 @@ fn whoever_is_refused_while_still_sending_hears_why() {
     assert_alive(&served, panics);
 }
 
+#[needs(kubectl)]
 #[test]
 fn nonsense_from_kubectl_harms_nobody() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     for path in [
         "/api/v1/namespaces/a/pods/b/c/d/e",
         "/apis/none/v1/things",

@@ -5,7 +5,8 @@ use serde_json::json;
 
 use podlab::model::ByteString;
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
 /// Leaves the key in the file `name`.key.
 fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
@@ -25,10 +26,10 @@ fn request_certificate(served: &ServedCluster, name: &str, group: &str) {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn an_approved_request_gives_a_certificate_to_log_in_with() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     request_certificate(&served, "ann", "shop");
     served.run_ok("certificate approve ann");
     served.run_ok("get csr ann -o 'go-template={{base64decode .status.certificate}}' > ann.crt");
@@ -37,10 +38,10 @@ fn an_approved_request_gives_a_certificate_to_log_in_with() {
     assert_eq!(user, r#"ann ["shop","system:authenticated"]"#);
 }
 
+#[needs(kubectl)]
 #[test]
 fn approval_needs_a_right_to_the_signer_and_makes_no_superuser() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     request_certificate(&served, "bob", "system:masters");
     served.run_ok("create clusterrole csr --verb=get,update --resource=csr,csr/approval");
     served.run_ok("create clusterrolebinding csr --clusterrole=csr --user=bob");

@@ -1,11 +1,12 @@
 //! Tests of everyday commands with the real kubectl.
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
+#[needs(kubectl)]
 #[test]
 fn the_first_hour_with_the_real_kubectl() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let succeeds = |line: &str, wanted: &str| {
         let ran = served.run(line);
         assert!(ran.out.contains(wanted), "kubectl {line}\nwanted: {wanted}\n{}", ran.out);
@@ -72,10 +73,10 @@ fn the_first_hour_with_the_real_kubectl() {
     fails("create deployment web --image=nginx --replicas=-1", "must");
 }
 
+#[needs(kubectl)]
 #[test]
 fn what_the_outside_did_stands_in_the_journal_with_its_cause() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let start = served.with_session(|session| session.present());
     assert_eq!(served.run("create configmap one --from-literal=a=1").code, 0);
     let is_traced = served.with_session(|session| {

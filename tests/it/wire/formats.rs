@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use super::ServedCluster;
 use super::socket::Socket;
-use super::{ServedCluster, kubectl};
+use crate::harness::{Judge, needs, real};
 
 const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
 
@@ -54,10 +55,10 @@ fn json_is_indented_for_people() {
     assert!(get("/api?pretty=false", "User-Agent: curl/8").starts_with("{\""));
 }
 
+#[needs(kubectl)]
 #[test]
 fn a_scale_has_a_table_and_a_review_has_none() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     served.run_ok("create deployment web --image=nginx:1.27 --replicas=2");
     served.run_until(
         "get deploy web --subresource=scale",
@@ -68,10 +69,10 @@ fn a_scale_has_a_table_and_a_review_has_none() {
     assert_eq!(Socket::open(&served).request_with(&served, "POST", path, accept).code, 406);
 }
 
+#[needs(kubectl)]
 #[test]
 fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     served.run_ok("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
     served.run_until("logs a", "alive");
     // Each reader waits for its timeout, so they wait together.
@@ -110,15 +111,13 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
     }
 }
 
+#[needs(kubectl)]
 #[test]
 fn a_body_without_a_version_has_that_of_the_path() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let event = r#"{"metadata": {"name": "e"}, "regarding": {"name": "web"}, "note": "first"}"#;
-    served.run_with_stdin(
-        "create --raw /apis/events.k8s.io/v1/namespaces/default/events -f -",
-        event,
-    );
+    let create = "create --raw /apis/events.k8s.io/v1/namespaces/default/events -f -";
+    assert_eq!(served.run_with_stdin(create, event).code, 0);
     served.run_ok(r#"patch events.v1.events.k8s.io e -p '{"note": "second"}'"#);
     assert_eq!(
         served.run("get event e -o 'jsonpath={.involvedObject.name} {.message}'").out,
@@ -126,10 +125,10 @@ fn a_body_without_a_version_has_that_of_the_path() {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn kubectl_computes_ages_in_a_cluster_that_is_ahead_of_its_clock() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     served.skip(30);
     served.run_ok("run web --image=nginx:1.27");
     served.skip(130);

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use super::{CommandOutput, ServedCluster};
+use crate::harness::{Judge, needs, real};
 
 const CHART: &str = "apiVersion: v2\nname: shop\nversion: 0.1.0\n";
 const VALUES: &str = "replicas: 2\ngreeting: hello\n";
@@ -48,25 +49,6 @@ spec:
       containers: [{name: migrate, image: busybox, command: [sh, -c, "echo migrating; sleep 1"]}]
 "#;
 
-fn helm() -> Option<PathBuf> {
-    let named = std::env::var_os("HELM").map(PathBuf::from);
-    let on_path = || {
-        let folders = std::env::var_os("PATH")?;
-        std::env::split_paths(&folders)
-            .map(|folder| folder.join("helm"))
-            .find(|path| path.is_file())
-    };
-    let found = named.or_else(on_path);
-    if found.is_none() {
-        assert!(
-            std::env::var_os("PODLAB_NEEDS_HELM").is_none(),
-            "there is no helm; install one or name it with HELM"
-        );
-        eprintln!("skipped: there is no helm; install one or name it with HELM");
-    }
-    found
-}
-
 fn run(served: &ServedCluster, helm: &PathBuf, line: &str) -> CommandOutput {
     let output = Command::new(helm)
         .args(line.split_whitespace())
@@ -81,10 +63,11 @@ fn run(served: &ServedCluster, helm: &PathBuf, line: &str) -> CommandOutput {
     }
 }
 
+#[needs(kubectl, helm)]
 #[test]
 fn helm_installs_upgrades_rolls_back_and_uninstalls() {
-    let (Some(helm), Some(kubectl)) = (helm(), super::kubectl()) else { return };
-    let served = ServedCluster::start(kubectl);
+    let helm = real(Judge::Helm);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let templates = served.folder.path().join("shop/templates");
     std::fs::create_dir_all(&templates).unwrap();
     let files = [

@@ -1,6 +1,7 @@
 //! The real kubectl and podlab's built-in one must print the same output for the same cluster.
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
 const COMMANDS: &[&str] = &[
     "get nodes",
@@ -44,10 +45,10 @@ fn without_ages(text: &str) -> String {
     spaces.replace_all(&ages.replace_all(text, "<age>"), "  ").into_owned()
 }
 
+#[needs(kubectl)]
 #[test]
 fn both_kubectls_print_the_same() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     for line in [
         "create deployment web --image=nginx --replicas=2",
         "expose deployment web --port=80",

@@ -1,6 +1,4 @@
 //! Tests of the HTTPS API server with real clients. `KUBECTL` overrides the kubectl on the `PATH`.
-//!
-//! Without a kubectl these tests print a notice and pass, unless `PODLAB_NEEDS_KUBECTL` is set.
 
 #![expect(
     clippy::disallowed_methods,
@@ -55,26 +53,6 @@ pub(super) struct ServedCluster {
     pub(super) identity: Identity,
     stop: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
-}
-
-/// The real kubectl; `None` where there is none.
-pub(super) fn kubectl() -> Option<PathBuf> {
-    let named = std::env::var_os("KUBECTL").map(PathBuf::from);
-    let on_path = || {
-        let folders = std::env::var_os("PATH")?;
-        std::env::split_paths(&folders)
-            .map(|folder| folder.join("kubectl"))
-            .find(|path| path.is_file())
-    };
-    let found = named.or_else(on_path);
-    if found.is_none() {
-        assert!(
-            std::env::var_os("PODLAB_NEEDS_KUBECTL").is_none(),
-            "there is no kubectl; install one or name it with KUBECTL"
-        );
-        eprintln!("skipped: there is no kubectl; install one or name it with KUBECTL");
-    }
-    found
 }
 
 impl ServedCluster {

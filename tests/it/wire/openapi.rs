@@ -2,16 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
 fn definitions(served: &ServedCluster) -> Value {
     serde_json::from_str::<Value>(&served.run("get --raw /openapi/v2").out).unwrap()["definitions"]
         .take()
 }
 
+#[needs(kubectl)]
 #[test]
 fn a_property_may_be_named_like_a_reference() {
-    let Some(kubectl) = kubectl() else { return };
+    let kubectl = real(Judge::Kubectl);
     let all = definitions(&ServedCluster::start(kubectl));
     let schema = &all["io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps"];
     assert_eq!(schema["properties"]["$schema"]["type"], "string");
@@ -40,10 +42,10 @@ spec:
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
 ";
 
+#[needs(kubectl)]
 #[test]
 fn version_2_has_custom_resources_while_they_are_defined() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     assert_eq!(served.run_with_stdin("create --validate=false -f -", DEFINITION).code, 0);
     let all = definitions(&served);
     assert_eq!(all["com.example.v2.Site"]["required"], json!(["host"]));

@@ -1,12 +1,13 @@
 //! The `proxy` subresource.
 
+use super::ServedCluster;
 use super::socket::Socket;
-use super::{ServedCluster, kubectl};
+use crate::harness::{Judge, needs, real};
 
+#[needs(kubectl)]
 #[test]
 fn a_role_grants_the_name_as_it_is_written_in_the_path() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     served.run_ok("create role one --verb=get --resource=pods/proxy --resource-name=http --resource-name=http:mine:80");
     served.run_ok("create rolebinding one --role=one --user=ann");
     let get = |name: &str| {
@@ -17,10 +18,10 @@ fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     assert!(get("http:mine:80").contains("(NotFound)"));
 }
 
+#[needs(kubectl)]
 #[test]
 fn links_lead_through_the_proxy_again() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     let prefix = "/api/v1/namespaces/default/pods/web/proxy";
     served.run_ok("run web --image=nginx:1.27");
     served.run_until(&format!("get --raw {prefix}/"), "Welcome");

@@ -10,7 +10,8 @@ use podlab::engine::{Journal, SimDuration};
 use podlab::session::history::history;
 use podlab::session::{Input, Session};
 
-use super::{ServedCluster, kubectl};
+use super::ServedCluster;
+use crate::harness::{Judge, needs, real};
 
 /// What kubectl says before it shows what an attached container writes.
 const HINT: &str = "try pressing enter.";
@@ -18,11 +19,11 @@ const HINT: &str = "try pressing enter.";
 const ASH: &str = "/ # ";
 
 /// A cluster with one Pod of nginx, ready.
-fn with_web() -> Option<ServedCluster> {
-    let served = ServedCluster::start(kubectl()?);
+fn with_web() -> ServedCluster {
+    let served = ServedCluster::start(real(Judge::Kubectl));
     assert_output(&served, "run web --image=nginx --labels=app=web", "pod/web created");
     assert_output(&served, "wait pod/web --for=condition=Ready --timeout=60s", "condition met");
-    Some(served)
+    served
 }
 
 fn assert_output(served: &ServedCluster, line: &str, wanted: &str) -> String {
@@ -93,9 +94,10 @@ fn http_get(port: u16, path: &str) -> String {
     text
 }
 
+#[needs(kubectl)]
 #[test]
 fn a_command_has_a_terminal_or_pipes() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let keys = [
         ("# ", "echo hello there\r"),
         ("\nhello there", "sleep 1000\r"),
@@ -125,9 +127,10 @@ fn a_command_has_a_terminal_or_pipes() {
     assert!(ran.out.contains("exec: \"nonsense\": executable file not found in $PATH"), "{ran:?}");
 }
 
+#[needs(kubectl)]
 #[test]
 fn people_attach_to_what_runs() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let keys = [(HINT, "\r"), (ASH, "echo $HOSTNAME\r"), ("\nbox\r", "exit\r")];
     let ran = served.in_terminal("run box --image=busybox -it --rm -- sh", &keys);
     assert!(ran.out.contains("pod \"box\" deleted") && ran.code == 0, "{ran:?}");
@@ -168,9 +171,10 @@ fn people_attach_to_what_runs() {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn files_are_copied_both_ways() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let here = |name: &str| served.folder.path().join(name);
     let bytes: Vec<u8> =
         (0..200_000u32).map(|number| (number.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
@@ -193,9 +197,10 @@ fn files_are_copied_both_ways() {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn ports_are_forwarded() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let (mut forward, port) = BackgroundKubectl::forward(&served, "pod/web :80");
     let text = http_get(port, "/");
     assert!(
@@ -237,10 +242,10 @@ fn ports_are_forwarded() {
     assert!(output.contains("connection refused"), "{output}");
 }
 
+#[needs(kubectl)]
 #[test]
 fn forwarded_ports_carry_other_protocols() {
-    let Some(kubectl) = kubectl() else { return };
-    let served = ServedCluster::start(kubectl);
+    let served = ServedCluster::start(real(Judge::Kubectl));
     for line in [
         "web --image=nginx",
         "cache --image=redis",
@@ -280,9 +285,10 @@ fn forwarded_ports_carry_other_protocols() {
     talk("db :5432", &[login, ("Q\0\0\0\x0fselect 6*7\0", "42C\0\0\0\x0dSELECT 1\0")]);
 }
 
+#[needs(kubectl)]
 #[test]
 fn what_runs_can_be_looked_into() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let keys = [
         (HINT, "\r"),
         (ASH, "ps\r"),
@@ -312,9 +318,10 @@ fn what_runs_can_be_looked_into() {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn logs_go_on_and_are_cut() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let counts = "run counter --image=busybox -- sh -c 'while true; do i=$((i+1)); echo line $i; sleep 1; done'";
     assert_output(&served, counts, "pod/counter created");
     assert_output(&served, "wait pod/counter --for=condition=Ready --timeout=60s", "condition met");
@@ -346,9 +353,10 @@ fn logs_go_on_and_are_cut() {
     assert_output(&served, "logs fails --previous", "once more\n");
 }
 
+#[needs(kubectl)]
 #[test]
 fn clients_of_spdy_are_told_why_not() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let ran = served.run_after("export KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false;", "exec web -- ls");
     assert!(
         ran.out.contains("podlab answers streams over WebSockets only") && ran.code != 0,
@@ -362,9 +370,10 @@ fn clients_of_spdy_are_told_why_not() {
     );
 }
 
+#[needs(kubectl)]
 #[test]
 fn what_was_typed_and_forwarded_can_be_replayed() {
-    let Some(served) = with_web() else { return };
+    let served = with_web();
     let typed = [("# ", "echo written > /tmp/file; sleep 1\r"), ("# ", "exit\r")];
     assert_eq!(served.in_terminal("exec -it web -- sh", &typed).code, 0);
     let keys = [(HINT, "\r"), (ASH, "echo attached; exit\r")];
