@@ -11,7 +11,7 @@ use podlab::scenario::{Scenario, catalog};
 use podlab::session::bench;
 use serde_json::json;
 
-use crate::harness::{kubectl, kubectl_ok};
+use crate::harness::{each_lesson, kubectl, kubectl_ok};
 
 fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     let mut scenario = scenario.clone();
@@ -79,29 +79,30 @@ fn essence(cluster: &Cluster, object: &Object) -> String {
     )
 }
 
-#[test]
-fn every_lesson_settles_the_same_with_a_fast_start() {
-    let mut differences = Vec::new();
-    for scenario in catalog::all().unwrap() {
-        let mut surplus = BTreeMap::<_, i32>::new();
-        for is_fast in [false, true] {
-            let cluster = settled(&scenario, is_fast);
-            for object in Kind::all()
-                .filter(|kind| *kind != Kind::Event)
-                .flat_map(|kind| cluster.objects(kind))
-            {
-                *surplus.entry(essence(&cluster, &object)).or_default() +=
-                    if is_fast { 1 } else { -1 };
-            }
+#[each_lesson]
+fn settles_the_same(lesson: &str) {
+    let scenario = catalog::find(lesson).unwrap().unwrap();
+
+    let mut surplus = BTreeMap::<_, i32>::new();
+    for is_fast in [false, true] {
+        let cluster = settled(&scenario, is_fast);
+        let kinds = Kind::all().filter(|kind| *kind != Kind::Event);
+        for object in kinds.flat_map(|kind| cluster.objects(kind)) {
+            *surplus.entry(essence(&cluster, &object)).or_default() += if is_fast { 1 } else { -1 };
         }
-        surplus.retain(|_, count| *count != 0);
-        differences.extend(
-            surplus
-                .iter()
-                .map(|(text, count)| format!("{} {count:+} {text:.130}", scenario.name())),
-        );
     }
-    assert!(differences.is_empty(), "{}", differences.join("\n"));
+    surplus.retain(|_, count| *count != 0);
+
+    let differences: String = surplus
+        .iter()
+        .map(|(text, count)| {
+            format!(
+                "{count:+} {text:.130}
+"
+            )
+        })
+        .collect();
+    assert!(differences.is_empty(), "{differences}");
 }
 
 #[test]

@@ -1,49 +1,31 @@
 //! Every scenario that comes with podlab is solved by its solutions, not by doing nothing, and not
 //! by its wrong answers; and the same seed gives the same history.
 
-use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
-
 use podlab::engine::SimDuration;
-use podlab::scenario::{Report, Run, Scenario, catalog, test};
+use podlab::scenario::{Run, catalog, test};
 
-/// Scenarios are independent, so they run in parallel.
-const THREADS: usize = 2;
+use crate::harness::each_lesson;
 
-fn test_all_scenarios(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
-    let scenarios = catalog::all().unwrap();
-    let next = AtomicUsize::new(0);
-    let work = || {
-        let mut failures = String::new();
-        while let Some(scenario) = scenarios.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let report = test(scenario, seed);
-            for check in report.checks.iter().filter(|check| check.outcome.is_err()) {
-                failures += &format!(
-                    "{}: {}: {}\n",
-                    report.scenario,
-                    check.name,
-                    check.outcome.as_ref().unwrap_err()
-                );
-            }
+fn assert_passes(lesson: &str, seed: u64) {
+    let report = test(&catalog::find(lesson).unwrap().unwrap(), seed);
+
+    let mut failures = String::new();
+    for check in &report.checks {
+        if let Err(why) = &check.outcome {
+            failures += &format!("{}: {why}\n", check.name);
         }
-        failures
-    };
-    let failures: String = thread::scope(|scope| {
-        let workers: Vec<_> = (0..THREADS).map(|_| scope.spawn(work)).collect();
-        workers.into_iter().map(|worker| worker.join().unwrap()).collect()
-    });
+    }
     assert!(failures.is_empty(), "{failures}");
 }
 
-#[test]
-fn every_scenario_passes_its_test() {
-    test_all_scenarios(1, test);
+#[each_lesson]
+fn passes(lesson: &str) {
+    assert_passes(lesson, 1);
 }
 
-#[test]
-fn another_seed_solves_it_too() {
-    test_all_scenarios(2, test);
+#[each_lesson(gate)]
+fn passes_with_another_seed(lesson: &str) {
+    assert_passes(lesson, 2);
 }
 
 #[test]

@@ -8,6 +8,8 @@ use podlab::scenario::{Scenario, catalog};
 use podlab::session::history::history;
 use podlab::session::{Fault, Session};
 
+use crate::harness::each_lesson;
+
 fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     let mut session = Session::open(Arc::clone(scenario), seed).unwrap();
     session.kubectl("get pods -A");
@@ -22,23 +24,26 @@ fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     session
 }
 
-fn assert_same_history_twice(seed: u64) {
-    for scenario in catalog::all().unwrap() {
-        let first = history(play(&scenario, seed).cluster());
-        let second = history(play(&scenario, seed).cluster());
-        let divergence = first.first_divergence(&second).map(|point| point.to_string());
-        assert_eq!(divergence, None, "{} with seed {seed}", scenario.name());
-    }
+fn assert_same_history_twice(scenario: &Arc<Scenario>, seed: u64) {
+    let first = history(play(scenario, seed).cluster());
+    let second = history(play(scenario, seed).cluster());
+
+    let divergence = first.first_divergence(&second).map(|point| point.to_string());
+    assert_eq!(divergence, None, "with seed {seed}");
 }
 
 #[test]
 fn the_same_run_twice_has_the_same_history() {
-    assert_same_history_twice(1);
+    assert_same_history_twice(&catalog::sandbox().unwrap(), 1);
 }
 
-#[test]
-fn the_same_run_twice_has_the_same_history_with_another_seed() {
-    assert_same_history_twice(7);
+/// `lessons::passes` checks this for a solution; here a node fails too.
+#[each_lesson(gate)]
+fn has_the_same_history_twice(lesson: &str) {
+    let scenario = catalog::find(lesson).unwrap().unwrap();
+    for seed in [1, 7] {
+        assert_same_history_twice(&scenario, seed);
+    }
 }
 
 #[test]
