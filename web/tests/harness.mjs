@@ -16,9 +16,11 @@ export function findChromium() {
   return process.env.CHROMIUM ?? candidates.find(fs.existsSync) ?? assert.fail("no Chromium in PATH; set CHROMIUM");
 }
 
-async function serve(site) {
+/** `faults` maps the name of a file to a function that answers in its place. */
+async function serve(site, faults) {
   const server = http.createServer(({ url }, response) => {
     const name = url.slice(SUB_PATH.length) || "index.html";
+    if (faults.has(name)) return faults.get(name)(response);
     if (!url.startsWith(SUB_PATH) || !fs.readdirSync(site).includes(name)) return response.writeHead(404).end();
     response.writeHead(200, { "Content-Type": TYPES[path.extname(name)] ?? "application/octet-stream" });
     response.end(fs.readFileSync(path.join(site, name)));
@@ -29,7 +31,9 @@ async function serve(site) {
 
 /** Runs `play` with a new visitor. Fails on errors of the page, violations of its policy and requests to other places. */
 export async function visit(options, play) {
-  const server = await serve(process.env.PODLAB_SITE);
+  // Not Playwright's routes: while it turns interception off, other requests can hang for ever.
+  const faults = new Map();
+  const server = await serve(process.env.PODLAB_SITE, faults);
   const url = `http://127.0.0.1:${server.address().port}${SUB_PATH}`;
   const stopServer = () => server.close().closeAllConnections();
   const defaults = { executablePath: findChromium(), args: ["--disable-gpu"], locale: "en-US", colorScheme: "dark" };
@@ -54,7 +58,7 @@ export async function visit(options, play) {
   const pictures = process.env.PODLAB_PICTURES;
   const picture = (name) => pictures && page.screenshot({ path: path.join(pictures, `${name}.png`), caret: "initial" });
   try {
-    await play({ context, page, problems, url, sees, press, drop, picture, stopServer });
+    await play({ context, page, faults, problems, url, sees, press, drop, picture, stopServer });
     assert.deepEqual(problems, []);
   } catch (error) {
     console.error(problems, await page.locator("body").innerText().catch(String));

@@ -226,16 +226,21 @@ test("after a panic or a lack of memory the page says so and goes on from the in
   }));
 
 test("a start that fails says why, a system without a locale is English, and Safari's week is told", () =>
-  visit({ serviceWorkers: "block" }, async ({ page, problems, url, sees, press }) => {
+  visit({ serviceWorkers: "block" }, async ({ page, faults, problems, url, sees, press }) => {
     await page.addInitScript(() => {
       Object.defineProperties(navigator, { language: { value: "C" }, vendor: { value: "Apple Computer, Inc." } });
       if (sessionStorage.getItem("old")) delete String.prototype.toWellFormed;
     });
-    for (const fail of [(route) => route.abort(), (route) => route.fulfill({ contentType: "text/javascript", body: "export (" })]) {
-      await page.route("**/link.js", fail, { times: 1 });
+    const hangUp = (response) => response.destroy();
+    const cutShort = (response) => response.writeHead(200, { "Content-Type": "text/javascript" }).end("export (");
+    for (const fault of [hangUp, cutShort]) {
+      faults.set("link.js", fault);
       await page.goto(url);
       await sees("podlab could not start");
     }
+    faults.clear();
+    // The errors of those pages have arrived by the time that the next one has loaded.
+    await page.goto("about:blank");
     problems.length = 0;
 
     await page.goto(url);
