@@ -21,6 +21,7 @@ impl Controller for ClusterRoleAggregation {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        // Any role may be a part of any aggregate, so all aggregates are synced.
         if delta.object().kind() != Kind::ClusterRole {
             return;
         }
@@ -38,10 +39,12 @@ impl Controller for ClusterRoleAggregation {
     ) -> Plan {
         let Some(role) = caches.get::<ClusterRole>("", &key.name) else { return Plan::none() };
         let Some(aggregation) = &role.aggregation_rule else { return Plan::none() };
+
         let rules = gathered(role, aggregation, caches);
         if rules == role.rules.as_deref().unwrap_or_default() {
             return Plan::none();
         }
+
         let mut changed = ClusterRole::clone(role);
         changed.rules = Some(rules);
         Plan::call(ctx.request_with(Verb::Update, changed))

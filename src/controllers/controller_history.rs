@@ -55,6 +55,7 @@ impl History {
         let mut claim = claim_objects(owner, selector, owned, orphans);
         // Revisions that the selector no longer matches are kept: no other owner could use them.
         claim.claimed.append(&mut claim.release);
+
         let mut all = claim.claimed.clone();
         all.sort_by_cached_key(|one| {
             (one.revision, one.metadata.created_at(), one.metadata.name().to_owned())
@@ -79,6 +80,9 @@ impl History {
     ) -> TemplateRevision {
         let data = data(template);
         let next = self.all.last().map_or(0, |last| last.revision).wrapping_add(1);
+
+        // Equal data, not an equal hash, identifies a revision: the hash changes with each
+        // collision.
         let known =
             self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
         match known {
@@ -152,9 +156,11 @@ fn revision(
         Kind::DaemonSet => (REVISION_LABEL, hash::hash(template, collisions)),
         _ => (HASH_LABEL, hash_of_data(&data, collisions)),
     };
+
     let mut labels =
         template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
     labels.insert(label.into(), hash.clone());
+
     ControllerRevision {
         metadata: ObjectMeta {
             name: Some(format!("{}-{hash}", owner.name())),
@@ -181,12 +187,16 @@ fn hash_of_data(data: &Value, collisions: Option<i32>) -> String {
 /// The data of a revision: a strategic merge patch that restores the template, as Go writes it.
 fn data(template: &PodTemplateSpec) -> Value {
     let mut template = serde_json::to_value(template).expect("a template is valid JSON");
+
+    // Go's `omitempty` does not omit an empty struct.
     for list in ["containers", "initContainers"] {
         let containers = template["spec"].get_mut(list).and_then(Value::as_array_mut);
         for container in containers.into_iter().flatten().filter_map(Value::as_object_mut) {
             container.entry("resources").or_insert_with(|| json!({}));
         }
     }
+
+    // Without this directive the patch would merge into the newer template and not replace it.
     template["$patch"] = json!("replace");
     json!({"spec": {"template": template}})
 }

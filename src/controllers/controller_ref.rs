@@ -78,6 +78,8 @@ pub fn claim_objects<'a, R: Resource>(
             claim.release.push(Arc::clone(object));
         }
     }
+
+    // An owner that is being deleted adopts nothing: the orphan would be deleted with it.
     if owner.is_terminating() {
         return claim;
     }
@@ -156,8 +158,10 @@ pub fn enqueue_adopters<O: Resource>(
     if meta.controller().is_some() || meta.label_map().is_empty() {
         return;
     }
+
     for owner in caches.list::<O>(meta.namespace()) {
         let selector = Selector::from_typed(selector_of(owner)).unwrap_or(Selector::nothing());
+        // An empty selector would match every orphan, so it adopts none.
         if !selector.is_empty() && selector.matches(meta.label_map()) {
             enqueue.add(ObjectKey::new(O::KIND, meta.namespace(), owner.meta().name()));
         }

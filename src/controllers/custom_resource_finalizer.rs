@@ -63,6 +63,8 @@ impl Controller for CustomResourceFinalizer {
         if !meta.is_terminating() || !meta.has_finalizer(FINALIZER) {
             return Plan::none();
         }
+
+        // A merge patch replaces the whole list; the resource version guards against a lost update.
         let kept: Vec<&String> =
             meta.finalizers.iter().flatten().filter(|one| *one != FINALIZER).collect();
         let patch =
@@ -70,9 +72,12 @@ impl Controller for CustomResourceFinalizer {
         let request = ctx.request(Verb::Patch, key.kind, "").named(key.name.clone());
         let finalize =
             Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };
+
         let Some(kind) = kinds_of(definition).into_iter().next() else {
             return Plan::none().stage(vec![finalize]);
         };
+
+        // The finalizer is removed only after a list has shown that nothing is left.
         let delete = ctx
             .request(Verb::DeleteCollection, kind, "")
             .body(Body::Delete(DeleteOptions::default()));

@@ -18,6 +18,7 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
     if current.is_some_and(same) {
         return None;
     }
+
     let kept = current.filter(|condition| condition.status == "True");
     let since = kept.and_then(|condition| condition.last_transition_time.clone());
     let condition = PodCondition {
@@ -29,6 +30,7 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
         observed_generation: pod.metadata.common().generation,
         ..PodCondition::default()
     };
+
     let mut pod = pod.clone();
     let conditions = pod.status_mut().conditions.get_or_insert_default();
     match conditions.iter_mut().find(|old| old.type_ == condition.type_) {

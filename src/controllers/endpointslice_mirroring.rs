@@ -88,8 +88,10 @@ impl Controller for EndpointSliceMirroringController {
         };
         let existing: Vec<_> =
             caches.list::<EndpointSlice>(&key.namespace).filter(of_service).cloned().collect();
+
         let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name);
         let service = caches.get::<Service>(&key.namespace, &key.name);
+        // A Service with a selector gets its slices from the EndpointSlice controller.
         let is_by_hand = |service: &&Arc<Service>| {
             service.spec.as_ref().is_none_or(|spec| spec.selector.is_none())
         };
@@ -100,6 +102,7 @@ impl Controller for EndpointSliceMirroringController {
                 .iter()
                 .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx).request));
         };
+
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
@@ -193,6 +196,7 @@ fn wanted(
             }
         }
     }
+
     let object = Object::from(Arc::clone(endpoints));
     if invalid > 0 {
         let text =
@@ -256,6 +260,7 @@ fn plan(
             None => create.push(slice),
         }
     }
+
     let mut plan = Plan::none();
     for slice in create {
         match spare.iter().position(|old| old.address_type == slice.address_type) {
@@ -264,6 +269,7 @@ fn plan(
             None => plan = plan.then(ctx.request_with(Verb::Create, slice)),
         }
     }
+
     for slice in update {
         plan = plan.then(ctx.request_with(Verb::Update, slice));
     }
@@ -282,6 +288,7 @@ fn slice(
     let mut annotations = endpoints.metadata.annotations.clone().unwrap_or_default();
     annotations.remove(trigger::ANNOTATION);
     annotations.remove(APPLIED);
+
     EndpointSlice {
         metadata: ObjectMeta {
             generate_name: Some(format!("{}-", endpoints.metadata.name())),

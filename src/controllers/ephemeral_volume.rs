@@ -37,8 +37,10 @@ impl Controller for EphemeralVolumeController {
                 ));
             }
         };
+
         match delta.object() {
             Object::Pod(pod) if delta.old.is_none() => add(pod),
+            // A claim that is deleted while its Pod exists is created again.
             Object::PersistentVolumeClaim(claim) if delta.is_removal() => {
                 caches.list::<Pod>(claim.metadata.namespace()).for_each(add);
             }
@@ -57,6 +59,7 @@ impl Controller for EphemeralVolumeController {
             .get::<Pod>(&key.namespace, &key.name)
             .filter(|pod| !pod.metadata.is_terminating());
         let Some(pod) = pod else { return Plan::none() };
+
         let mut plan = Plan::none();
         for volume in pod.spec.volumes.iter().flatten() {
             let template =
@@ -66,6 +69,8 @@ impl Controller for EphemeralVolumeController {
                 plan = plan.then(ctx.request_with(Verb::Create, new_claim(pod, name, template)));
                 continue;
             };
+
+            // The name can collide with somebody else's claim, whose data the Pod must not get.
             if claim.metadata.controller().is_none_or(|owner| owner.uid != pod.metadata.uid()) {
                 let volume = &volume.name;
                 let namespace = &key.namespace;

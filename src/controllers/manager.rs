@@ -49,12 +49,14 @@ impl ControllerManager {
             controllers.iter().flat_map(|one| one.watches()).copied().collect();
         kinds.sort_unstable();
         kinds.dedup();
+
         let wants = |kind: &Kind| {
             (0..controllers.len())
                 .filter(|one| controllers[*one].watches().contains(kind))
                 .collect()
         };
         let listeners = kinds.iter().map(|kind| (*kind, wants(kind))).collect();
+
         let runners = (0..)
             .zip(controllers)
             .map(|(number, one)| Runner::new(number, one).with_account())
@@ -95,6 +97,8 @@ impl ControllerManager {
         let election = self.elector.as_mut().map(|elector| elector.handle(incoming, ctx));
         match election {
             Some(Election::Won) => self.lead(ctx),
+            // Another instance may lead already, and exiting is the only sure way to stop all
+            // controllers.
             Some(Election::Lost) => ctx.exit("leaderelection lost"),
             _ => {}
         }
@@ -105,6 +109,7 @@ impl ControllerManager {
         for runner in &mut self.runners {
             runner.start(ctx);
         }
+
         let known: Vec<Delta> = self
             .caches
             .stores()
@@ -126,6 +131,7 @@ impl ControllerManager {
                 }
                 continue;
             }
+
             for (number, runner) in self.runners.iter_mut().enumerate() {
                 runner.on_delta(delta, &self.caches, ctx.now);
                 self.busy.insert(number);
@@ -135,6 +141,8 @@ impl ControllerManager {
 
     /// Lets controllers reconcile, once all caches are filled.
     fn work(&mut self, ctx: &mut Ctx<'_>) {
+        // With a cache that is still filling, a controller would take objects for missing and
+        // create them again.
         self.have_caches_synced = self.have_caches_synced || self.caches.have_synced();
         if self.leads() && self.have_caches_synced {
             self.busy.retain(|number| {
@@ -220,6 +228,7 @@ impl Component for ControllerManager {
             self.on_election(incoming, ctx);
             return;
         }
+
         match incoming {
             Incoming::Response { ticket, .. } => self.on_response(ticket, incoming, ctx),
             Incoming::Timer(timer) => self.on_timer(timer, ctx),

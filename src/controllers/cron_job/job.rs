@@ -12,7 +12,8 @@ use podlab_model::{Kind, Meta, time};
 /// Source: `batch.CronJobScheduledTimestampAnnotation`.
 const SCHEDULED: &str = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
-/// The name of the Job for a scheduled time: the name of the CronJob and the minutes since 1970.
+/// The name of the Job for a scheduled time: the name of the CronJob and the minutes since 1970. A
+/// second attempt for the same time therefore fails with AlreadyExists.
 #[must_use]
 pub fn name(cron: &CronJob, due: SimTime) -> String {
     format!("{}-{}", cron.metadata.name(), time::timestamp(due).as_second() / 60)

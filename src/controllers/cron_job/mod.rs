@@ -73,6 +73,7 @@ impl Controller for CronJobController {
             enqueue.add(object.key());
             return;
         }
+
         let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::CronJob.name())
         else {
             return;
@@ -96,6 +97,7 @@ impl Controller for CronJobController {
         if cron.metadata.is_terminating() {
             return Plan::none();
         }
+
         let jobs: Vec<Arc<Job>> =
             caches.controlled_by::<Job>(cron.metadata.uid()).cloned().collect();
         let status = cron.status.clone().unwrap_or_default();
@@ -109,10 +111,12 @@ impl Controller for CronJobController {
             requeue_after: None,
             status_written: false,
         };
+
         // An active Job that the cached status does not list may have just been created by this
         // controller, so the status is read from the API server. Source: `syncCronJob`,
         // `GetCronJob`.
         sync.is_refreshing = sync.jobs.iter().any(|job| !is_finished(job) && !sync.is_active(job));
+
         let plan = if sync.is_refreshing {
             let request =
                 ctx.request(Verb::Get, Kind::CronJob, &key.namespace).named(key.name.clone());
@@ -120,6 +124,7 @@ impl Controller for CronJobController {
         } else {
             sync.work(recorder, ctx)
         };
+
         self.syncs.insert(key.clone(), sync);
         plan
     }
@@ -186,6 +191,8 @@ impl Controller for CronJobController {
         if std::mem::take(&mut sync.is_refreshing) {
             return sync.work(recorder, ctx);
         }
+
+        // The status is written last, and once, with all that the calls of this sync have changed.
         if !sync.status_written {
             sync.status_written = true;
             if sync.cron.status.as_ref() != Some(&sync.status) {
@@ -194,6 +201,7 @@ impl Controller for CronJobController {
                 return Plan::call(ctx.request_with(Verb::Update, cron).part(Subresource::Status));
             }
         }
+
         let requeue_after = sync.requeue_after;
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
@@ -264,6 +272,7 @@ impl Sync {
             }
             self.record_success(job);
         }
+
         let is_listed = |gone: &ObjectReference| {
             self.status.active.iter().flatten().any(|one| one.uid == gone.uid)
         };
@@ -275,6 +284,7 @@ impl Sync {
             self.event(EventType::Normal, "MissingJob", text, recorder, ctx);
             self.status.active.get_or_insert_default().retain(|one| one.uid != gone.uid);
         }
+
         self.status.active = self.status.active.take().filter(|active| !active.is_empty());
     }
 
@@ -300,12 +310,14 @@ impl Sync {
         if spec.suspend == Some(true) {
             return plan;
         }
+
         let name = spec.time_zone.as_deref().unwrap_or("UTC");
         let Some(zone) = time::zone(name) else {
             let text = format!("invalid timeZone: \"{name}\": unknown time zone {name}");
             self.event(EventType::Warning, "UnknownTimeZone", text, recorder, ctx);
             return plan;
         };
+
         let schedule = match Schedule::parse(&spec.schedule) {
             Ok(schedule) => schedule,
             Err(error) => {
@@ -314,15 +326,19 @@ impl Sync {
                 return plan;
             }
         };
+
         let schedule = ZonedSchedule { schedule: &schedule, zone };
         self.requeue_after =
             times::next(&schedule, ctx.now).map(|next| next.since(ctx.now) + NEXT_SCHEDULE_DELTA);
+
+        // However many times were missed, only the most recent one gets a Job.
         let deadline = spec
             .starting_deadline_seconds
             .map(|seconds| SimDuration::from_secs(seconds.unsigned_abs()));
         let earliest = times::earliest(&cron, &self.status, deadline, ctx.now);
         let missed = times::missed(&schedule, earliest, ctx.now);
         let Some(due) = missed.last().copied() else { return plan };
+
         if missed.len() > MISSED_MAX {
             let text = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew";
             self.event(EventType::Warning, "TooManyMissedTimes", text, recorder, ctx);
@@ -332,10 +348,13 @@ impl Sync {
             self.event(EventType::Warning, "MissSchedule", text, recorder, ctx);
             return plan;
         }
+
+        // The Job may exist although the status does not say so: the status is a separate write.
         let name = job::name(&cron, due);
         if jobs.iter().any(|job| job.metadata.name() == name) {
             return plan;
         }
+
         let is_busy = self.status.active.as_ref().is_some_and(|active| !active.is_empty());
         let mut plan = plan;
         match spec.concurrency_policy.as_deref() {
@@ -354,6 +373,7 @@ impl Sync {
             }
             _ => {}
         }
+
         self.due = Some(due);
         plan.stage(vec![Call {
             request: ctx.request_with(Verb::Create, job::job(&cron, due)),

@@ -36,6 +36,7 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
             at += if rest > 3 * HOUR { rest - 2 * HOUR } else { HOUR - u64::from(minute) * MINUTE };
             continue;
         }
+
         if schedule.schedule.is_due(minute, hour, day, month, weekday) {
             return Some(SimTime::from_secs(at));
         }
@@ -83,6 +84,7 @@ pub fn text(at: SimTime) -> String {
     time::timestamp(at).strftime("%a, %d %b %Y %H:%M:%S +0000").to_string()
 }
 
+/// Minute, hour, day of the month, month and day of the week, in the order of a cron expression.
 fn fields(at: u64, zone: &TimeZone) -> (u32, u32, u32, u32, u32) {
     let schedule = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
     let number = |value: i8| u32::try_from(value).unwrap_or(0);

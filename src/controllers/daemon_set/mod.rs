@@ -120,6 +120,7 @@ impl Controller for DaemonSetController {
         let Some(spec) = set.spec.as_ref().filter(|_| !set.metadata.is_terminating()) else {
             return Plan::none();
         };
+
         let object = Object::from(Arc::clone(set));
         if spec.selector == LabelSelector::default() {
             let text = "This daemon set is selecting all pods. A non-empty selector is required.";
@@ -127,12 +128,17 @@ impl Controller for DaemonSetController {
             return Plan::none();
         }
         let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
+
+        // Every template is kept as a ControllerRevision. Its hash labels the Pods, which is how
+        // old Pods are told from new ones.
         let (history, revisions) =
             History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
         let hash = template_revision.name().rsplit('-').next().unwrap_or_default();
+
+        // The state of the last sync is reused unless a Pod has to be adopted or released.
         let orphans = || self.orphans.in_namespace::<Pod>(&key.namespace, caches);
         let known = self
             .states
@@ -148,6 +154,7 @@ impl Controller for DaemonSetController {
                 orphans(),
             ),
         };
+
         let check = daemons.owner_check(Kind::DaemonSet, &set.metadata, ctx);
         let check = check.or_else(|| revisions.owner_check(Kind::DaemonSet, &set.metadata, ctx));
         let mut patches = revisions.patches(Kind::DaemonSet, &set.metadata, ctx);
@@ -156,22 +163,29 @@ impl Controller for DaemonSetController {
         let plan = Plan::none()
             .stage(check.into_iter().map(tagged(CHECK)).collect())
             .stage(patches.into_iter().map(tagged(ADOPT)).collect());
+
+        // The collision count is a part of the hash, so the next sync finds another name.
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
             set.status.get_or_insert_default().collision_count =
                 Some(collisions.unwrap_or(0).saturating_add(1));
             return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
         }
+
         if let Some(request) = template_revision.request(ctx) {
             // The watch event of the new revision triggers the next sync.
             return plan.stage(vec![Call { request, tag: REVISION }]);
         }
+
         let state = known
             .unwrap_or_else(|| DaemonSetState::new(set, hash, &daemons.claimed, caches, ctx.now));
         let pods = PodControl::of(object);
         let status = Some(status::status(set, &state));
         let mut sync = Sync { set: Arc::clone(set), status, pods, retry_after: state.next_check() };
         let mut plan = plan;
+
+        // Until the cache shows the Pods that the last sync created and deleted, acting on it would
+        // do the same again.
         if self.expectations.satisfied(key, ctx.now) {
             plan = sync.manage(
                 &state,
@@ -182,6 +196,7 @@ impl Controller for DaemonSetController {
                 ctx,
             );
         }
+
         let limit = usize::try_from(spec.revision_history_limit.unwrap_or(10)).unwrap_or(0);
         let prune = |one: &Arc<ControllerRevision>| {
             let request = ctx.deletion(Kind::ControllerRevision, &one.metadata);
@@ -192,6 +207,7 @@ impl Controller for DaemonSetController {
                 || state.uses(name.rsplit('-').next().unwrap_or_default())
         };
         plan = plan.stage(history.surplus(limit, is_live).iter().map(prune).collect());
+
         if daemons.adopt.is_empty() && daemons.release.is_empty() {
             self.states.insert(key.clone(), state);
         }
@@ -234,6 +250,8 @@ impl Controller for DaemonSetController {
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
+
+        // The status is written even if creating or deleting a Pod has failed.
         if let Some(wanted) =
             sync.status.take().filter(|wanted| sync.set.status.as_ref() != Some(wanted))
         {
@@ -241,6 +259,7 @@ impl Controller for DaemonSetController {
             set.status = Some(wanted);
             return Plan::call(ctx.request_with(Verb::Update, set).part(Subresource::Status));
         }
+
         let requeue_after = sync.retry_after;
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
@@ -258,6 +277,7 @@ impl DaemonSetController {
         let orphans =
             if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
         orphans.observe(delta);
+
         for pod in delta.old.iter().chain(&delta.new).filter_map(Pod::of) {
             self.states.values_mut().for_each(|state| state.observe_pod(pod));
         }
@@ -269,6 +289,7 @@ impl DaemonSetController {
                 enqueue,
             );
         }
+
         let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::DaemonSet.name())
         else {
             return;
@@ -276,10 +297,12 @@ impl DaemonSetController {
         let key = ObjectKey::new(Kind::DaemonSet, object.namespace(), owner.name.as_str());
         let set = caches.get::<DaemonSet>(&key.namespace, &key.name);
         let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) else { return };
+
         if object.kind() == Kind::Pod {
             if delta.old.is_none() {
                 self.expectations.creation_observed(&key);
             }
+            // A graceful deletion can take long, so it counts from the deletion timestamp on.
             let was_ending = delta.old.as_ref().is_some_and(|old| old.is_terminating());
             if delta.is_removal() || (object.is_terminating() && !was_ending) {
                 self.expectations.deletion_observed(&key, object.uid());
@@ -293,6 +316,7 @@ impl DaemonSetController {
                 );
             }
         }
+
         enqueue.add(key);
     }
 }
@@ -309,6 +333,8 @@ impl Sync {
     ) -> Plan {
         let mut steps = state.steps();
         let owner = self.pods.owner().clone();
+
+        // A kubelet that rejects the Pod fails it at once. Without a back-off the two would loop.
         for (pod, node) in std::mem::take(&mut steps.failed) {
             let generation = self.set.metadata.generation.unwrap_or(0);
             let backoff_key = (self.set.metadata.uid().to_owned(), generation, node.clone());
@@ -322,6 +348,7 @@ impl Sync {
             recorder.event(ctx, &owner, EventType::Warning, "FailedDaemonPod", text);
             steps.delete.push(pod);
         }
+
         for (pod, node) in std::mem::take(&mut steps.succeeded) {
             let name = Object::from(Arc::clone(&pod)).key().namespaced_name();
             let text =
@@ -329,6 +356,7 @@ impl Sync {
             recorder.event(ctx, &owner, EventType::Normal, "SucceededDaemonPod", text);
             steps.delete.push(pod);
         }
+
         let pods = steps.create.iter().map(|node| pods::pod(&self.set, node, &state.hash));
         let creations = self.pods.create(pods, CREATE, expectations, ctx);
         plan.slow_start(creations).stage(self.pods.delete(&steps.delete, DELETE, expectations, ctx))

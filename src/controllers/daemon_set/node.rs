@@ -25,6 +25,7 @@ pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
     let Some(spec) = set.spec.as_ref().and_then(|spec| spec.template.spec.as_ref()) else {
         return NodeFit::ShouldNotRun;
     };
+
     let is_named = spec
         .node_name
         .as_deref()
@@ -32,9 +33,12 @@ pub fn fit(set: &DaemonSet, node: &Node) -> NodeFit {
     if !is_named || !is_selected(spec, node) {
         return NodeFit::ShouldNotRun;
     }
+
     if node.spec.as_ref().is_none_or(|spec| spec.taints.is_none()) {
         return NodeFit::ShouldRun;
     }
+
+    // NoExecute evicts running Pods, whereas NoSchedule only keeps new ones away.
     let tolerations = pods::tolerations(spec);
     match (tolerates(&tolerations, node, "NoExecute"), tolerates(&tolerations, node, "NoSchedule"))
     {

@@ -54,6 +54,9 @@ pub fn pod(set: &DaemonSet, node: &str, hash: &str) -> Pod {
     if let Some(generation) = set.metadata.annotation(GENERATION) {
         labels.insert(GENERATION_LABEL.into(), generation.to_owned());
     }
+
+    // The controller does not set `nodeName`. It pins the Pod by affinity and leaves the binding to
+    // the scheduler, which also checks resources and can preempt.
     let spec = pod.spec_mut();
     spec.tolerations = Some(tolerations(spec));
     set_node_affinity(spec, node);
@@ -83,6 +86,7 @@ pub fn target_node(pod: &Pod) -> Option<&str> {
     if !pod.node_name().is_empty() {
         return Some(pod.node_name());
     }
+
     let affinity = pod.spec.affinity.as_ref()?.node_affinity.as_ref()?;
     let terms =
         &affinity.required_during_scheduling_ignored_during_execution.as_ref()?.node_selector_terms;

@@ -17,12 +17,14 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
     if status.observed_generation < set.metadata.generation {
         return RolloutStatus::NotObserved;
     }
+
     let desired = status.desired_number_scheduled;
     let updated = status.updated_number_scheduled.unwrap_or(0);
     let available = status.number_available.unwrap_or(0);
     if updated == desired && available == desired {
         return RolloutStatus::Complete;
     }
+
     let pods: Vec<&Arc<Pod>> = caches.controlled_by::<Pod>(set.metadata.uid()).collect();
     let strategy = spec.update_strategy.as_ref();
     if strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete")
@@ -37,11 +39,13 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
             old.map(|pod| pod.metadata.name().to_owned()).collect(),
         );
     }
+
     let sick: Vec<BlockingPod> =
         pods.iter().filter(|pod| !pod.is_ready()).map(|pod| BlockingPod::of(pod)).collect();
     if sick.is_empty() {
         return RolloutStatus::Progressing;
     }
+
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
     let limit = |number| scaled(number, desired, true);
     let surge = limit(rolling.and_then(|rolling| rolling.max_surge.as_ref()));

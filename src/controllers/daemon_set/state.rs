@@ -75,6 +75,7 @@ impl DaemonSetState {
             by_node.entry(name).or_default().push(Arc::clone(pod));
         }
         let (nodes, groups, revisions, dirty) = Default::default();
+
         let mut state = Self {
             set: Arc::clone(set),
             now,
@@ -84,6 +85,7 @@ impl DaemonSetState {
             revisions,
             dirty,
         };
+
         for (name, pods) in by_node {
             state.set_node(name.into(), pods, caches);
         }
@@ -121,10 +123,13 @@ impl DaemonSetState {
         {
             return None;
         }
+
+        // Time alone makes a ready Pod available, so these nodes are read again without an event.
         self.now = now;
         for name in self.groups.nodes(Group::BecomingAvailable) {
             self.dirty.entry(Arc::clone(name)).or_default();
         }
+
         for (node, mut names) in std::mem::take(&mut self.dirty) {
             let known = self.nodes.get(&node).into_iter().flat_map(|node_pods| &node_pods.pods);
             names.extend(known.map(|pod| pod.metadata.name().to_owned()));
@@ -146,16 +151,19 @@ impl DaemonSetState {
             .get::<Node>("", &name)
             .map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
         let groups = self.groups_of(fit, &pods);
+
         let nodes = Arc::make_mut(&mut self.nodes);
         let (old_pods, old_groups) =
             nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
         Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
+
         for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.entry(hash.to_owned()).or_default() += 1;
         }
         for hash in old_pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.get_mut(hash).expect("a known Pod was counted") -= 1;
         }
+
         nodes.insert(name, NodePods { fit, pods, groups });
     }
 
@@ -164,6 +172,7 @@ impl DaemonSetState {
         let Some(oldest) = pods.first() else {
             return if is_desired { vec![Group::Desired, Group::Missing] } else { Vec::new() };
         };
+
         // Only one Pod of each node counts: the oldest one that is bound. Source:
         // `podByCreationTimestampAndPhase`.
         let counted = pods.iter().find(|pod| pod.node().is_some()).unwrap_or(oldest);
@@ -263,11 +272,14 @@ impl DaemonSetState {
         for name in self.groups.nodes(Group::Surplus) {
             self.manage_node(name, &self.nodes[name], &mut steps);
         }
+
+        // A rolling update only goes on once every node has the Pods that it should have.
         let is_settled =
             steps.create.is_empty() && steps.delete.is_empty() && steps.succeeded.is_empty();
         if is_settled && steps.failed.is_empty() && !self.is_on_delete() {
             self.rolling_update(&mut steps);
         }
+
         steps.create.truncate(BURST);
         steps.delete.truncate(BURST);
         steps
@@ -280,6 +292,7 @@ impl DaemonSetState {
             steps.delete.extend(node_pods.pods.iter().filter(|pod| !ending(pod)).cloned());
             return;
         }
+
         let mut running = Vec::new();
         for pod in node_pods.pods.iter().filter(|pod| !ending(pod)) {
             if pod.has_phase(PodPhase::Failed) {
@@ -290,6 +303,7 @@ impl DaemonSetState {
                 running.push(pod);
             }
         }
+
         // The oldest Pod stays. With a surge a second one is allowed.
         if self.max_surge() == 0 {
             steps.delete.extend(running.into_iter().skip(1).cloned());
@@ -329,13 +343,16 @@ impl DaemonSetState {
         if surge > 0 {
             return self.surge(surge, steps);
         }
+
         let most = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
         // Nodes without a Pod do not count: one is being created, or none should run there.
         let unavailable = [Group::OldUnavailable, Group::OldAndNew, Group::Replacing]
             .map(|group| self.groups.count(group));
+
         let old_pods = |group| {
             self.pods_in(group).take(BURST).filter_map(|pods| self.old_and_new(pods).0.cloned())
         };
+        // Deleting a Pod that is unavailable anyway costs no availability.
         steps.delete.extend(old_pods(Group::OldUnavailable));
         steps.delete.extend(
             old_pods(Group::OldAvailable).take(most.saturating_sub(unavailable.iter().sum())),
@@ -343,6 +360,7 @@ impl DaemonSetState {
     }
 
     fn surge(&self, most: usize, steps: &mut Steps) {
+        // An old Pod goes only when the new one beside it is available.
         let mut surging = 0;
         for pods in self.pods_in(Group::OldAndNew) {
             match self.old_and_new(pods) {
@@ -352,6 +370,7 @@ impl DaemonSetState {
                 _ => surging += 1,
             }
         }
+
         // An unavailable Pod is replaced without using the surge.
         steps.create.extend(self.names_in(Group::OldUnavailable));
         steps.create.extend(self.names_in(Group::OldAvailable).take(most.saturating_sub(surging)));

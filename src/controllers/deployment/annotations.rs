@@ -73,16 +73,19 @@ pub fn annotate_new(
     for (key, value) in copied(deployment) {
         changed |= set(rs, key, value);
     }
+
     let before = rs.metadata.annotation(REVISION).map(str::to_owned);
     // Revisions only increase. A lower number comes from an old cache.
     if revision(rs) < new_revision {
         changed |= set(rs, REVISION, &new_revision.to_string());
+        // An old ReplicaSet becomes the new one again: this is a rollback.
         if let Some(before) = before {
             let history = rs.metadata.annotation(REVISION_HISTORY).unwrap_or_default();
             let history = append_revision(history, &before);
             set(rs, REVISION_HISTORY, &history);
         }
     }
+
     if !exists {
         changed |= set_sizes(deployment, rs);
     }

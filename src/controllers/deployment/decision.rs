@@ -22,26 +22,34 @@ pub fn decide(view: &View, old_pods: bool) -> Decision {
     if view.deployment.metadata.is_terminating() {
         return Decision { steps: revision::sync(&mut view), finish: Finish::Counts };
     }
+
     let mut steps = Vec::new();
     if let Some(deployment) = with_pause_condition(&view) {
         view.deployment = Arc::new(deployment);
         steps.push(Step::Write(Arc::clone(&view.deployment)));
     }
     steps.extend(revision::sync(&mut view));
+
+    // A paused Deployment still scales; it only starts and advances no rollout.
     if is_paused(&view.deployment) {
         steps.extend(scaling::plan(&view));
         steps.extend(rolling::surplus_history(&view));
         return Decision { steps, finish: Finish::Counts };
     }
+
+    // A change of `spec.replicas` is handled first, and the rollout goes on in the next sync.
     if scaling::is_scaling_event(&view) {
         steps.extend(scaling::plan(&view));
         return Decision { steps, finish: Finish::Counts };
     }
+
     let rollout = if bounds::is_rolling(&view.deployment) {
         rolling_update(&mut view)
     } else {
         recreate(&view, old_pods)
     };
+
+    // The history is trimmed only when the rollout is complete, so a stuck one can be rolled back.
     let waits = rollout.is_empty();
     steps.extend(rollout);
     let nothing = DeploymentStatus::default();
@@ -83,6 +91,7 @@ fn recreate(view: &View, old_pods: bool) -> Vec<Step> {
 /// The Deployment with a condition that it was paused or resumed; `None` when the condition is
 /// right.
 fn with_pause_condition(view: &View) -> Option<Deployment> {
+    // The condition exists so that a pause does not count against the progress deadline.
     progress_deadline(&view.deployment)?;
     let reason = progress_reason(&view.deployment);
     let (why, message) = match (is_paused(&view.deployment), reason) {
@@ -92,6 +101,7 @@ fn with_pause_condition(view: &View) -> Option<Deployment> {
         (false, reason::PAUSED) => (reason::RESUMED, "Deployment is resumed"),
         (false, _) => return None,
     };
+
     let mut deployment = (*view.deployment).clone();
     let reason = condition(PROGRESSING, "Unknown", why, message, view.now);
     conditions::set(deployment.status.get_or_insert_default(), reason);

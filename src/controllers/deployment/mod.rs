@@ -4,9 +4,9 @@
 //! Models `pkg/controller/deployment`. **Not modelled:** the annotation
 //! `deprecated.deployment.rollback.to` of the API that was removed with v1.16.
 //!
-//! What comes in: a [`View`] of the Deployment and its ReplicaSets. [`decide`](decision::decide)
-//! turns it into [`Step`](step::Step)s, which are carried out one after another, each on what the
-//! one before brought.
+//! A sync starts with a [`View`] of the Deployment and its ReplicaSets.
+//! [`decide`](decision::decide) turns it into [`Step`](step::Step)s, which run one after another,
+//! each on the result of the one before.
 //!
 //! Reading order: [`bounds`], [`hash`], [`replica_sets`], [`annotations`], [`conditions`],
 //! [`step`], [`revision`], [`rolling`], [`recreate`], [`scaling`], [`status`], [`decision`],
@@ -95,9 +95,12 @@ impl Controller for DeploymentController {
         if spec.selector == LabelSelector::default() {
             return selects_all(deployment, recorder, ctx);
         }
+
         let parsed = self.specs.entry(key.clone()).or_insert_with(|| ParsedSpec::new(spec));
         parsed.update(spec);
         let Some(selector) = &parsed.selector else { return Plan::none() };
+
+        // The Deployment owns ReplicaSets and never touches a Pod itself.
         let owned = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid());
         let orphans = self.orphans.in_namespace::<ReplicaSet>(&key.namespace, caches);
         let claim = claim_objects(&deployment.metadata, selector, owned, orphans);
@@ -117,10 +120,12 @@ impl Controller for DeploymentController {
                     .map(tagged(CLAIM))
                     .collect(),
             );
+
         let view =
             View::split_by(Arc::clone(deployment), claim.claimed, ctx.now, |rs| parsed.is_new(rs));
         let old_pods = has_old_pods(&view, caches);
         let decision = decision::decide(&view, old_pods);
+
         let mut sync = Sync::new(view, decision);
         sync.find_same_name(caches);
         self.syncs.insert(key.clone(), sync);
@@ -176,6 +181,7 @@ fn selects_all(deployment: &Arc<Deployment>, recorder: &mut Recorder, ctx: &mut 
         "SelectingAll",
         text,
     );
+
     let generation = deployment.metadata.generation;
     if deployment.status.as_ref().and_then(|status| status.observed_generation) >= generation {
         return Plan::none();
@@ -199,11 +205,14 @@ fn key_of(deployment: &Deployment) -> ObjectKey {
 fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let old = delta.old.as_ref().and_then(ReplicaSet::of);
     let new = delta.new.as_ref().and_then(ReplicaSet::of);
+
+    // If the owner has changed, the former one needs a sync too.
     let moved =
         old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
     if moved && let Some(deployment) = old.and_then(|rs| owner(rs, caches)) {
         enqueue.add(key_of(deployment));
     }
+
     let Some(rs) = new else { return };
     if let Some(deployment) = owner(rs, caches) {
         enqueue.add(key_of(deployment));
@@ -226,11 +235,13 @@ fn on_pod_gone(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     else {
         return;
     };
+
     let rs = caches.get::<ReplicaSet>(pod.metadata.namespace(), &reference.name);
     let Some(deployment) = rs.and_then(|rs| owner(rs, caches)) else { return };
     if bounds::is_rolling(deployment) {
         return;
     }
+
     let mut sets = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid());
     if sets.all(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()).next().is_none()) {
         enqueue.add(key_of(deployment));

@@ -44,7 +44,8 @@ impl View {
         mut is_new: impl FnMut(&ReplicaSet) -> bool,
     ) -> Self {
         replica_sets.sort_by(|one, two| by_creation(one, two));
-        // After a hash collision several can match; then the oldest one counts.
+        // Several can have the same template, as after an upgrade that changed the hash; then the
+        // oldest one counts.
         let new =
             replica_sets.iter().position(|rs| is_new(rs)).map(|index| replica_sets.remove(index));
         Self { deployment, new, old: replica_sets, now }

@@ -25,6 +25,8 @@ const NAME_LIMIT: usize = 253;
 #[must_use]
 pub fn sync(view: &mut View) -> Vec<Step> {
     let Some(found) = view.new.clone() else { return Vec::new() };
+
+    // A rollback is no special case: the old ReplicaSet with that template gets the next revision.
     let revision = next_revision(view.old.iter().map(|rs| &**rs));
     let min_ready =
         view.deployment.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
@@ -40,6 +42,8 @@ pub fn sync(view: &mut View) -> Vec<Step> {
         view.replace(&rs);
         return vec![Step::Update(rs)];
     }
+
+    // The Deployment mirrors the revision of its new ReplicaSet.
     let revision = annotations::revision(&found).to_string();
     let same_revision = view.deployment.metadata.annotation(REVISION) == Some(&revision);
     let lacks_condition = progress_deadline(&view.deployment).is_some()
@@ -47,6 +51,7 @@ pub fn sync(view: &mut View) -> Vec<Step> {
     if same_revision && !lacks_condition {
         return Vec::new();
     }
+
     let deployment = Arc::make_mut(&mut view.deployment);
     set_revision(deployment, &revision);
     if lacks_condition {
@@ -64,6 +69,9 @@ pub fn new_replica_set(view: &View) -> ReplicaSet {
     let spec = deployment.spec.clone().unwrap_or_default();
     let collisions = deployment.status.as_ref().and_then(|status| status.collision_count);
     let hash = hash::hash(&spec.template, collisions);
+
+    // The hash goes into the template and the selector, so that the ReplicaSets of one Deployment
+    // do not select each other's Pods.
     let mut template = spec.template.clone();
     let label = (hash::LABEL.to_owned(), hash.clone());
     let labels = template.metadata.get_or_insert_default().labels.get_or_insert_default();
@@ -71,6 +79,7 @@ pub fn new_replica_set(view: &View) -> ReplicaSet {
     let labels = Some(labels.clone());
     let mut selector = spec.selector.clone();
     selector.match_labels.get_or_insert_default().extend([label]);
+
     let metadata = ObjectMeta {
         name: Some(name(deployment.metadata.name(), &hash)),
         namespace: deployment.metadata.namespace.clone(),
@@ -78,6 +87,7 @@ pub fn new_replica_set(view: &View) -> ReplicaSet {
         labels,
         ..ObjectMeta::default()
     };
+
     let replicas = Some(rolling::new_size(view));
     let min_ready_seconds = spec.min_ready_seconds;
     let spec = ReplicaSetSpec { replicas, min_ready_seconds, selector, template: Some(template) };

@@ -19,6 +19,7 @@ pub fn plan(view: &View) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
     let grown = new_size(view);
     let size = if replicas(new) > wanted { wanted } else { grown };
+
     if replicas(new) != size {
         return vec![Step::scale(new, size)];
     }
@@ -45,14 +46,19 @@ pub fn new_size(view: &View) -> i32 {
 fn scale_down(view: &View, new: &ReplicaSet) -> Vec<Step> {
     let mut sizes: Vec<(&Arc<ReplicaSet>, i32)> =
         view.old.iter().map(|rs| (rs, replicas(rs))).filter(|(_, size)| *size > 0).collect();
+
+    // New Pods that are not available yet are subtracted, so a template that never gets ready stops
+    // the rollout and does not take the old Pods down.
     let min_available = bounds::min_available(&view.deployment);
     let new_unavailable = replicas(new) - available(new);
     let may_go = view.total(replicas).wrapping_sub(min_available).wrapping_sub(new_unavailable);
     if sizes.is_empty() || may_go <= 0 {
         return Vec::new();
     }
+
     let mut steps = Vec::new();
-    // First the unavailable Pods of old ReplicaSets.
+    // First the unavailable Pods of old ReplicaSets: deleting them costs no availability, and they
+    // would block the rollout.
     let mut left = may_go;
     for (rs, size) in &mut sizes {
         let gone = (*size - available(rs)).min(left);
@@ -61,6 +67,8 @@ fn scale_down(view: &View, new: &ReplicaSet) -> Vec<Step> {
             left -= gone;
         }
     }
+
+    // Then available Pods, oldest ReplicaSet first, as far as `maxUnavailable` allows.
     let mut left = view.total(available).wrapping_sub(min_available);
     for (rs, size) in &mut sizes {
         let gone = (*size).min(left);
@@ -82,9 +90,12 @@ fn shrink(steps: &mut Vec<Step>, rs: &ReplicaSet, size: &mut i32, gone: i32) {
 pub fn surplus_history(view: &View) -> Vec<Step> {
     let limit = view.deployment.spec.as_ref().and_then(|spec| spec.revision_history_limit);
     let Some(limit) = limit.filter(|limit| *limit != i32::MAX) else { return Vec::new() };
+
     let mut alive: Vec<_> = view.old.iter().filter(|rs| !rs.metadata.is_terminating()).collect();
     alive.sort_by_key(|rs| super::annotations::revision(rs));
     let surplus = alive.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
+
+    // A ReplicaSet that still has Pods, or whose status may be stale, is kept.
     let is_empty = |rs: &&&Arc<ReplicaSet>| {
         let observed = rs.status.as_ref().and_then(|status| status.observed_generation);
         replicas(rs) == 0

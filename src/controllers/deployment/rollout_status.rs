@@ -28,6 +28,7 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
     if let Some(failed) = of(deployment, REPLICA_FAILURE).filter(|failed| failed.status == "True") {
         return RolloutStatus::CreateFailed(failed.message.clone().unwrap_or_default());
     }
+
     let sets = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid()).cloned().collect();
     let view = View::new(Arc::clone(deployment), sets, SimTime::ZERO);
     if !bounds::is_rolling(deployment) {
@@ -40,6 +41,7 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
             return RolloutStatus::WaitsForOldPods(names);
         }
     }
+
     waiting(&view, caches).map_or(RolloutStatus::Progressing, RolloutStatus::WaitsForNewPods)
 }
 
@@ -50,6 +52,7 @@ fn waiting(view: &View, caches: &Caches) -> Option<RollingUpdateStatus> {
     if available(new) >= replicas(new) {
         return None;
     }
+
     let pods = caches
         .controlled_by::<Pod>(new.metadata.uid())
         .filter(|pod| pod.is_active() && !pod.is_ready());

@@ -52,11 +52,15 @@ fn in_proportion(view: &View, mut active: Vec<&Arc<ReplicaSet>>) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
     let allowed = if wanted > 0 { bounds::max_total(&view.deployment) } else { 0 };
     let to_add = allowed.wrapping_sub(view.total(replicas));
+
+    // The largest ReplicaSet comes first. Among equals, new Pods go to the newer one and deletions
+    // hit the older one.
     active.sort_by(|one, two| {
         let age = by_creation(one, two);
         let newer_first = if to_add > 0 { age.reverse() } else { age };
         Reverse(replicas(one)).cmp(&Reverse(replicas(two))).then(newer_first)
     });
+
     let mut added = 0_i32;
     let mut sizes: Vec<i32> = Vec::new();
     for rs in &active {
@@ -64,9 +68,12 @@ fn in_proportion(view: &View, mut active: Vec<&Arc<ReplicaSet>>) -> Vec<Step> {
         added = added.wrapping_add(share);
         sizes.push(replicas(rs).wrapping_add(share));
     }
+
+    // What rounding has left over goes to the largest ReplicaSet.
     if let Some(largest) = sizes.first_mut().filter(|_| to_add != 0) {
         *largest = largest.wrapping_add(to_add).wrapping_sub(added).max(0);
     }
+
     // ReplicaSets that keep their size are written, too, for their annotations.
     active.iter().zip(sizes).map(|(rs, size)| Step::scale(rs, size)).collect()
 }
@@ -88,6 +95,8 @@ fn fraction(view: &View, rs: &ReplicaSet) -> i32 {
     if wanted == 0 {
         return -size;
     }
+
+    // The annotation has the total that the ReplicaSet was last scaled for.
     let status = view.deployment.status.as_ref().and_then(|status| status.replicas);
     let before = number(rs, MAX_REPLICAS).filter(|max| *max != 0).or(status).unwrap_or(0);
     if before == 0 {

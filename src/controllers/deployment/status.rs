@@ -24,9 +24,11 @@ pub fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
+    // The sum is unknown as long as one ReplicaSet does not report the count.
     let terminating = view.all().try_fold(0_i32, |sum, rs| {
         Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?))
     });
+
     let mut status = DeploymentStatus {
         observed_generation: deployment.metadata.generation,
         replicas: omit_zero(view.total(replica_sets::actual)),
@@ -40,6 +42,7 @@ pub fn counted(view: &View) -> DeploymentStatus {
         collision_count: before.and_then(|before| before.collision_count),
         conditions: before.and_then(|before| before.conditions.clone()),
     };
+
     let enough = available >= bounds::min_available(deployment);
     let (truth, why, message) = if enough {
         ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
@@ -55,6 +58,8 @@ pub fn counted(view: &View) -> DeploymentStatus {
 pub fn of_rollout(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let mut status = counted(view);
+
+    // After a complete rollout, Pods that become unavailable do not start the deadline again.
     let current = conditions::of(deployment, PROGRESSING);
     let was_complete = status.replicas == status.updated_replicas
         && current.is_some_and(|condition| condition.reason.as_deref() == Some(reason::COMPLETE));
@@ -65,6 +70,7 @@ pub fn of_rollout(view: &View) -> DeploymentStatus {
         }
         Some(_) => {}
     }
+
     match failure(view) {
         Some(failed) => conditions::set(&mut status, failed),
         None => conditions::remove(&mut status, REPLICA_FAILURE),
@@ -85,6 +91,7 @@ fn set_progress_condition(
     let progressing = |truth, why, rest: &str| {
         condition(PROGRESSING, truth, why, &format!("{who} {rest}"), view.now)
     };
+
     if is_complete(&view.deployment, status) {
         conditions::set(
             status,
@@ -168,6 +175,7 @@ fn failure(view: &View) -> Option<DeploymentCondition> {
             last_update_time: failed.last_transition_time.clone(),
         })
     };
+
     view.new
         .as_deref()
         .and_then(failure_of)

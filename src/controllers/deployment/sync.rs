@@ -61,9 +61,12 @@ impl Sync {
                     return Plan::call(request);
                 }
             }
+
             if self.fails {
                 return Plan::failed();
             }
+
+            // The status comes last, as it counts the ReplicaSets that the steps have written.
             let Some(finish) = self.finish.take() else { return Plan::none() };
             let wanted = match finish {
                 Finish::Rollout => status::of_rollout(&self.view),
@@ -101,6 +104,7 @@ impl Sync {
                 ctx.request_with(Verb::Update, scaled)
             }
         };
+
         self.running = (!matches!(step, Step::Write(_))).then(|| (step.clone(), before));
         Some(request)
     }
@@ -127,6 +131,7 @@ impl Sync {
             self.view.deployment = Arc::clone(written.unwrap_or(&self.view.deployment));
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
+
         match outcome {
             Ok(response) => {
                 self.on_success(&step, before, response, recorder, ctx);
@@ -148,6 +153,7 @@ impl Sync {
         let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else {
             return;
         };
+
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));
             if let Some(deployment) = revision::after_creation(&self.view, rs) {
@@ -156,6 +162,7 @@ impl Sync {
         } else {
             self.view.replace(rs);
         }
+
         let after = replicas(rs);
         let is_scaling = matches!(step, Step::Create(_) | Step::Scale { .. }) && after != before;
         if is_scaling {
@@ -189,6 +196,7 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // The remaining steps assume that the new ReplicaSet exists.
         self.steps.clear();
         self.fails = true;
         if status.is(Reason::AlreadyExists) {
@@ -202,9 +210,11 @@ impl Sync {
             self.steps.push_back(Step::Write(Arc::new(deployment)));
             return Verdict::Continue;
         }
+
         if is_namespace_terminating(status) {
             return Verdict::Retry;
         }
+
         let text = format!("Failed to create new replica set \"{}\": {status}", rs.metadata.name());
         if let Some(deployment) = revision::after_failure(&self.view, &text) {
             self.steps.push_back(Step::Write(Arc::new(deployment)));

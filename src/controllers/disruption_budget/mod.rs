@@ -105,6 +105,7 @@ impl Controller for DisruptionController {
             return Plan::none();
         };
         let Some(selector) = selector(budget) else { return Plan::none() };
+
         let (selection, changed) = self.selected.sync(key, &selector, caches);
         let pods = &selection.pods;
         let counts = &mut selection.derived;
@@ -114,11 +115,15 @@ impl Controller for DisruptionController {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
         }
+
+        // A percentage or `maxUnavailable` refers to the size that the workloads should have. The
+        // number of existing Pods would shrink with each eviction.
         let owners = if needs_scale(budget) {
             Owners::of(&counts.first_of_each_controller(), caches)
         } else {
             Owners::default()
         };
+
         let call = |(kind, name): (Kind, &str)| Call {
             request: ctx
                 .request(Verb::Get, kind, &key.namespace)
@@ -127,6 +132,7 @@ impl Controller for DisruptionController {
             tag: SCALE,
         };
         let calls = owners.missing_scales().map(call).collect();
+
         let sync = Sync {
             budget: Arc::clone(budget),
             pods: pods.len(),
@@ -171,6 +177,7 @@ impl Controller for DisruptionController {
                 status(&sync, ctx.now)
             }
         };
+
         let mut plan = Plan::none();
         if sync.budget.status.as_ref() != Some(&status) {
             let mut budget = (*sync.budget).clone();
@@ -196,6 +203,7 @@ impl Sync {
         let text = format!("Failed to calculate the number of expected pods: {why}");
         let object = Object::from(Arc::clone(&self.budget));
         recorder.event(ctx, &object, EventType::Warning, "CalculateExpectedPodCountFailed", text);
+
         let mut status = self.budget.status.clone().unwrap_or_default();
         let failed =
             condition(("False", "SyncFailed", why), status.observed_generation, &status, ctx.now);
@@ -259,6 +267,7 @@ fn go_text(selector: Option<&LabelSelector>) -> String {
         )
     };
     let expressions = selector.match_expressions.iter().flatten().map(expression);
+
     format!(
         "&LabelSelector{{MatchLabels:map[string]string{{{}}},MatchExpressions:[]LabelSelectorRequirement{{{}}},}}",
         labels.collect::<String>(),
@@ -276,6 +285,9 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
     let budget = &sync.budget;
     let old = budget.status.clone().unwrap_or_default();
     let (expected, desired) = expected(budget, sync.pods, &sync.owners);
+
+    // The API server lists a Pod here when it grants the eviction. Until the deletion shows in the
+    // cache, the Pod must not count as healthy, or the budget would be spent twice.
     let mut disrupted = old.disrupted_pods.clone().unwrap_or_default();
     let mut recheck = None;
     disrupted.retain(|name, granted| {
@@ -286,14 +298,17 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
         }
         stays
     });
+
     let healthy =
         number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+    // A budget without Pods allows nothing, so it is safe when its first Pods appear.
     let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
     let verdict = if allowed > 0 {
         ("True", "SufficientPods", "")
     } else {
         ("False", "InsufficientPods", "")
     };
+
     let status = PodDisruptionBudgetStatus {
         conditions: Some(vec![condition(verdict, budget.metadata.generation, &old, now)]),
         current_healthy: Some(healthy),

@@ -34,6 +34,9 @@ impl Owners {
                 owners.sizes.insert(uid, size);
                 continue;
             }
+
+            // Any other workload, such as a custom resource, tells its size by its `scale`
+            // subresource.
             match kind_of(&owner.api_version, &owner.kind, caches) {
                 None => {
                     let version = &owner.api_version;

@@ -101,11 +101,15 @@ impl Controller for EndpointsController {
             };
             return present.map_or_else(Plan::none, delete);
         };
+
+        // Without a selector the Endpoints belong to the user.
         let Some(selector) = super::endpointslice::selector(service) else { return Plan::none() };
+        // The cache still has the object that the last write replaced: try again later.
         let replaced = self.replaced.get(key).copied();
         if present.is_some_and(|present| Some(present.metadata.revision()) == replaced) {
             return Plan::failed();
         }
+
         let (selection, changed) =
             self.selected.sync(key, &Selector::from_labels(selector), caches);
         let state = &mut selection.derived;
@@ -116,17 +120,20 @@ impl Controller for EndpointsController {
             *state = ServiceState { service: Some(Arc::clone(service)), ..ServiceState::default() };
             selection.pods.values().for_each(|pod| state.addresses.add_pod(service, pod));
         }
+
         if present
             .zip(state.verified.as_ref())
             .is_some_and(|(present, verified)| Arc::ptr_eq(present, verified))
         {
             return Plan::none();
         }
+
         let (subsets, is_cut) = state.addresses.truncated();
         if !is_cut && present.is_some_and(|present| is_up_to_date(present, service, &subsets)) {
             state.verified = present.cloned();
             return Plan::none();
         }
+
         let metadata =
             present.map_or_else(|| new_metadata(service), |present| present.metadata.clone());
         let mut endpoints =
@@ -144,6 +151,7 @@ impl Controller for EndpointsController {
         } else {
             annotations.remove(OVER_CAPACITY);
         }
+
         let verb = if present.is_some() { Verb::Update } else { Verb::Create };
         Plan::call(ctx.request_with(verb, endpoints))
     }
@@ -163,6 +171,7 @@ impl Controller for EndpointsController {
                 Verdict::Continue
             };
         };
+
         let verb = match outcome {
             Ok(response) => {
                 let written = response.object().map_or(0, |object| object.revision());

@@ -33,9 +33,11 @@ struct Entry {
 impl Addresses {
     pub fn add_pod(&mut self, service: &Service, pod: &Pod) {
         let publishes = endpoint::publishes_not_ready(service);
+        // Unlike a slice, this API cannot mark an address as terminating, so it is left out.
         if !endpoint::is_eligible(pod) || (!publishes && pod.metadata.is_terminating()) {
             return;
         }
+
         let spec = service.spec.as_ref();
         let is_headless = spec.and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
         let has_ports =
@@ -47,6 +49,8 @@ impl Addresses {
             app_protocol: port.app_protocol,
         });
         let ports: Vec<_> = ports.collect();
+
+        // A headless Service may have no ports: DNS needs only the addresses.
         if !ports.is_empty() || (is_headless && !has_ports) {
             let hashes = self.hashes(&ports);
             self.add(address(pod, service), &hashes, publishes || pod.is_ready());
@@ -97,11 +101,14 @@ impl Addresses {
                 by_port.entry(*port).or_default().push((index, *is_ready));
             }
         }
+
+        // Ports that have the same addresses share a subset.
         let mut by_members: BTreeMap<Vec<(usize, bool)>, Vec<EndpointPort>> = BTreeMap::new();
         for (hash, members) in by_port {
             let port = self.ports.iter().find(|(_, other)| Some(*other) == hash);
             by_members.entry(members).or_default().extend(port.map(|(port, _)| port.clone()));
         }
+
         let limit = if by_members.len() == 1 { limit } else { entries.len() };
         let subset = |(members, ports): (Vec<(usize, bool)>, Vec<EndpointPort>)| {
             let of = |wanted: bool| {
@@ -118,6 +125,7 @@ impl Addresses {
             let ports = Some(ports).filter(|ports| !ports.is_empty());
             EndpointSubset { addresses: of(true), not_ready_addresses: of(false), ports }
         };
+
         let mut packed: Vec<_> = by_members.into_iter().map(subset).collect();
         packed.sort_by_cached_key(hash_of_subset);
         packed
@@ -188,6 +196,7 @@ pub fn truncated(mut subsets: Vec<EndpointSubset>) -> (Vec<EndpointSubset>, bool
     if ready + unready <= CAPACITY {
         return (subsets, false);
     }
+
     let cuts_ready = ready > CAPACITY;
     let (room, of) = if cuts_ready { (CAPACITY, ready) } else { (CAPACITY - ready, unready) };
     let mut left = room;

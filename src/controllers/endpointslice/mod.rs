@@ -104,14 +104,17 @@ impl Controller for EndpointSliceController {
             return Plan::none();
         };
         let Some(selector) = selector(service) else { return Plan::none() };
+
         let existing: Vec<_> = caches
             .list::<EndpointSlice>(&key.namespace)
             .filter(|slice| is_of(slice, &key.name))
             .cloned()
             .collect();
+        // A cache that lacks the last writes would make this sync create the same slices again.
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
+
         let (selection, changed) =
             self.selected.sync(key, &Selector::from_labels(selector), caches);
         let pods = &selection.pods;
@@ -130,6 +133,7 @@ impl Controller for EndpointSliceController {
             };
             pods.values().for_each(|pod| state.add(service, pod, caches));
         }
+
         self.incomplete.insert(key.clone(), !state.without_node.is_empty());
         let changes = slices::changes(service, &existing, &mut state.wanted);
         if changes != Changes::default() && ctx.trace.is_recording() {
@@ -219,6 +223,7 @@ impl EndpointSliceController {
         }
         let Some(name) = slice.metadata.label(SERVICE_NAME) else { return };
         let key = ObjectKey::new(Kind::Service, slice.metadata.namespace(), name);
+
         let is_foreign = if delta.is_removal() {
             self.tracker.observe_deletion(&key, slice.metadata.uid())
         } else {
@@ -247,6 +252,9 @@ impl ServiceState {
         if !endpoint::is_eligible(pod) {
             return;
         }
+
+        // The zone of an endpoint comes from its node. A node that is missing from the cache is
+        // either new or deleted, and the Pod is left out until that is clear.
         let node = caches.get::<Node>("", pod.node_name()).map(|node| &**node);
         if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service)
         {
@@ -294,14 +302,17 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     if services.peek().is_none() {
         return;
     }
+
     let old = delta.old.as_ref().and_then(Pod::of);
     let new = delta.new.as_ref().and_then(Pod::of);
+    // Most updates of a Pod change nothing that an endpoint shows.
     if let (Some(old), Some(new)) = (old, new)
         && !endpoint::differs(old, new)
         && old.metadata.has_same_labels(&new.metadata)
     {
         return;
     }
+
     for service in services {
         let Some(selector) = selector(service) else { continue };
         let matches = |pod: Option<&Arc<Pod>>| {
@@ -330,6 +341,7 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
             Some(annotations).filter(|annotations| !annotations.is_empty());
         slice
     };
+
     let mut plan = Plan::none();
     for slice in changes.create {
         plan = plan.then(ctx.request_with(Verb::Create, stamped(slice)));

@@ -49,6 +49,9 @@ pub fn port_key(ports: &[EndpointPort]) -> PortKey {
 pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut Wanted) -> Changes {
     let (fitting, other): (Vec<_>, Vec<_>) =
         existing.iter().cloned().partition(|slice| slice.address_type == "IPv4");
+
+    // A slice has one list of ports for all its endpoints, so Pods that resolve a named port
+    // differently need slices of their own.
     let mut by_ports: BTreeMap<PortKey, Vec<Arc<EndpointSlice>>> = BTreeMap::new();
     for slice in &fitting {
         by_ports
@@ -56,17 +59,21 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
             .or_default()
             .push(Arc::clone(slice));
     }
+
     let mut changes = Changes::default();
     for (key, group) in &mut wanted.0 {
         let slices = by_ports.remove(key).unwrap_or_default();
         fill(service, &slices, group, &mut changes);
     }
     changes.delete.extend(by_ports.into_values().flatten());
+
     if fitting.len() == changes.delete.len() && changes.create.is_empty() {
         keep_placeholder(service, &mut changes);
     }
+
     changes.delete.extend(other);
     recycle(service, &mut changes);
+    // A new slice would race with the garbage collector.
     if service.metadata.is_terminating() {
         changes.create.clear();
     }
@@ -118,6 +125,9 @@ fn fill(
     let mut unchanged: BTreeSet<String> = BTreeSet::new();
     group.observe(existing);
     let mut wanted = group.pending.clone();
+
+    // Every write of a slice goes to every node, so few writes matter more than full slices. First
+    // the existing slices lose or update the endpoints that have changed.
     for slice in existing {
         let name = slice.metadata.name().to_owned();
         if group.is_verified(slice) {
@@ -146,13 +156,16 @@ fn fill(
             unchanged.insert(name);
         }
     }
+
     let mut rest = wanted.into_values().map(Arc::unwrap_or_clone);
-    // The fullest slices first, so that few stay half empty.
+    // Then new endpoints fill the slices that are written anyway, the fullest first.
     let mut fullest: Vec<&mut EndpointSlice> = changed.values_mut().collect();
     fullest.sort_by_key(|slice| std::cmp::Reverse(len(slice)));
     for slice in fullest {
         top_up(slice, &mut rest);
     }
+
+    // The rest goes to one unchanged slice that can take all of it, or else to new slices.
     while rest.len() > 0 {
         let roomy = existing
             .iter()
@@ -172,6 +185,7 @@ fn fill(
             None => changes.create.push(slice),
         }
     }
+
     changes.update.extend(changed.into_values());
 }
 

@@ -40,6 +40,8 @@ pub fn choose_action(
     if owners.is_empty() {
         return Action::Keep;
     }
+
+    // One owner that exists is enough to keep the dependent.
     let any = |kind: OwnerState| owners.contains(&kind);
     if any(OwnerState::Solid) {
         let found = dependent.owners().iter().zip(owners);
@@ -49,6 +51,9 @@ pub fn choose_action(
             .collect();
         return if gone.is_empty() { Action::Keep } else { Action::RemoveOwners(gone) };
     }
+
+    // Foreground deletion is passed down, so that the owner also waits for the dependents of this
+    // one.
     if any(OwnerState::WaitingForDependents) && has_dependents {
         return if in_cycle {
             Action::UnblockAndDelete
@@ -56,6 +61,8 @@ pub fn choose_action(
             Action::Delete(Propagation::Foreground)
         };
     }
+
+    // Otherwise the object's own finalizers choose the policy.
     Action::Delete(if dependent.has_finalizer(ORPHAN) {
         Propagation::Orphan
     } else if dependent.has_finalizer(FOREGROUND) {

@@ -115,7 +115,9 @@ impl Controller for GarbageCollector {
         if !waits && (meta.is_terminating() || self.graph.is_settled(object, caches)) {
             return Plan::none();
         }
+
         self.report_unreachable_owners(object, recorder, ctx);
+
         let uid = meta.uid();
         let dependents =
             || self.graph.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
@@ -131,6 +133,9 @@ impl Controller for GarbageCollector {
             in_cycle: dependents().any(|one| is_deleting_dependents(one.common())),
             orphans: if is_orphaning(meta) { orphans() } else { Vec::new() },
         };
+
+        // The graph is built from caches, which lag. Before anything is deleted, the object and its
+        // owners are read from the API server.
         self.syncs.insert(key.clone(), sync);
         let request = ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
         Plan::none().stage(vec![Call { request, tag: ITEM }])
@@ -186,6 +191,7 @@ impl Controller for GarbageCollector {
             Some(sync) => sync.next(graph, ctx),
             None => Plan::none(),
         };
+
         if plan.stages.is_empty() {
             self.syncs.remove(key);
         }
@@ -264,6 +270,7 @@ impl GarbageCollector {
             if found.namespace.is_empty() || *found.namespace == *object.namespace() {
                 continue;
             }
+
             let namespace = object.namespace();
             let version = &owner.api_version;
             let text = format!(
@@ -286,6 +293,8 @@ impl Sync {
         let Some(item) = self.item.clone() else { return Plan::none() };
         match self.phase {
             Phase::Item if is_orphaning(item.meta()) => {
+                // The finalizer goes last: without it the owner would disappear, and dependents
+                // that still name it would be collected.
                 self.phase = Phase::Finalizer;
                 let uid = [self.uid.clone()];
                 let remove_owners = |one: &Object| action_call(remove_owners(one, &uid, ctx));
@@ -361,6 +370,7 @@ fn describe(action: &Action) -> &'static str {
 }
 
 fn classify(reference: &OwnerReference, found: &Object) -> OwnerState {
+    // An object with the same name and another UID is not the owner.
     if found.uid() != reference.uid {
         OwnerState::Dangling
     } else if is_deleting_dependents(found.meta()) {
@@ -397,6 +407,7 @@ fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
         let body = json!({"metadata": {"ownerReferences": left, "resourceVersion": meta.resource_version}});
         return patch(object, PatchType::Merge, body, ctx);
     }
+
     let references: Vec<_> =
         uids.iter().map(|uid| json!({"$patch": "delete", "uid": uid})).collect();
     let body = json!({"metadata": {"ownerReferences": references, "uid": object.uid()}});

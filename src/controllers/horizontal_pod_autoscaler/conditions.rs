@@ -21,6 +21,7 @@ pub fn set(
             .push(HorizontalPodAutoscalerCondition { type_: kind.into(), ..Default::default() });
         conditions.len() - 1
     });
+
     let condition = &mut conditions[index];
     if condition.status != value {
         condition.last_transition_time = Some(time::time(now));

@@ -101,6 +101,7 @@ impl Evaluation<'_> {
         let failed = |why: String| format!("failed to get {resource} {what}: {why}");
         let missing =
             |why: &str| failed(format!("unable to get metrics for resource {resource}: {why}"));
+
         let podmetrics = self.podmetrics.as_ref();
         let podmetrics = podmetrics.map_err(|why| {
             missing(&format!("unable to fetch metrics from resource metrics API: {why}"))
@@ -108,17 +109,20 @@ impl Evaluation<'_> {
         if podmetrics.is_empty() {
             return Err(missing("no metrics returned from resource metrics API"));
         }
+
         let samples = samples(podmetrics, resource, container);
         let tolerances = Tolerances::of(self.behavior);
         let pods = self.pods;
         let current = self.current;
         let now = self.now;
         let calculation = Calculation { pods, resource, container, current, tolerances, now };
+
         let is_bytes = resource == "memory";
         let average = |milli: i64| {
             let format = if is_bytes { Format::BinarySi } else { Format::DecimalSi };
             Some(Quantity::from_milli(milli).with_format(format).into())
         };
+
         if let Some(wanted) =
             target.average_value.as_ref().and_then(|value| Quantity::try_from(value).ok())
         {
@@ -129,11 +133,13 @@ impl Evaluation<'_> {
             };
             return Ok((proposal, status));
         }
+
         let Some(percent) = target.average_utilization else {
             return Err("invalid resource metric source: neither an average utilization target nor an average value (usage) target \
                         was set"
                 .to_owned());
         };
+
         let proposal = calculation.by_utilization(samples, percent).map_err(failed)?;
         let status = MetricValueStatus {
             average_utilization: Some(proposal.utilization),

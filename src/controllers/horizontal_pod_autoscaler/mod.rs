@@ -87,6 +87,7 @@ impl Controller for HorizontalPodAutoscalerController {
         let Some(hpa) = caches.get::<HorizontalPodAutoscaler>(&key.namespace, &key.name) else {
             return Plan::none();
         };
+
         let reference = &hpa.spec.scale_target_ref;
         let version = reference.api_version.clone().unwrap_or_default();
         let pods = caches.list::<Pod>(&key.namespace).cloned().collect();
@@ -101,6 +102,9 @@ impl Controller for HorizontalPodAutoscalerController {
             measured: Vec::new(),
             next: Next::Status,
         };
+
+        // The autoscaler polls: metrics have no watch. It knows its target only by the `scale`
+        // subresource, which is why it can scale any kind that has one.
         let again = Plan::after(PERIOD);
         let Some(target) = kind_of(&version, &reference.kind, caches) else {
             let group = version.split_once('/').map_or("", |(group, _)| group);
@@ -112,6 +116,7 @@ impl Controller for HorizontalPodAutoscalerController {
             self.syncs.insert(key.clone(), sync);
             return again;
         };
+
         sync.target = target;
         let request = ctx.request(Verb::Get, target, &key.namespace).named(reference.name.as_str());
         self.syncs.insert(key.clone(), sync);
@@ -181,6 +186,7 @@ impl Controller for HorizontalPodAutoscalerController {
             }
             _ => None,
         };
+
         match call {
             Some(call) => Plan::none().stage(vec![call]),
             None => {

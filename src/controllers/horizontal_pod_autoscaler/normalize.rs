@@ -110,6 +110,7 @@ impl ScaleHistory {
         now: SimTime,
     ) {
         let Some(behavior) = behavior else { return };
+
         let is_up = after > before;
         let rules =
             rules(if is_up { behavior.scale_up.as_ref() } else { behavior.scale_down.as_ref() });
@@ -140,12 +141,16 @@ impl ScaleHistory {
         let up_cutoff = ago(now, up.stabilization_window_seconds.unwrap_or(0));
         let down_cutoff =
             ago(now, down.stabilization_window_seconds.unwrap_or(DOWNSCALE_STABILIZATION));
+
+        // Scaling up goes only as far as all recent recommendations agree, and so does scaling
+        // down. That keeps the size from flapping with the load.
         let since = |cutoff: SimTime| {
             self.recommendations.iter().filter(move |(at, _)| *at > cutoff).map(|(_, size)| *size)
         };
         let lowest = since(up_cutoff).fold(desired, i32::min);
         let highest = since(down_cutoff).fold(desired, i32::max);
         let stabilized = current.max(lowest).min(highest);
+
         self.recommendations.retain(|(at, _)| *at >= up_cutoff.min(down_cutoff));
         self.recommendations.push((now, desired));
         stabilized
@@ -190,6 +195,7 @@ impl ScaleHistory {
         if select == "Disabled" {
             return current;
         }
+
         let changed = |events: &[(SimTime, i32)], seconds: i32| -> i32 {
             let cutoff = ago(now, seconds);
             events
@@ -198,8 +204,11 @@ impl ScaleHistory {
                 .map(|(_, change)| *change)
                 .fold(0, i32::wrapping_add)
         };
+
         let limits = rules.policies.iter().flatten().map(|policy| {
             let seconds = policy.period_seconds;
+            // A policy limits the change within its period, so it starts from the size at its
+            // beginning.
             let start = current
                 .wrapping_sub(changed(&self.ups, seconds))
                 .wrapping_add(changed(&self.downs, seconds));
@@ -218,6 +227,7 @@ impl ScaleHistory {
             };
             i32::try_from(limit).unwrap_or(i32::MAX)
         });
+
         // The policy with the largest change has the highest limit upwards and the lowest
         // downwards.
         let picked = if (select == "Min") == is_up { limits.min() } else { limits.max() };

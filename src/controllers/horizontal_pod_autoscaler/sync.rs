@@ -71,10 +71,12 @@ impl Sync {
     ) {
         let message = "the HPA controller was able to get the target's current scale";
         self.condition("AbleToScale", true, "SucceededGetScale", message, ctx);
+
         let min = self.hpa.spec.min_replicas.unwrap_or(1);
         let max = self.hpa.spec.max_replicas;
         self.current = scale.spec_replicas;
         match self.current {
+            // Scaling a workload to 0 by hand is the way to switch its autoscaler off.
             0 if min != 0 => {
                 let message = "scaling is disabled since the replica count of the target is zero";
                 self.condition("ScalingActive", false, "ScalingDisabled", message, ctx);
@@ -141,6 +143,8 @@ impl Sync {
             now: ctx.now,
         };
         let outcomes: Vec<_> = specs.iter().map(|spec| evaluation.evaluate(spec)).collect();
+
+        // With several metrics the highest proposal wins.
         let mut best: Option<&MetricProposal> = None;
         let mut failures: Vec<&Failure> = Vec::new();
         for outcome in &outcomes {
@@ -160,10 +164,13 @@ impl Sync {
                 }
             }
         }
+
         let status = |outcome: &Result<MetricProposal, Failure>| {
             outcome.as_ref().map(|one| one.status.clone()).unwrap_or_default()
         };
         self.measured = outcomes.iter().map(status).collect();
+
+        // A metric that fails might have asked for more, so the others may scale up but not down.
         let desired = best.map_or(0, |best| best.replicas);
         if let Some(first) = failures.first()
             && (best.is_none() || desired < self.current)
@@ -178,6 +185,7 @@ impl Sync {
             );
             return self.fail(&why, recorder, ctx);
         }
+
         let Some(best) = best else { return self.set_status(self.current) };
         let message = format!(
             "the HPA was able to successfully calculate a replica count from {}",
@@ -199,6 +207,7 @@ impl Sync {
             history.normalize(desired, bounds, behavior.as_ref(), ctx.now);
         self.condition("AbleToScale", able.0, able.1, able.2, ctx);
         self.condition("ScalingLimited", limited.0, limited.1, limited.2, ctx);
+
         if size == self.current {
             return self.set_status(size);
         }
@@ -241,14 +250,18 @@ impl Sync {
                 "selector is required".to_owned(),
             ));
         }
+
         let selector = Selector::parse(text).map_err(|error| {
             let why = format!(
                 "couldn't convert selector into a corresponding internal selector object: {error}"
             );
             ("InvalidSelector", "InvalidSelector", why.clone(), why)
         })?;
+
         self.pods.retain(|pod| selector.matches(pod.metadata.label_map()));
         selectors.insert(key.clone(), selector);
+
+        // Two autoscalers on the same Pods would fight, so neither acts.
         let selects = |selector: &Selector| {
             self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
         };

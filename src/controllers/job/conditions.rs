@@ -82,6 +82,7 @@ pub fn is_suspended(job: &Job) -> bool {
 #[must_use]
 pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     let spec = job.spec.as_ref()?;
+    // An end that was announced is final, whatever the remaining Pods do.
     for (type_, succeeded) in [("FailureTarget", false), ("SuccessCriteriaMet", true)] {
         if let Some(known) = holding(job, type_) {
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
@@ -92,6 +93,8 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
             });
         }
     }
+
+    // Failures are checked first: a Job that meets both criteria at once has failed.
     if let Some(why) = &counts.job_failure {
         return Some(Ending::new(false, "PodFailurePolicy", why));
     }
@@ -110,6 +113,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
             "Job was active longer than specified deadline",
         ));
     }
+
     let succeeded = counts.succeeded(job);
     let given_up = counts.index_failures.failed.len();
     if spec.max_failed_indexes.is_some_and(|most| given_up > most) {
@@ -119,6 +123,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     if given_up > 0 && given_up.wrapping_add(succeeded) >= spec.completions.unwrap_or(0) {
         return Some(Ending::new(false, "FailedIndexes", "Job has failed indexes"));
     }
+
     if let Some(message) = policies::success(job, &counts.completed) {
         return Some(Ending::new(true, "SuccessPolicy", &message));
     }
@@ -141,6 +146,7 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
     if policy != Some("OnFailure") {
         return false;
     }
+
     let restarts = |pod: &std::sync::Arc<podlab_model::Pod>| -> i32 {
         let init = pod.status.init_container_statuses.iter().flatten();
         pod.container_statuses()

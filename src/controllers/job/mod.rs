@@ -1,14 +1,13 @@
 //! The Job controller: runs Pods until enough of them have succeeded.
 //!
-//! Models `pkg/controller/job/job_controller.go`. A Pod that has ended is first written down as not
-//! counted yet, then loses the finalizer that kept it, then is counted: so that none is counted
-//! twice or not at all.
+//! Models `pkg/controller/job/job_controller.go`. A finished Pod is counted in three steps, so that
+//! a crash between two writes neither loses it nor counts it twice: its UID is added to
+//! `status.uncountedTerminatedPods`, its finalizer is removed, and the UID is traded for a count.
+//! **Not modelled:** with `backoffLimitPerIndex`, upstream keeps the finalizer of a failed Pod
+//! until its index has a new Pod.
 //!
-//! **Not modelled:** a Pod that failed gives up its finalizer before its index is tried again.
-//!
-//! Reading order: [`pod_counts`] (how the Pods are), [`backoff`], [`conditions`] (how a Job ends),
-//! [`indexes`], [`policies`], [`pods`] (those it makes), `sync` (one look at one Job), then this
-//! file.
+//! Reading order: [`pod_counts`], [`backoff`], [`conditions`] (how a Job ends), [`indexes`],
+//! [`policies`], [`pods`], `sync`, then this file.
 
 pub mod backoff;
 pub mod conditions;
@@ -89,6 +88,7 @@ impl Controller for JobController {
         if key.kind == Kind::Pod {
             return sync_orphan_pod(key, caches, ctx);
         }
+
         let Some(job) = caches.get::<Job>(&key.namespace, &key.name) else { return Plan::none() };
         if conditions::is_finished(job)
             || job.metadata.is_terminating()
@@ -96,6 +96,7 @@ impl Controller for JobController {
         {
             return Plan::none();
         }
+
         let selector = job.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let Ok(selector) = Selector::from_typed(selector) else { return Plan::none() };
         let owned = caches.controlled_by::<Pod>(job.metadata.uid());
@@ -105,6 +106,7 @@ impl Controller for JobController {
             owned,
             self.orphans.in_namespace::<Pod>(&key.namespace, caches),
         );
+
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
         let may_manage = self.expectations.satisfied(key, ctx.now);
         let plan = claim_plan(&pods, job, ctx);
@@ -166,6 +168,7 @@ impl Controller for JobController {
         if let Some(plan) = sync.next(verdict, recorder, ctx) {
             return plan;
         }
+
         let requeue_after = sync.requeue_after;
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
@@ -196,6 +199,7 @@ impl JobController {
         if pod.metadata.controller().is_none() && !delta.is_removal() {
             self.on_orphan(delta.object(), pod, caches, enqueue);
         }
+
         let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == Kind::Job.name())
         else {
             return;
@@ -204,6 +208,9 @@ impl JobController {
         let job = caches
             .get::<Job>(&key.namespace, &key.name)
             .filter(|job| job.metadata.uid() == owner.uid);
+
+        // No sync of the Job will remove the finalizer any more, and the Pod could never be
+        // deleted.
         let is_over =
             job.is_none_or(|job| conditions::is_finished(job) || job.metadata.is_terminating());
         if is_over && is_tracked(pod) && !delta.is_removal() {
@@ -212,6 +219,7 @@ impl JobController {
         if job.is_none() {
             return;
         }
+
         if delta.old.is_none() {
             self.expectations.creation_observed(&key);
         }

@@ -60,10 +60,12 @@ impl PodCounts {
             ),
             ..Self::default()
         };
+
         counts.count_untracked(pods, &known);
         for pod in pods {
             counts.add(job, pod);
         }
+
         // Completed and failed indexes must be in the status, too, before finalizers are removed.
         let text_of = |text: &Option<String>| text.clone().unwrap_or_default();
         counts.has_changed = counts.uncounted() != known
@@ -104,6 +106,7 @@ impl PodCounts {
         if is_ending && !pod.is_terminal() {
             self.terminating += 1;
         }
+
         if !succeeded && !failed {
             if !is_ending {
                 self.ready += i32::from(pod.is_ready());
@@ -111,6 +114,7 @@ impl PodCounts {
             }
             return;
         }
+
         self.finished.push(Arc::clone(pod));
         let action = if succeeded {
             FailureAction::Count
@@ -123,6 +127,8 @@ impl PodCounts {
         if let FailureAction::FailJob(why) = &action {
             self.job_failure.get_or_insert_with(|| why.clone());
         }
+
+        // A Pod without the finalizer has been counted already.
         if !is_tracked(pod) {
             return;
         }

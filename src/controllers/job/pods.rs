@@ -22,6 +22,7 @@ pub(super) fn pod(
     carried: Vec<(&'static str, String)>,
 ) -> Pod {
     let mut pod = template.pod();
+    // The Pod is born with the finalizer, so it cannot disappear before it is counted.
     pod.metadata.finalizers.get_or_insert_default().push(FINALIZER.to_owned());
     if let Some(index) = index {
         number(job, &mut pod, index);
@@ -37,8 +38,11 @@ fn number(job: &Job, pod: &mut Pod, index: i32) {
     pod.metadata.annotations.get_or_insert_default().insert(INDEX.into(), text.clone());
     pod.metadata.labels.get_or_insert_default().insert(INDEX.into(), text);
     pod.metadata.generate_name = Some(format!("{}-{index}-", job.metadata.name()));
+
+    // With a headless Service, the predictable host name lets the Pods of a Job find each other.
     let spec = pod.spec_mut();
     spec.hostname = Some(format!("{}-{index}", job.metadata.name()));
+
     // Source: `addCompletionIndexEnvVariable`, with `PodIndexLabel`.
     let path = format!("metadata.labels['{INDEX}']");
     let source = EnvVarSource {

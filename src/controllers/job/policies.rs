@@ -36,12 +36,14 @@ pub enum FailureAction {
 #[must_use]
 pub fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
     let policy = job.spec.as_ref().and_then(|spec| spec.pod_failure_policy.as_ref());
+    // The first rule that matches decides.
     for (index, rule) in policy.iter().flat_map(|policy| &policy.rules).enumerate() {
         let by_exit = rule.on_exit_codes.as_ref().and_then(|wanted| by_exit_code(pod, wanted));
         let by_condition = by_condition(pod, rule);
         if by_exit.is_none() && by_condition.is_none() {
             continue;
         }
+
         match rule.action.as_str() {
             "Ignore" => return FailureAction::Ignore,
             "FailIndex" if limit_per_index(job).is_some() => return FailureAction::FailIndex,
@@ -135,9 +137,12 @@ impl IndexFailures {
     /// Adds a failed Pod of this index.
     pub fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
         let Some(limit) = limit_per_index(job) else { return };
+        // The count travels from Pod to Pod in an annotation; the status could not hold one for
+        // each index.
         let carried = |key: &str| {
             pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0)
         };
+
         let action = match_pod_failure_policy(job, pod);
         let ignored = i32::from(action == FailureAction::Ignore);
         let failures = carried(FAILURES).wrapping_add(1 - ignored);
@@ -146,6 +151,7 @@ impl IndexFailures {
             self.failed.insert(index);
             return;
         }
+
         let at = backoff::finished_at(pod).unwrap_or_default();
         let entry = self.counts.entry(index).or_insert((0, 0, at));
         *entry = (*entry).max((failures, ignored, at));

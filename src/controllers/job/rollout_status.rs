@@ -23,11 +23,13 @@ pub fn rollout_status(job: &Arc<Job>, caches: &Caches, now: SimTime) -> RolloutS
     if conditions::is_suspended(job) {
         return RolloutStatus::Paused;
     }
+
     let pods: Vec<Arc<Pod>> = caches.controlled_by::<Pod>(job.metadata.uid()).cloned().collect();
     if let Some(waits) = pods.iter().find(|pod| pod.is_active() && pod.has_phase(PodPhase::Pending))
     {
         return RolloutStatus::WaitsForPod(BlockingPod::of(waits));
     }
+
     let finished: Vec<Arc<Pod>> = pods.iter().filter(|pod| pod.is_terminal()).cloned().collect();
     let is_working = pods.iter().any(|pod| pod.is_active());
     match backoff::next_try(&finished).filter(|at| *at > now && !is_working) {

@@ -59,9 +59,13 @@ impl Sync {
             requeue_after: conditions::deadline_in(job, ctx.now)
                 .filter(|left| *left > SimDuration::ZERO),
         };
+
         if may_manage {
             plan = sync.manage(plan, expectations, ctx);
         }
+
+        // The status must name a finished Pod before its finalizer is removed: after that the Pod
+        // may be gone at any time.
         if !sync.counts.tracked.is_empty() {
             let status_before_finish = sync.status_before_finish(ctx.now);
             if sync.counts.has_changed {
@@ -83,6 +87,7 @@ impl Sync {
         if conditions::is_suspended(&job) {
             return self.delete_active_pods(active, plan, expectations, ctx);
         }
+
         let parallelism = usize::try_from(spec.parallelism.unwrap_or(1)).unwrap_or(0);
         let succeeded = self.counts.succeeded(&job);
         let wanted = match spec.completions {
@@ -93,6 +98,7 @@ impl Sync {
                 parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0))
             }
         };
+
         let redundant = self.redundant().len();
         if active > wanted || redundant > 0 {
             return self.delete_active_pods(
@@ -102,6 +108,8 @@ impl Sync {
                 ctx,
             );
         }
+
+        // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
         let ending = if replaces_only_failed(&job) {
             usize::try_from(self.counts.terminating).unwrap_or(0)
         } else {
@@ -111,6 +119,8 @@ impl Sync {
         if missing == 0 {
             return plan;
         }
+
+        // With `backoffLimitPerIndex` each index has a back-off of its own.
         let has_limits = policies::limit_per_index(&job).is_some();
         let next_try =
             backoff::next_try(&self.counts.finished).filter(|at| *at > ctx.now && !has_limits);
@@ -118,6 +128,7 @@ impl Sync {
             self.requeue_within(at.since(ctx.now));
             return plan;
         }
+
         let Some(template) = pods::template(&job) else { return plan };
         let numbers: Vec<Option<i32>> = if indexes::is_indexed(&job) {
             self.next_indexes(spec.completions.unwrap_or(0), missing, ctx.now)
@@ -127,6 +138,7 @@ impl Sync {
         } else {
             vec![None; missing]
         };
+
         let failures = &self.counts.index_failures;
         let carried = |index: Option<i32>| {
             index.filter(|_| has_limits).map(|index| failures.annotations(index))
@@ -225,6 +237,7 @@ impl Sync {
         if !ends_now {
             return;
         }
+
         let mut tell =
             |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
         if !self.counts.active.is_empty() {
@@ -256,6 +269,7 @@ impl Sync {
             self.record_events(verdict, recorder, ctx);
             return None;
         }
+
         self.status_written = true;
         let wanted = self.wanted(ctx.now);
         if self.job.status.as_ref() == Some(&wanted) {
@@ -274,6 +288,7 @@ impl Sync {
             let text = if reason == "Suspended" { "Job suspended" } else { "Job resumed" };
             recorder.event(ctx, self.pods.owner(), EventType::Normal, reason, text);
         }
+
         let Some(ending) = self.ending.as_ref().filter(|_| self.has_ended) else { return };
         if ending.succeeded {
             recorder.event(ctx, self.pods.owner(), EventType::Normal, "Completed", "Job completed");
@@ -326,12 +341,14 @@ impl Sync {
         if !is_suspended {
             status.start_time.get_or_insert_with(|| time::time(now));
         }
+
         // The condition Suspended of a finished Job does not change.
         match &self.ending {
             None if is_suspended => self.suspend(&mut status, now),
             None => self.resume(&mut status, now),
             Some(_) => {}
         }
+
         let active =
             (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
         status.active = omit_zero(number(active));
@@ -349,6 +366,9 @@ impl Sync {
         if conditions.iter().all(|one| one.type_ != ending.verdict_type()) {
             conditions.push(ending.condition(ending.verdict_type(), now));
         }
+
+        // The final condition waits for the last Pod, so whoever sees it knows that nothing runs
+        // any more.
         let all_counted =
             self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
         if self.counts.active.is_empty() && self.counts.terminating == 0 && all_counted {
@@ -368,6 +388,7 @@ impl Sync {
         if conditions.iter().any(|one| one.type_ == "Suspended" && one.status == "True") {
             return;
         }
+
         conditions.retain(|one| one.type_ != "Suspended");
         conditions.push(conditions::condition(
             "Suspended",

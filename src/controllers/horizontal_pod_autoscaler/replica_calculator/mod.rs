@@ -84,6 +84,7 @@ impl Calculation<'_> {
     pub fn by_utilization(&self, mut samples: Samples, target: i32) -> Result<Proposal, String> {
         let groups = self.prepare(&mut samples)?;
         let requests = self.requests()?;
+
         let measured = |samples: &Samples| {
             let known = samples
                 .iter()
@@ -100,8 +101,12 @@ impl Calculation<'_> {
                 used / count,
             ))
         };
+
         let (utilization, average) = measured(&samples)?;
         let ratio = |utilization: i32| Ratio::of(utilization.into(), target.into());
+
+        // A Pod without a sample is assumed to use all that it requests, or the target if that is
+        // higher.
         let share = i64::from(target.max(100));
         let assumed =
             |name: &str| requests.get(name).copied().unwrap_or_default().wrapping_mul(share) / 100;
@@ -134,6 +139,7 @@ impl Calculation<'_> {
         if self.pods.is_empty() {
             return Err("no pods returned by selector while calculating replica count".to_owned());
         }
+
         let groups = self.group(samples);
         samples.retain(|name, _| !groups.ignored.contains(name) && !groups.unready.contains(name));
         if samples.is_empty() {
@@ -153,6 +159,7 @@ impl Calculation<'_> {
             } else if pod.has_phase(PodPhase::Pending) {
                 groups.unready.insert(name);
             } else if let Some(sample) = samples.get(&name) {
+                // A starting process burns CPU, which says nothing about the load.
                 if self.resource == "cpu" && self.is_unready(pod, sample) {
                     groups.unready.insert(name);
                 } else {
@@ -172,6 +179,7 @@ impl Calculation<'_> {
         let (Some(condition), Some(started)) = (condition, pod.status.start_time.as_ref()) else {
             return true;
         };
+
         let started = time::sim_time(started.0);
         let changed = condition
             .last_transition_time
@@ -199,6 +207,7 @@ impl Calculation<'_> {
             let is_close = self.tolerances.include(ratio);
             return Ok(if is_close { self.current } else { ratio.times(groups.ready) });
         }
+
         let sample = |value| Sample { value, measured: SampleWindow::default() };
         if ratio.is_below() {
             samples.extend(groups.missing.iter().map(|name| (name.clone(), sample(assumed(name)))));
@@ -208,6 +217,8 @@ impl Calculation<'_> {
         if counts_unready {
             samples.extend(groups.unready.iter().map(|name| (name.clone(), sample(0))));
         }
+
+        // The assumptions may only dampen the change. If they reverse it, the size stays.
         let new = again(&samples)?;
         let turns = ratio.is_below() && new.is_above() || ratio.is_above() && new.is_below();
         let replicas = new.times(samples.len());
@@ -234,6 +245,7 @@ impl Calculation<'_> {
         let amount = |requests: Option<&BTreeMap<String, _>>| {
             Quantity::try_from(requests?.get(resource)?).ok().map(Quantity::milli_value)
         };
+
         let own = pod
             .spec
             .resources
@@ -244,6 +256,7 @@ impl Calculation<'_> {
             return amount(own)
                 .ok_or_else(|| format!("missing pod-level request for {resource} in Pod {name}"));
         }
+
         let sidecars = pod.spec.init_containers.iter().flatten();
         let sidecars = sidecars.filter(|one| one.restart_policy.as_deref() == Some("Always"));
         let mut containers = pod
@@ -256,6 +269,7 @@ impl Calculation<'_> {
         if containers.peek().is_none() {
             return Err(format!("container {} not found in Pod {name}", self.container));
         }
+
         let mut requested = containers.map(|container| {
             let requests =
                 container.resources.as_ref().and_then(|resources| resources.requests.as_ref());
