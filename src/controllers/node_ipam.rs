@@ -61,6 +61,8 @@ impl CidrSet {
 
     /// Allocates the next free range; `None` when all are taken.
     pub fn allocate_next(&mut self) -> Option<u32> {
+        // The search goes on after the last allocation, so a range that was just freed is not
+        // reused at once.
         let candidates = (0..self.count).map(|step| (self.next + step) % self.count);
         let free = candidates.into_iter().find(|index| !self.taken.contains(index))?;
         self.taken.insert(free);
@@ -123,6 +125,8 @@ impl Controller for NodeIpamController {
             }
             return;
         }
+
+        // The allocations are stored only in the nodes, from which a new leader learns them.
         let Some(node) = delta.new.as_ref().and_then(|new| new.get::<Node>()) else { return };
         match range_of(node) {
             Some(cidr) => self.cidrs.occupy(cidr),
@@ -143,6 +147,7 @@ impl Controller for NodeIpamController {
         if self.pending.contains_key(&key.name) {
             return Plan::none();
         }
+
         let Some(index) = self.cidrs.allocate_next() else {
             let text = format!("Node {} status is now: CIDRNotAvailable", key.name);
             recorder.event(
@@ -154,6 +159,7 @@ impl Controller for NodeIpamController {
             );
             return Plan::failed();
         };
+
         self.pending.insert(Arc::clone(&key.name), index);
         let cidr = self.cidrs.cidr(index);
         let body = Body::Patch(

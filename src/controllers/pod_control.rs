@@ -111,6 +111,7 @@ impl PodControl {
             // In a terminating namespace it is useless to try again.
             Err(status) if is_namespace_terminating(status) => Verdict::Continue,
             Err(status) => {
+                // No watch event will come for this Pod, so the next sync must not wait for one.
                 expectations.creation_observed(&self.key);
                 let text = format!("Error creating: {status}");
                 recorder.event(ctx, &self.owner, EventType::Warning, "FailedCreate", text);
@@ -134,12 +135,15 @@ impl PodControl {
             recorder.event(ctx, &self.owner, EventType::Normal, "SuccessfulDelete", text);
             return Verdict::Continue;
         };
+
+        // No watch event will come for a deletion that has failed.
         if let Some(uid) = self.to_delete.get(name) {
             expectations.deletion_observed(&self.key, uid);
         }
         if status.is(Reason::NotFound) {
             return Verdict::Continue;
         }
+
         let text = format!("Error deleting: {status}");
         recorder.event(ctx, &self.owner, EventType::Warning, "FailedDelete", text);
         self.failure.get_or_insert_with(|| status.to_string());

@@ -62,12 +62,14 @@ impl Controller for PodGarbageCollector {
         let has_terminated = is_there && pod.is_terminal();
         let is_unscheduled =
             is_there && pod.metadata.is_terminating() && pod.node_name().is_empty();
+        // The tests for emptiness save building a key for each change of each Pod.
         if has_terminated || !self.terminated.is_empty() {
             self.terminated.remove(&delta.object().key());
         }
         if is_unscheduled || !self.unscheduled.is_empty() {
             self.unscheduled.remove(&delta.object().key());
         }
+
         if has_terminated {
             let evicted = pod.status.reason.as_deref() == Some("Evicted");
             self.terminated.insert(delta.object().key(), (evicted, pod.metadata.created_at()));
@@ -89,8 +91,10 @@ impl Controller for PodGarbageCollector {
             let surplus = self.terminated.len() - THRESHOLD;
             to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| (key.clone(), None)));
         }
+
         to_delete.extend(self.unscheduled.iter().map(|key| (key.clone(), None)));
         to_delete.extend(out_of_service(caches));
+
         for (key, condition) in to_delete {
             self.to_delete.insert(key.clone(), condition);
             enqueue.add(key);
@@ -105,11 +109,13 @@ impl Controller for PodGarbageCollector {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
+        // A node that the cache lacks may just be new, so the API server is asked.
         if key.kind == Kind::Node {
             self.orphans.insert(key.clone(), caches.pods_on(&key.name).cloned().collect());
             let request = ctx.request(Verb::Get, Kind::Node, "").named(key.name.clone());
             return Plan::none().stage(vec![Call { request, tag: NODE }]);
         }
+
         let condition = self.to_delete.remove(key).flatten();
         let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name) else { return Plan::none() };
         delete(std::slice::from_ref(pod), condition, ctx)
@@ -147,6 +153,7 @@ impl Controller for PodGarbageCollector {
         if pods.is_empty() {
             return Plan::none();
         }
+
         if ctx.trace.is_recording() {
             ctx.record(
                 "collect",
@@ -198,6 +205,7 @@ fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> 
         if pod.is_terminal() {
             return None;
         }
+
         let mut pod = with_condition.unwrap_or_else(|| (**pod).clone());
         pod.status_mut().phase = Some(PodPhase::Failed.into());
         let request = ctx
@@ -206,6 +214,7 @@ fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> 
         let request = request.part(Subresource::Status).body(Body::StatusOf(pod.into()));
         Some(Call { request, tag: 0 })
     };
+
     let remove = |pod: &Arc<Pod>| {
         let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
         let request = ctx
@@ -213,6 +222,7 @@ fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> 
             .named(pod.metadata.name());
         Call { request: request.body(Body::Delete(options)), tag: 0 }
     };
+
     let failed = pods.iter().filter_map(status).collect();
     Plan::none().stage(failed).stage(pods.iter().map(remove).collect())
 }

@@ -34,6 +34,7 @@ impl Controller for ResourceQuotaController {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        // A change of the status alone comes from admission or from this controller.
         if let Some(quota) = delta.new.as_ref().and_then(|new| new.get::<ResourceQuota>()) {
             let hard =
                 |quota: &ResourceQuota| quota.spec.as_ref().and_then(|spec| spec.hard.clone());
@@ -42,6 +43,7 @@ impl Controller for ResourceQuotaController {
                 enqueue.add(delta.object().key());
             }
         }
+
         if releases(delta) {
             for quota in caches.list::<ResourceQuota>(delta.object().namespace()) {
                 enqueue.add(ObjectKey::new(
@@ -77,6 +79,7 @@ impl Controller for ResourceQuotaController {
         let Some(quota) = caches.get::<ResourceQuota>(&key.namespace, &key.name) else {
             return Plan::none();
         };
+
         let hard = quota.spec.as_ref().and_then(|spec| spec.hard.clone()).unwrap_or_default();
         let used = usage(quota, caches, ctx.now);
         let status = quota.status.clone().unwrap_or_default();
@@ -85,6 +88,7 @@ impl Controller for ResourceQuotaController {
         {
             return Plan::none();
         }
+
         let used = used.into_iter().map(|(resource, amount)| (resource, amount.into())).collect();
         let mut quota = (**quota).clone();
         quota.status = Some(ResourceQuotaStatus { hard: Some(hard), used: Some(used) });

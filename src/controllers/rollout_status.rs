@@ -74,6 +74,7 @@ fn reason(pod: &Pod) -> String {
     if pod.metadata.is_terminating() {
         return "Terminating".to_owned();
     }
+
     let statuses =
         pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
     let mut states =
@@ -82,6 +83,7 @@ fn reason(pod: &Pod) -> String {
         let condition = pod.condition(type_).filter(|condition| condition.status == "False")?;
         condition.reason.clone()
     };
+
     let container = states.next();
     condition("PodScheduled")
         .or(container)

@@ -66,6 +66,7 @@ impl Controller for RootCaPublisher {
         if !is_active(namespace) {
             return Plan::none();
         }
+
         let data = [(KEY.to_owned(), self.root_ca.to_string())].into();
         let description = (DESCRIPTION_KEY.to_owned(), DESCRIPTION.to_owned());
         match caches.get::<ConfigMap>(&key.name, NAME) {

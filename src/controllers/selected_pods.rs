@@ -44,6 +44,7 @@ impl<T: Default> SelectedPods<T> {
         let Some(Namespace { by_owner, owners }) = self.0.get_mut(object.namespace()) else {
             return;
         };
+
         for owner in owners.get(object.name()).into_iter().flatten() {
             by_owner
                 .get_mut(owner)
@@ -51,6 +52,8 @@ impl<T: Default> SelectedPods<T> {
                 .dirty
                 .insert(object.name().into());
         }
+
+        // With new labels, the Pod may enter other selections.
         let [old, new] =
             [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
         let Some(labels) = new.filter(|_| old != new) else { return };
@@ -81,6 +84,7 @@ impl<T: Default> SelectedPods<T> {
                 .map(|pod| pod.metadata.name().into());
             selection.dirty = names.chain(selection.pods.keys().cloned()).collect();
         }
+
         let mut changes = Vec::new();
         for name in std::mem::take(&mut selection.dirty) {
             let new = caches.get::<Pod>(&owner.namespace, &name).filter(matches).cloned();

@@ -49,6 +49,7 @@ impl Controller for ServiceAccountController {
         if !is_active(namespace) || caches.get::<ServiceAccount>(&key.name, DEFAULT).is_some() {
             return Plan::none();
         }
+
         let mut account = ServiceAccount::default();
         account.metadata.name = Some(DEFAULT.to_owned());
         account.metadata.namespace = Some(key.name.to_string());

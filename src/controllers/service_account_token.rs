@@ -50,6 +50,7 @@ impl TokensController {
         }
         fill("namespace", &|| namespace.to_owned());
         fill("token", &|| self.token(secret, account));
+
         let notes = filled.metadata.annotations.get_or_insert_default();
         notes.insert(ACCOUNT_UID.to_owned(), uid.to_owned());
         (filled != *secret).then_some(filled)
@@ -117,6 +118,8 @@ impl Controller for TokensController {
             return Plan::none();
         };
         let Some(name) = account_of(secret) else { return Plan::none() };
+
+        // A ServiceAccount that was created again under the same name does not inherit the tokens.
         let wanted = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
         let account = caches.get::<ServiceAccount>(&key.namespace, name);
         match account.filter(|account| wanted.is_empty() || account.metadata.uid() == wanted) {

@@ -107,6 +107,7 @@ impl Controller for TaintEvictionController {
             }
             return;
         }
+
         let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
         let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
         let same_tolerations = |old: &Pod| {
@@ -120,6 +121,7 @@ impl Controller for TaintEvictionController {
                 .get::<Node>("", pod.node_name())
                 .is_some_and(|node| evicting(node).next().is_some())
         };
+
         if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
             enqueue.add(key_of(pod));
         }
@@ -137,10 +139,14 @@ impl Controller for TaintEvictionController {
         let toleration_time = pod.zip(node).map_or(TolerationTime::Forever, |(pod, node)| {
             toleration_time(evicting(node), pod.spec.tolerations.as_deref().unwrap_or_default())
         });
+
         let Some((pod, TolerationTime::For(span))) = pod.map(|pod| (pod, toleration_time)) else {
             self.cancel(key, recorder, ctx);
             return Plan::none();
         };
+
+        // The time counts from when this controller saw the taint, not from its `timeAdded`. A new
+        // leader therefore starts it again.
         let due = match self.scheduled.get(key).copied() {
             Some(None) => return Plan::none(),
             Some(Some(set)) if set.at <= ctx.now => set.at,
@@ -152,6 +158,7 @@ impl Controller for TaintEvictionController {
             }
             None => self.schedule(key, ctx.now, ctx.now + span),
         };
+
         if due > ctx.now {
             return Plan::after(due.since(ctx.now));
         }
@@ -226,12 +233,15 @@ fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx
     if ctx.trace.is_recording() {
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }
+
     let mut plan = Plan::none();
     let message = "Taint manager: deleting due to NoExecute taint";
     if let Some(pod) = with_disruption_target(pod, "DeletionByTaintManager", message, ctx.now) {
         let request = ctx.request(Verb::Patch, Kind::Pod, &key.namespace).named(key.name.clone());
         plan = plan.then(request.part(Subresource::Status).body(Body::StatusOf(pod.into())));
     }
+
+    // A plain deletion and not an eviction: disruption budgets do not apply.
     let options =
         DeleteOptions { uid: Some(pod.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::Pod, &key.namespace).named(key.name.clone());

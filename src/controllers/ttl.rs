@@ -41,6 +41,7 @@ impl Controller for TtlController {
             }
             return;
         }
+
         if delta.old.is_none() {
             self.nodes += 1;
             if STEPS.get(self.step).is_some_and(|(_, most, _)| self.nodes > *most) {
@@ -71,6 +72,7 @@ impl Controller for TtlController {
         {
             return Plan::none();
         }
+
         let patch = json!({"metadata": {"annotations": {ANNOTATION: seconds}}});
         let request = ctx.request(Verb::Patch, Kind::Node, "").named(&*key.name);
         Plan::call(request.body(Body::Patch(PatchType::Strategic, patch)))

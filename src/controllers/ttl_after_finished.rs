@@ -49,6 +49,8 @@ impl Controller for TtlAfterFinishedController {
         if at > ctx.now {
             return Plan::after(at.since(ctx.now));
         }
+
+        // The preconditions keep a Job whose TTL was raised after the cache saw it.
         let options = DeleteOptions {
             propagation: Some(Propagation::Foreground),
             uid: Some(job.metadata.uid().into()),

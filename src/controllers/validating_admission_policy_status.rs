@@ -43,6 +43,7 @@ impl Controller for ValidatingAdmissionPolicyStatus {
         if status.observed_generation == policy.metadata.generation {
             return Plan::none();
         }
+
         let warnings = policy.spec.as_ref().map(warnings).filter(|warnings| !warnings.is_empty());
         let mut policy = (**policy).clone();
         let status = policy.status.get_or_insert_default();
@@ -65,6 +66,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     kinds.sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
     kinds.dedup();
     kinds.truncate(KINDS_MAX);
+
     let mut warnings = Vec::new();
     let mut check = |source: &str, field_ref: String| {
         let errors = kinds.iter().filter_map(|kind| {
@@ -79,6 +81,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
             warnings.push(ExpressionWarning { field_ref, warning: lines.join("\n") });
         }
     };
+
     for (index, one) in spec.validations.iter().flatten().enumerate() {
         check(&one.expression, format!("spec.validations[{index}].expression"));
         if let Some(source) = &one.message_expression {
@@ -94,6 +97,7 @@ fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
     let groups = names(&rule.api_groups);
     let versions = names(&rule.api_versions);
     let resources = names(&rule.resources);
+
     if groups.iter().chain(&versions).any(|name| name.contains('*')) {
         return Vec::new();
     }

@@ -85,6 +85,7 @@ impl Controller for ClaimProtection {
                 ctx.request_with(Verb::Update, with_finalizer(&**claim, CLAIM_FINALIZER)),
             );
         }
+
         if caches.list::<Pod>(&key.namespace).any(|pod| uses(pod, &key.name)) {
             return Plan::none();
         }

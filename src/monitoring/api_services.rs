@@ -60,11 +60,13 @@ impl ApiServices {
                 self.watch(namespace, ctx);
             }
         }
+
         for service in all {
             if let Some(availability) = self.check_availability(&service) {
                 update_condition(&service, &availability, ctx);
             }
         }
+
         if !self.is_resync_scheduled && !self.namespace_informers.is_empty() {
             self.is_resync_scheduled = true;
             ctx.timer(RESYNC_PERIOD, Timer::new(RESYNC_TIMER, 0));
@@ -95,6 +97,7 @@ impl ApiServices {
             let message = "Local APIServices are always available".to_owned();
             return Some(Availability { is_available: true, reason: "Local", message });
         };
+
         let namespace = target.namespace.as_deref()?;
         let name = target.name.as_deref()?;
         let (services, slices) = self
@@ -105,6 +108,7 @@ impl ApiServices {
         let Some(found) = services.store().get(namespace, name).and_then(Service::of) else {
             return unavailable("ServiceNotFound", format!("{service_text} is not present"));
         };
+
         let wanted = target.port.unwrap_or(DEFAULT_PORT);
         let ports = found.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
         let Some(port) = ports.iter().find(|port| port.port == wanted) else {
@@ -113,6 +117,7 @@ impl ApiServices {
                 format!("{service_text} is not listening on port {wanted}"),
             );
         };
+
         let of_service = |slice: &&Arc<EndpointSlice>| {
             slice
                 .metadata
@@ -128,6 +133,7 @@ impl ApiServices {
                 format!("cannot find endpointslices for {service_text}"),
             );
         }
+
         let port_name = port.name.as_deref().unwrap_or_default();
         let serves = |slice: &&Arc<EndpointSlice>| {
             let named = slice
@@ -146,6 +152,7 @@ impl ApiServices {
             );
             return unavailable("MissingEndpoints", message);
         }
+
         Some(Availability {
             is_available: true,
             reason: "Passed",
@@ -172,6 +179,7 @@ fn update_condition(service: &Arc<APIService>, availability: &Availability, ctx:
     if before.as_ref().is_some_and(same) {
         return;
     }
+
     let since = before
         .filter(|before| before.status == value)
         .and_then(|before| before.last_transition_time);
@@ -183,6 +191,7 @@ fn update_condition(service: &Arc<APIService>, availability: &Availability, ctx:
         message: Some(availability.message.clone()),
         last_transition_time: since.or_else(|| Some(time::time(ctx.now))),
     });
+
     let request =
         ctx.request_with(Verb::Update, Object::from(Arc::new(changed))).part(Subresource::Status);
     ctx.send(request);

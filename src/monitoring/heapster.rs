@@ -44,6 +44,7 @@ impl Heapster {
                 if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) }
             })
         };
+
         Self {
             resolution: duration("metric_resolution")
                 .unwrap_or(DEFAULT_RESOLUTION)
@@ -69,6 +70,7 @@ impl Heapster {
         {
             self.scrapes.pop_front();
         }
+
         let points: u64 = self.scrapes.iter().map(|(_, count)| count).sum();
         // A sink needs two more copies: the batch being sent and the one being filled.
         let batches = if self.has_sink { 2 * count } else { 0 };

@@ -93,6 +93,7 @@ impl MetricsServer {
             };
             return found.map(Payload::Object).map_err(Box::new);
         }
+
         let items = if is_node {
             self.caches.all::<Node>().filter_map(|node| self.node(node, now)).collect()
         } else if request.namespace.is_empty() {
@@ -178,6 +179,7 @@ impl Component for MetricsServer {
             self.is_due = true;
             ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
         }
+
         // Scrape as soon as the informers have synced.
         if !was_synced && self.caches.have_synced() {
             self.is_due = true;

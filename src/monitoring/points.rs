@@ -55,6 +55,7 @@ impl Points {
                 previous.nodes.insert(Arc::clone(name), *last);
             }
         }
+
         for (pod, containers) in &new.pods {
             let last = self.last.pods.get(pod);
             let with_baseline = |(name, point): (&Arc<str>, &Point)| {
@@ -110,6 +111,7 @@ fn baseline(new: &Point, last: Option<&Point>, resolution: SimDuration) -> Optio
 }
 
 fn usage(last: &Point, previous: &Point) -> Option<(SampleWindow, Usage)> {
+    // The counter was reset, so the difference would be meaningless.
     if last.started_at < previous.started_at || last.cpu < previous.cpu {
         return None;
     }

@@ -119,6 +119,7 @@ pub fn with_conditions(
     let mut conditions =
         namespace.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
     let mut changed = false;
+
     for (kind, reason, message) in CONDITIONS {
         let (status, reason, message) = match remaining.problem(kind) {
             Some((reason, message)) => ("True", reason, message),
@@ -131,6 +132,7 @@ pub fn with_conditions(
             message: Some(message),
             last_transition_time: Some(time::time(now)),
         };
+
         match conditions.iter_mut().find(|old| old.type_ == kind) {
             None => conditions.push(new),
             Some(old)
@@ -150,6 +152,7 @@ pub fn with_conditions(
         }
         changed = true;
     }
+
     changed.then(|| {
         let mut namespace = namespace.clone();
         let status = namespace.status.get_or_insert_default();

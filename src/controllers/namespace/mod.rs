@@ -86,9 +86,12 @@ impl Controller for NamespaceController {
         if !namespace.metadata.is_terminating() || is_finalized(namespace) {
             return Plan::none();
         }
+
         if ctx.trace.is_recording() {
             ctx.record("empty", key.path(), "the namespace is being deleted");
         }
+
+        // The longest grace period tells how soon it is worth looking again.
         let grace_of = |pod: &Arc<Pod>| if pod.is_terminal() { 0 } else { grace_seconds(pod) };
         let grace = caches.list::<Pod>(&key.name).map(grace_of).max().unwrap_or(0);
         let asked_at = namespace
@@ -99,14 +102,17 @@ impl Controller for NamespaceController {
         // Pods whose grace period is over are reported as an error.
         let grace =
             if ctx.now.since(asked_at) >= SimDuration::from_secs(grace) { 0 } else { grace };
+
         let remaining =
             RemainingContent { unserved: unserved(caches), ..RemainingContent::default() };
         let namespace = Arc::clone(namespace);
+
         let definitions = caches
             .all::<CustomResourceDefinition>()
             .filter(|definition| is_established(definition));
         let custom = definitions.filter_map(|definition| kinds_of(definition).into_iter().next());
         let custom = custom.filter(|kind| kind.is_namespaced()).collect();
+
         self.syncs
             .insert(key.clone(), Sync { namespace, phase: Phase::Pods, remaining, custom, grace });
         delete_all(&[Kind::Pod], &key.name, ctx)
@@ -150,6 +156,8 @@ impl Controller for NamespaceController {
             return Plan::none();
         };
         match sync.phase {
+            // The rest waits until the Pods are gone, so that none runs without its
+            // NetworkPolicies.
             Phase::Pods if sync.remaining.is_empty() => {
                 sync.phase = Phase::Content;
                 let built_in =
@@ -203,6 +211,7 @@ impl Sync {
         if items.is_empty() {
             return;
         }
+
         self.remaining.objects.insert(kind, items.len());
         let held = items.iter().flat_map(|item| item.meta().finalizers.iter().flatten());
         let mut finalizers = 0;
@@ -210,6 +219,7 @@ impl Sync {
             finalizers += 1;
             *self.remaining.finalizers.entry(finalizer.clone()).or_default() += 1;
         }
+
         let estimate = if kind == Kind::Pod { self.grace } else { 0 };
         if estimate > 0 {
             self.remaining.estimate = self.remaining.estimate.max(estimate);
@@ -241,12 +251,15 @@ impl Sync {
             if waits_for_pods { &errors } else { &self.remaining },
             ctx.now,
         );
+
         if !self.remaining.is_empty() || !self.remaining.unserved.is_empty() {
             return Some((
                 ctx.request_with(Verb::Update, updated?).part(Subresource::Status),
                 STATUS,
             ));
         }
+
+        // Without its last finalizer, the API server removes the namespace.
         let mut namespace = updated.unwrap_or_else(|| (*self.namespace).clone());
         if let Some(finalizers) = namespace.spec.as_mut().and_then(|spec| spec.finalizers.as_mut())
         {
@@ -286,6 +299,7 @@ fn unserved(caches: &Caches) -> Vec<String> {
             .unwrap_or_default();
         conditions.iter().any(|one| one.type_ == "Available" && one.status == "True")
     };
+
     let lost =
         caches.all::<APIService>().filter(is_remote).filter(|service| !is_available(service));
     let mut names: Vec<String> = lost

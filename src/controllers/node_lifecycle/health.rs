@@ -60,6 +60,7 @@ impl Health {
         let condition = node.condition("Ready");
         let heartbeat = condition.and_then(|condition| condition.last_heartbeat_time.clone());
         let has_condition = condition.is_some();
+        // Timestamps of the node are only compared with each other: its clock may differ from ours.
         let probed_at = match before {
             // The grace period of a node that never reported begins with its creation.
             None if !has_condition => node.metadata.created_at(),
@@ -68,6 +69,7 @@ impl Health {
             Some(before) if has_condition && before.heartbeat != heartbeat => now,
             Some(before) => before.probed_at,
         };
+
         let renewed = before.and_then(|before| before.renewed.clone());
         let mut health = Self { heartbeat, has_condition, renewed, probed_at };
         health.observe_lease(lease.and_then(renew_time), now);
@@ -98,6 +100,7 @@ pub fn with_unknown_conditions(node: &Node, now: SimTime) -> Option<Node> {
     if node.condition("Ready").is_some_and(|condition| condition.status == "Unknown") {
         return None;
     }
+
     let mut changed = node.clone();
     let conditions = changed.status.get_or_insert_default().conditions.get_or_insert_default();
     for type_ in CONDITIONS {

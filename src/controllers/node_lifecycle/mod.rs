@@ -1,9 +1,9 @@
 //! The node lifecycle controller: detects silent nodes, and sets their conditions and taints.
 //! NoExecute taints are set one node at a time.
 //!
-//! Models `pkg/controller/nodelifecycle`. The real one looks at nodes every five seconds and at its
-//! taint queue every tenth of a second; here a node that waits for its taint comes back when its
-//! turn can have come.
+//! Models `pkg/controller/nodelifecycle`. The real one checks nodes every five seconds and polls
+//! its taint queue every tenth of a second; here a queued node is synced again when its turn is
+//! due.
 //!
 //! Reading order: [`health`], [`taints`], [`zones`], then this file.
 
@@ -100,6 +100,7 @@ impl Controller for NodeLifecycleController {
         {
             state.renew_time = renew_time(lease).filter(|_| !delta.is_removal()).cloned();
         }
+
         if object.kind() != Kind::Node {
             return;
         }
@@ -142,16 +143,21 @@ impl Controller for NodeLifecycleController {
                 Plan::none().stage(vec![taint_call(node, taints, ctx)])
             });
         };
+
         if let Some(reason) = state.event.take() {
             let what = if reason == "RegisteredNode" { "Registered Node" } else { "Removing Node" };
             let way = if reason == "RegisteredNode" { "in" } else { "from" };
             let text = format!("Node {0} event: {what} {0} {way} Controller", key.name);
             recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, reason, text);
         }
+
         let Some(node) = caches.get::<Node>("", &key.name) else {
             self.nodes.swap_remove(&key.name);
             return Plan::none();
         };
+
+        // A kubelet that is gone cannot report it, so this controller writes the conditions in its
+        // place. The taints follow from them in the next sync.
         if state.overdue
             && let Some(with_unknown_conditions) = health::with_unknown_conditions(node, ctx.now)
         {
@@ -164,6 +170,7 @@ impl Controller for NodeLifecycleController {
                 ctx.request_with(Verb::Update, with_unknown_conditions).part(Subresource::Status);
             return Plan::none().stage(vec![Call { request, tag: STATUS }]);
         }
+
         let plan = mark_pods(state, key, caches, ctx);
         self.taint(node, plan, ctx)
     }
@@ -240,6 +247,7 @@ impl NodeLifecycleController {
                 self.unsettled.insert(Arc::clone(name));
             }
         }
+
         for name in unsettled {
             let Some(node) = caches.get::<Node>("", &name) else { continue };
             let ready = self.check_node(node, caches, enqueue);
@@ -251,8 +259,11 @@ impl NodeLifecycleController {
                 self.unsettled.insert(name);
             }
         }
+
         match zones::handle_disruption(&mut self.zones, &counts, enqueue.now) {
             Disruption::None => {}
+            // If every node seems lost, the fault is more likely with the control plane or its
+            // network, and evicting all Pods would only do harm.
             Disruption::Begins => {
                 for node in caches.all::<Node>() {
                     self.untaint(node, enqueue);
@@ -304,6 +315,7 @@ impl NodeLifecycleController {
             };
             self.nodes.insert(Arc::clone(&name), state);
         }
+
         let Some(state) = self.nodes.get_mut(&name) else { return false };
         state.health = health;
         state.zone = zone_of(node);
@@ -312,6 +324,7 @@ impl NodeLifecycleController {
         state.overdue =
             state.health.is_overdue(now) && health::with_unknown_conditions(node, now).is_some();
         let current = if state.overdue { Readiness::Unknown } else { readiness(node) };
+
         if is_new || state.overdue || state.mark_pods {
             enqueue.add(node_key(&name));
         }
@@ -354,6 +367,9 @@ impl NodeLifecycleController {
         let name = node.metadata.name();
         let Some(state) = self.nodes.get_mut(name) else { return plan };
         let mut plan = plan;
+
+        // A NoExecute taint evicts all Pods of the node, so it is rate limited by zone. NoSchedule
+        // taints are set at once.
         if let Some(key) = no_execute_key(readiness(node))
             && let Some(turn) =
                 self.zones.get_mut(&state.zone).and_then(|zone| zone.turn(name, ctx.now))
@@ -364,10 +380,12 @@ impl NodeLifecycleController {
                 Turn::Never => {}
             }
         }
+
         let Some(taints) = taints::wanted(node, state.no_execute, ctx.now) else {
             state.no_execute = NoExecuteTaint::Unchanged;
             return plan;
         };
+
         if ctx.trace.is_recording() {
             let shown: Vec<_> =
                 taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();

@@ -56,6 +56,7 @@ pub fn has_no_execute(node: &Node, key: &str) -> bool {
 #[must_use]
 pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
+    // Taints of users and of other controllers stay as they are.
     let ours = |key: &str| {
         [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key)
             || PRESSURES.iter().any(|(_, taint)| *taint == key)
@@ -70,6 +71,7 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
         _ => true,
     };
     let mut taints: Vec<Taint> = node.taints().iter().filter(stays).cloned().collect();
+
     let mut add = |key: &str, effect: &str| {
         if !taints.iter().any(|taint| taint.key == key && taint.effect == effect) {
             let key = key.to_owned();
@@ -81,6 +83,7 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
     if let NoExecuteTaint::Set(key) = evict {
         add(key, "NoExecute");
     }
+
     (taints != node.taints()).then_some(taints)
 }
 

@@ -1,7 +1,7 @@
 //! The states of zones. The more nodes of a zone are lost, the slower they get NoExecute taints.
 //!
-//! Models
-//! `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, `handleDisruption`, and `scheduler/rate_limited_queue.go`.
+//! Models `handleDisruption` of
+//! `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, and `scheduler/rate_limited_queue.go`.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -131,6 +131,8 @@ impl Zone {
     fn enter(&mut self, state: ZoneState, size: usize, now: SimTime) {
         self.state = state;
         let interval = match state {
+            // Many lost nodes point to a network partition. A large zone slows down, a small one
+            // stops; a zone that is lost entirely is evacuated at the normal rate.
             ZoneState::PartialDisruption if size > LARGE => Some(SECONDARY),
             ZoneState::PartialDisruption => None,
             _ => Some(NORMAL),
@@ -169,11 +171,13 @@ pub fn handle_disruption(
     for name in counts.keys() {
         zones.entry(name.clone()).or_default();
     }
+
     let all_were = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
     let state = |name: &String| {
         counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not))
     };
     let all_are = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
+
     if all_are && all_were {
         return Disruption::None;
     }
@@ -184,6 +188,7 @@ pub fn handle_disruption(
         }
         return Disruption::Begins;
     }
+
     for (name, zone) in zones.iter_mut() {
         let size = counts.get(name).map_or(0, |(ready, not_ready)| ready + not_ready);
         if all_were || zone.state != state(name) {

@@ -96,6 +96,8 @@ impl Controller for ReplicaSetController {
         let Some((pod_counts, selector)) = self.pod_counters.count(&rs, caches) else {
             return Plan::none();
         };
+
+        // Most syncs need only the counts. The Pods themselves are read when one must be picked.
         let mut counts = pod_counts.counts;
         let mut ours = ClaimedObjects::default();
         if self.needs_pods(&rs, &selector, &pod_counts, caches) {
@@ -108,6 +110,7 @@ impl Controller for ReplicaSetController {
             ours = claim_objects(&rs.metadata, &selector, active, orphans);
             counts = Counts::of(&rs, &ours.claimed, counts.terminating, ctx.now);
         }
+
         let tagged = |tag| move |request| Call { request, tag };
         let mut plan = Plan::none()
             .stage(
@@ -122,8 +125,11 @@ impl Controller for ReplicaSetController {
                     .map(tagged(CLAIM))
                     .collect(),
             );
+
         let pods = PodControl::of(self.flavor.object(&rs));
         let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
+        // While expectations are open, the cache lacks Pods that this controller has created or
+        // deleted. Only the status is updated then.
         if self.expectations.satisfied(key, ctx.now) && !sync.rs.metadata.is_terminating() {
             plan = manage(&mut self.expectations, &mut sync, key, &ours.claimed, plan, caches, ctx);
         }
@@ -164,6 +170,8 @@ impl Controller for ReplicaSetController {
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
+
+        // The status is written even after a failure, which it reports as a condition.
         if !sync.status_written {
             sync.status_written = true;
             let wanted = status::status(&sync.rs, &sync.counts, sync.pods.failure(), ctx.now);
@@ -175,6 +183,7 @@ impl Controller for ReplicaSetController {
                 );
             }
         }
+
         let next_check = sync.counts.next_check;
         self.syncs.remove(key);
         Plan { requeue_after: next_check, ..Plan::none() }
@@ -218,6 +227,8 @@ impl ReplicaSetController {
                 let Some(pod) = old else { return };
                 self.on_pod_gone(pod, caches, enqueue);
             }
+            // A terminating Pod counts as gone, so its replacement does not wait for the grace
+            // period.
             (_, Some(pod)) if pod.metadata.is_terminating() => {
                 self.on_pod_gone(pod, caches, enqueue)
             }
@@ -309,6 +320,7 @@ fn manage(
     let spec = rs.spec.as_ref();
     let wanted = usize::try_from(spec.and_then(|spec| spec.replicas).unwrap_or(1)).unwrap_or(0);
     let present = usize::try_from(sync.counts.active).unwrap_or(0);
+
     if let Some(missing) = wanted.checked_sub(present).filter(|missing| *missing > 0) {
         let Some(template) = spec.and_then(|spec| spec.template.as_ref()) else { return plan };
         let count = missing.min(BURST);
@@ -321,8 +333,11 @@ fn manage(
         }
         let template = PodTemplate::new(template, sync.flavor.kind(), &rs.metadata);
         let pods = (0..count).map(|_| template.pod());
+        // Batches of 1, 2, 4 and so on: if a quota rejects the Pods, one request fails and not
+        // hundreds.
         return plan.slow_start(sync.pods.create(pods, CREATE, expectations, ctx));
     }
+
     let count = present.saturating_sub(wanted).min(BURST);
     if count == 0 {
         return plan;

@@ -56,6 +56,7 @@ impl PodCounters {
         if old.zip(new).is_some_and(|(old, new)| counts_the_same(old, new)) {
             return;
         }
+
         if let Some(old) = old
             && new.is_none_or(|new| controller_uid(&new.metadata) != controller_uid(&old.metadata))
             && let Some(counter) = self.counter_of(old)

@@ -150,9 +150,11 @@ fn sort<T>(pods: &mut Vec<T>, is_before: &impl Fn(&T, &T) -> bool) {
         }
         return;
     }
+
     let mut upper = pods.split_off(pods.len() / 2);
     sort(pods, is_before);
     sort(&mut upper, is_before);
+
     let mut upper = upper.into_iter().peekable();
     for pod in std::mem::take(pods) {
         pods.extend(std::iter::from_fn(|| upper.next_if(|other| is_before(other, &pod))));
@@ -166,6 +168,9 @@ fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> (Ordering, DeletionC
     let by = |criterion: DeletionCriterion, order: Ordering| {
         (order != Ordering::Equal).then_some((order, criterion))
     };
+
+    // The cheapest loss comes first: a Pod that serves nothing yet, then one that its owner has
+    // marked, then one on a crowded node.
     let both_ready = one.is_ready && two.is_ready;
     by(DeletionCriterion::NoNode, one.has_node.cmp(&two.has_node))
         .or_else(|| by(DeletionCriterion::NotRunning, one.phase.cmp(&two.phase)))
@@ -226,6 +231,9 @@ fn younger_first(
     let (Some(first), Some(second)) = (first, second) else {
         return Some((first.is_none().cmp(&second.is_none()).reverse(), criterion));
     };
+
+    // Rounding the ages keeps a scale-down from always undoing the last scale-up, which would leave
+    // the Pods unevenly spread.
     let bucket =
         |at: SimTime| (now.since(at).as_micros() * 1_000).checked_ilog2().map_or(-1, i64::from);
     match bucket(first).cmp(&bucket(second)) {

@@ -44,6 +44,7 @@ impl Counts {
         let labels =
             spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref()?.labels.as_ref());
         let min_ready = spec.and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
+
         let mut counts = Self { active: number(active.len()), terminating, ..Self::default() };
         for pod in active {
             let carries = |(key, value): (&String, &String)| pod.metadata.label(key) == Some(value);
@@ -91,6 +92,7 @@ pub fn status(
         (None, Some(index)) => drop(conditions.remove(index)),
         _ => {}
     }
+
     ReplicaSetStatus {
         replicas: counts.active,
         fully_labeled_replicas: omit_zero(counts.fully_labeled),

@@ -33,10 +33,13 @@ pub fn pod(set: &StatefulSet, ordinal: i32, template: &PodTemplateSpec, revision
     let name = pod_name(set, ordinal);
     pod.metadata.generate_name = Some(format!("{}-", set.metadata.name()));
     pod.metadata.name = Some(name.clone());
+
     let labels = pod.metadata.labels.get_or_insert_default();
     labels.insert(POD_NAME.into(), name.clone());
     labels.insert(POD_INDEX.into(), ordinal.to_string());
     labels.insert(REVISION_LABEL.into(), revision.to_owned());
+
+    // With the headless Service, these give the Pod its stable DNS name, `HOSTNAME.SUBDOMAIN`.
     let service = set.spec.as_ref().and_then(|spec| spec.service_name.clone());
     let claims = claims(set, ordinal);
     let spec = pod.spec_mut();
@@ -71,6 +74,7 @@ pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let claim = |template: &PersistentVolumeClaim| {
         let mut claim = template.clone();
         claim.status = None;
+        // The name depends only on the ordinal, so a new Pod finds the data of its predecessor.
         claim.metadata.name =
             Some(format!("{}-{}", template.metadata.name(), pod_name(set, ordinal)));
         claim.metadata.namespace = Some(set.metadata.namespace().to_owned());

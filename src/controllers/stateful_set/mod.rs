@@ -118,8 +118,10 @@ impl Controller for StatefulSetController {
         };
         let Some(spec) = &set.spec else { return Plan::none() };
         let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
+
         let (history, revisions) =
             History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
+        // A Pod whose name is not `SET-ORDINAL` has no place in the set, whatever its labels.
         let owned = caches.controlled_by::<Pod>(set.metadata.uid());
         let orphans = self.orphans.in_namespace::<Pod>(&key.namespace, caches);
         let pods = claim_objects(
@@ -128,6 +130,7 @@ impl Controller for StatefulSetController {
             owned,
             orphans.filter(|pod| identity::ordinal(set, pod).is_some()),
         );
+
         let check = pods.owner_check(Kind::StatefulSet, &set.metadata, ctx);
         let check = check.or_else(|| revisions.owner_check(Kind::StatefulSet, &set.metadata, ctx));
         let mut patches = revisions.patches(Kind::StatefulSet, &set.metadata, ctx);
@@ -136,19 +139,23 @@ impl Controller for StatefulSetController {
         let plan = Plan::none()
             .stage(check.into_iter().map(tagged(CHECK)).collect())
             .stage(patches.into_iter().map(tagged(ADOPT)).collect());
+
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::StatefulSet, &set.metadata, &spec.template, collisions);
+        // The collision count is a part of the hash, so the next sync finds another name.
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
             set.status.get_or_insert_default().collision_count =
                 Some(collisions.unwrap_or(0).saturating_add(1));
             return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
         }
+
         if let Some(request) = template_revision.request(ctx) {
             // The watch event of the new revision triggers the next sync.
             return plan.stage(vec![Call { request, tag: REVISION }]);
         }
+
         let state = StatefulSetState::new(
             set,
             &history,
@@ -159,12 +166,15 @@ impl Controller for StatefulSetController {
         let mut sync =
             Sync { set: Arc::clone(set), state, status_written: false, claims: BTreeMap::new() };
         let mut plan = plan.stage(sync.claim_owner_updates(caches, ctx));
+        // No expectations are needed: names are fixed, so a second creation fails with
+        // AlreadyExists.
         if !set.metadata.is_terminating() {
             plan = plan.stage(sync.recreated_claims(caches, ctx));
             for step in sync.state.steps() {
                 plan = sync.add_step(&step, plan, caches, recorder, ctx);
             }
         }
+
         plan = plan.stage(prune(&sync, &history, ctx));
         self.syncs.insert(key.clone(), sync);
         plan
@@ -207,6 +217,7 @@ impl Controller for StatefulSetController {
                 return Plan::call(ctx.request_with(Verb::Update, set).part(Subresource::Status));
             }
         }
+
         let requeue_after = sync.state.next_check();
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
@@ -237,6 +248,7 @@ impl Sync {
                     recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
                     return Plan { failed: true, ..plan };
                 }
+
                 let claims = self.missing_claims(*ordinal, caches, ctx);
                 let pod = self.state.pod(*ordinal);
                 let call = Call { request: ctx.request_with(Verb::Create, pod), tag: CREATE };

@@ -22,6 +22,7 @@ pub fn with_owners(
     let deletes = |choice: Option<&String>| choice.is_some_and(|choice| choice == "Delete");
     let when_scaled = deletes(policy.and_then(|policy| policy.when_scaled.as_ref()));
     let when_deleted = deletes(policy.and_then(|policy| policy.when_deleted.as_ref()));
+
     let is_ours = |owner: &OwnerReference| {
         is_about(owner, Kind::StatefulSet, &set.metadata)
             || is_about(owner, Kind::Pod, &pod.metadata)
@@ -30,6 +31,9 @@ pub fn with_owners(
         .metadata
         .controller()
         .is_some_and(|owner| owner.uid != set.metadata.uid() && owner.uid != pod.metadata.uid());
+
+    // This controller never deletes a claim. It names the owner whose deletion should take the
+    // claim along, and the garbage collector does the rest.
     let mut owners: Vec<OwnerReference> =
         claim.metadata.owners().iter().filter(|one| !is_ours(one)).cloned().collect();
     if !has_another {
@@ -39,6 +43,7 @@ pub fn with_owners(
             owners.push(controller_reference(Kind::StatefulSet, &set.metadata));
         }
     }
+
     if owners == claim.metadata.owners() {
         return None;
     }

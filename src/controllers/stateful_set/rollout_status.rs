@@ -18,6 +18,7 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     if status.observed_generation < set.metadata.generation {
         return RolloutStatus::NotObserved;
     }
+
     let owned = caches.controlled_by::<Pod>(set.metadata.uid());
     let mut pods: Vec<(i32, &Arc<Pod>)> =
         owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
@@ -25,12 +26,14 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     if let Some((_, sick)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
         return RolloutStatus::WaitsForPod(BlockingPod::of(sick));
     }
+
     let update = status.update_revision.as_deref().unwrap_or_default();
     let old: Vec<_> = pods.iter().filter(|(_, pod)| identity::revision(pod) != update).collect();
     let strategy = spec.update_strategy.as_ref();
     let partition =
         strategy.and_then(|strategy| strategy.rolling_update.as_ref()?.partition).unwrap_or(0);
     let start = spec.ordinals.as_ref().and_then(|ordinals| ordinals.start).unwrap_or(0);
+
     if i32::try_from(pods.len()) != Ok(spec.replicas.unwrap_or(1)) {
         return RolloutStatus::Progressing;
     }

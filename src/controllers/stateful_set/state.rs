@@ -40,7 +40,7 @@ pub enum Step {
 }
 
 impl StatefulSetState {
-    /// `update` is the name of the current revision.
+    /// `update` is the name of the revision of the current template.
     #[must_use]
     pub fn new(
         set: &Arc<StatefulSet>,
@@ -60,6 +60,7 @@ impl StatefulSetState {
         let current_template =
             kept.and_then(|kept| controller_history::template(kept)).unwrap_or_else(template);
         let current = kept.map_or(update, |kept| kept.metadata.name()).to_owned();
+
         Self {
             set: Arc::clone(set),
             now,
@@ -150,6 +151,7 @@ impl StatefulSetState {
     /// The Pod to create with this ordinal.
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
+        // Below the partition, even a Pod that is created anew gets the old revision.
         let keeps =
             if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
         if keeps {
@@ -180,6 +182,8 @@ impl StatefulSetState {
                 }
                 continue;
             };
+
+            // A Pod that has ended holds the name, so it must go before it can be replaced.
             if pod.is_terminal() && !pod.metadata.is_terminating() {
                 steps.push(Step::Delete(Arc::clone(pod)));
                 if self.is_ordered() {
@@ -187,6 +191,9 @@ impl StatefulSetState {
                 }
                 continue;
             }
+
+            // Each Pod waits for all before it. So one that never gets ready also blocks the update
+            // that would repair it, until somebody deletes it.
             if self.is_ordered() && !self.is_available(pod) {
                 return false;
             }
@@ -211,6 +218,7 @@ impl StatefulSetState {
             if self.is_ordered() && !self.is_available(pod) && unhealthy != Some(*ordinal) {
                 return false;
             }
+
             steps.push(Step::Delete(Arc::clone(pod)));
             if self.is_ordered() {
                 return false;

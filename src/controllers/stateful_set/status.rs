@@ -1,7 +1,7 @@
 //! The status of a StatefulSet.
 //!
-//! Models
-//! `pkg/controller/statefulset/stateful_set_control.go`, `completeRollingUpdate`, and `stateful_set_status_updater.go`.
+//! Models `completeRollingUpdate` of
+//! `pkg/controller/statefulset/stateful_set_control.go`, and `stateful_set_status_updater.go`.
 
 use podlab_engine::SimDuration;
 use podlab_model::apps::{StatefulSet, StatefulSetStatus};
@@ -21,6 +21,7 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
         conditions: old.conditions,
         ..StatefulSetStatus::default()
     };
+
     let mut ready = 0;
     let mut available = 0;
     let mut current = 0;
@@ -36,13 +37,17 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
             updated += i32::from(identity::revision(pod) == state.update);
         }
     }
+
     status.available_replicas = Some(available);
     status.ready_replicas = omit_zero(ready);
+
+    // The update revision becomes the current one when all Pods have it and are ready.
     let wanted = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
     if !state.is_on_delete() && [updated, ready, status.replicas] == [wanted; 3] {
         status.current_revision = Some(state.update.clone());
         current = updated;
     }
+
     status.current_replicas = omit_zero(current);
     status.updated_replicas = omit_zero(updated);
     status

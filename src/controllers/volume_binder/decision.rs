@@ -37,9 +37,11 @@ fn text(value: Option<&String>) -> &str {
 pub fn for_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches) -> Decision {
     let mut decision = Decision::default();
     decision.pair.claim = Some(Arc::clone(claim));
+
     let name = text(claim.spec.as_ref().and_then(|spec| spec.volume_name.as_ref()));
     let volume = caches.get::<PersistentVolume>("", name).filter(|_| !name.is_empty());
     decision.pair.volume = volume.cloned();
+
     if claim.metadata.annotation(BIND_COMPLETED).is_some() {
         bound_claim(claim, name, volume, &mut decision);
     } else if name.is_empty() {
@@ -51,6 +53,8 @@ pub fn for_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches) -> Decisio
 }
 
 fn bind() -> Vec<Step> {
+    // Two objects cannot be written atomically. The volume goes first, which reserves it; after a
+    // crash the next sync finds the half-made binding and completes it.
     vec![
         Step::BindVolume,
         Step::VolumePhase("Bound", None),
@@ -95,9 +99,11 @@ fn claim_with_choice(
     decision.steps = vec![Step::ClaimPhase("Pending", None)];
     // The volume may be created later.
     let Some(volume) = volume else { return };
+
     let is_free = volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none());
     let name = volume.metadata.name();
     let about = Object::from(Arc::clone(claim));
+
     if is_free && let Some(why) = mismatch(volume, claim) {
         let text = format!("Cannot bind to requested volume \"{name}\": {why}");
         decision.events.push((about, EventType::Warning, "VolumeMismatch", text));
@@ -113,6 +119,7 @@ fn claim_with_choice(
 }
 
 fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: &mut Decision) {
+    // An existing volume is preferred to a new one.
     let class = caches.get::<StorageClass>("", claim_class(claim));
     let delayed = class
         .is_some_and(|class| class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
@@ -121,14 +128,19 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
         decision.steps = bind();
         return;
     }
+
+    // A claim that was made before the default class existed gets it now. An empty name, in
+    // contrast, asks for no class.
     let has_none = claim.spec.as_ref().is_none_or(|spec| spec.storage_class_name.is_none());
     if has_none && let Some(class) = default_class(caches.all::<StorageClass>()) {
         decision.steps = vec![Step::Class(class.metadata.name().to_owned())];
         return;
     }
+
     let about = Object::from(Arc::clone(claim));
     let mut record =
         |kind, reason, text: String| decision.events.push((about.clone(), kind, reason, text));
+    // The scheduler picks the node first, so that the volume is made where the Pod can run.
     if delayed && claim.metadata.annotation(SELECTED_NODE).is_none() {
         let (reason, text) = waits_for(claim, caches);
         record(EventType::Normal, reason, text);
@@ -191,6 +203,7 @@ fn provision(
         decision.fails = true;
         return;
     }
+
     let text = format!(
         "Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the system \
          administrator. If volume creation is delayed, please verify that the provisioner is running and correctly \
@@ -204,12 +217,15 @@ fn provision(
 pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
     let mut decision = Decision::default();
     decision.pair.volume = Some(Arc::clone(volume));
+
     let reference = volume.spec.as_ref().and_then(|spec| spec.claim_ref.as_ref());
+    // A reference without a UID only reserves the volume for a claim of that name.
     let Some(reference) = reference.filter(|reference| !text(reference.uid.as_ref()).is_empty())
     else {
         decision.steps = vec![Step::VolumePhase("Available", None)];
         return decision;
     };
+
     let claim = caches.get::<PersistentVolumeClaim>(
         text(reference.namespace.as_ref()),
         text(reference.name.as_ref()),
@@ -220,10 +236,12 @@ pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
         decision.steps = release(volume);
         return decision;
     };
+
     let name = text(claim.spec.as_ref().and_then(|spec| spec.volume_name.as_ref()));
     if name == volume.metadata.name() {
         decision.steps = vec![Step::VolumePhase("Bound", None)];
     } else if !name.is_empty() {
+        // The claim is bound to another volume, so this one has lost a race.
         let made_for_it = volume.metadata.annotation(PROVISIONED_BY).is_some()
             && reclaim_policy(volume) == "Delete";
         let free = vec![Step::UnbindVolume, Step::VolumePhase("Available", None)];
@@ -245,10 +263,12 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
     if volume_phase(volume) != "Failed" {
         steps.push(Step::VolumePhase("Released", None));
     }
+
     let failed = |reason: &'static str, text: String| {
         Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)))
     };
     match reclaim_policy(volume) {
+        // An external provisioner deletes its own volumes when it sees the phase Released.
         "Delete"
             if volume
                 .metadata

@@ -1,7 +1,7 @@
 //! Finds the volume that fits a claim.
 //!
-//! Models
-//! `component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`, and `persistentvolume/index.go`.
+//! Models `FindMatchingVolume` of
+//! `component-helpers/storage/volume/pv_helpers.go`, and `persistentvolume/index.go`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -119,9 +119,12 @@ fn find_among<'a>(
         same_mode(volume, claim) && !volume.metadata.is_terminating() && capacity(volume) >= wanted
     };
     let usable: Vec<_> = volumes.iter().filter(usable).copied().collect();
+
+    // A volume that is reserved for the claim wins, whatever its class and labels.
     if let Some(meant) = usable.iter().find(|volume| is_bound_to(volume, claim)) {
         return Some(meant);
     }
+
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
     let selector =
         labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));

@@ -110,9 +110,11 @@ impl Controller for VolumeBinder {
                 .map(|claim| decision::for_claim(claim, caches)),
         };
         let Some(decision) = decision else { return Plan::none() };
+
         for (about, kind, reason, text) in decision.events {
             recorder.event(ctx, &about, kind, reason, text);
         }
+
         let asked = decision
             .pair
             .volume
@@ -144,6 +146,7 @@ impl Controller for VolumeBinder {
         if call.tag == CHECK {
             return sync.on_claim_checked(outcome);
         }
+
         let step = sync.running.take();
         match outcome {
             Ok(response) => {
@@ -177,6 +180,7 @@ impl Controller for VolumeBinder {
         if let Some(request) = sync.next(ctx) {
             return Plan::none().stage(vec![Call { request, tag: STEP }]);
         }
+
         let fails = sync.fails;
         self.syncs.remove(key);
         if fails { Plan::failed() } else { Plan::none() }

@@ -105,6 +105,7 @@ fn bind_volume(
     if !named || by_controller {
         spec.claim_ref = Some(claim_reference(claim));
     }
+
     let marked = volume.metadata.annotation(BOUND_BY_CONTROLLER).is_some();
     if by_controller && !marked {
         mark(&mut bound.metadata.annotations, BOUND_BY_CONTROLLER);
@@ -120,6 +121,7 @@ fn unbind_volume(volume: &PersistentVolume) -> Option<PersistentVolume> {
         .as_mut()
         .and_then(|all| all.remove(BOUND_BY_CONTROLLER))
         .is_some();
+
     let spec = free.spec.get_or_insert_default();
     if by_controller {
         spec.claim_ref = None;

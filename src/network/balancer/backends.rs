@@ -60,11 +60,14 @@ impl Backends {
             Port::Number(number) => one.port == number,
         };
         let found = ports.into_iter().find(is_match).ok_or(Missing::Port)?;
+
         let port_name = found.name.as_deref().unwrap_or_default();
         let numeric_target = match &found.target_port {
             Some(IntOrString::Int(number)) => u16::try_from(*number).ok(),
             _ => None,
         };
+
+        // A balancer connects to the Pods themselves, not to the cluster IP.
         let slices = self.slices.store().in_namespace(namespace).filter_map(EndpointSlice::of);
         let service_slices =
             slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
