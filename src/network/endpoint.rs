@@ -104,6 +104,7 @@ impl SliceIndex {
         } else {
             slices.insert(slice.metadata.name().into(), Arc::clone(&after))
         };
+
         if slices.is_empty() {
             self.0.remove(&service);
         }

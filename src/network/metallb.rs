@@ -79,6 +79,7 @@ impl MetalLb {
         if !self.services.has_synced() || !self.pools.as_ref().is_some_and(Informer::has_synced) {
             return;
         }
+
         let services: Vec<Arc<Service>> =
             self.services.store().iter().filter_map(Service::of).cloned().collect();
         let present = |key: &(Arc<str>, Arc<str>)| {
@@ -89,11 +90,13 @@ impl MetalLb {
             })
         };
         self.assigned.retain(|key, _| present(key));
+        // The statuses are the only record of what was assigned, as after a restart.
         for service in &services {
             if let Some(ip) = address_of(service).filter(|_| needs_address(service)) {
                 self.assigned.insert(key_of(service), ip);
             }
         }
+
         let addresses = self.addresses();
         for service in services {
             self.reconcile_service(&service, &addresses, ctx);
@@ -117,12 +120,14 @@ impl MetalLb {
         if current_ip.is_some() || self.assigned.contains_key(&key) {
             return;
         }
+
         let requested = requested_ip(service);
         let is_free = |ip: &&Ipv4Addr| !self.assigned.values().any(|assigned| assigned == *ip);
         let found = addresses
             .iter()
             .filter(is_free)
             .find(|ip| requested.as_ref().is_none_or(|requested| *requested == ip.to_string()));
+
         let object = Object::from(Arc::clone(service));
         match found {
             Some(ip) => {

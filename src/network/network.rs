@@ -203,7 +203,7 @@ impl Network {
 
     fn on_node(&mut self, delta: &Delta, node: &Node) {
         let name: Arc<str> = node.metadata.name().into();
-        // A heartbeat changes nothing here.
+        // The old entries go first, since the addresses or the zone may have changed.
         if let Some(old) = delta.old.as_ref().and_then(Node::of) {
             internal_ips(old).for_each(|ip| {
                 self.node_by_ip.remove(&ip);
@@ -213,6 +213,7 @@ impl Network {
             });
             self.zones.remove(&name);
         }
+
         if !delta.is_removal() {
             self.node_by_ip.extend(internal_ips(node).map(|ip| (ip, Arc::clone(&name))));
             self.node_by_range.extend(pod_ranges(node).map(|range| (range, Arc::clone(&name))));

@@ -33,6 +33,7 @@ impl Peer {
             let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
             Some((port.name.clone()?, protocol, u16::try_from(port.container_port).ok()?))
         });
+
         Self {
             namespace: pod.metadata.namespace().into(),
             name: pod.metadata.name().into(),

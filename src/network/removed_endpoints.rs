@@ -46,6 +46,7 @@ impl RemovedEndpoints {
             let is_listed = change.after.iter().any(|one| one.ip == ip);
             !is_listed && all.iter().any(|one| one.is_ready && one.ip == ip)
         };
+
         for removed in removed.filter(|removed| !has_moved(removed.ip)) {
             let history = Arc::make_mut(&mut self.0);
             if history.len() == HISTORY_MAX {

@@ -58,6 +58,8 @@ impl ServiceTable {
     ) {
         let versions = self.entries.entry(name.clone()).or_default();
         let before = versions.back().cloned();
+
+        // A version can go once its successor has reached every node.
         let needed_from = oldest.map_or(version.at, |oldest| oldest.min(version.at));
         while versions
             .get(1)
@@ -65,6 +67,7 @@ impl ServiceTable {
         {
             versions.pop_front();
         }
+
         let after = version.service.clone();
         self.size += RuleSetSize::for_service(after.as_deref(), &version.endpoints);
         let is_deleted = version.service.is_none() && version.endpoints.is_empty();
@@ -72,10 +75,12 @@ impl ServiceTable {
         if let Some(before) = &before {
             self.size -= RuleSetSize::for_service(before.service.as_deref(), &before.endpoints);
         }
+
         // A deleted Service needs no entry once no older version is in use.
         if is_deleted && versions.len() == 1 {
             self.entries.remove(&name);
         }
+
         let before = before.and_then(|before| before.service);
         let is_same = before
             .as_ref()
@@ -138,6 +143,7 @@ impl ServiceTable {
                 self.by_node_port.remove(&port);
             }
         }
+
         self.by_ip.extend(after.into_iter().flat_map(addresses).map(|ip| (ip, name.clone())));
         self.by_node_port
             .extend(after.into_iter().flat_map(node_ports).map(|port| (port, name.clone())));

@@ -71,6 +71,7 @@ impl HttpBalancer for HaProxy {
                 Some((ingress.metadata.namespace(), tls.secret_name.as_deref()?))
             })
         });
+
         // HAProxy selects by the names in the certificates, not by the Ingress's `tls.hosts`.
         let all = secrets
             .filter_map(|(namespace, secret)| self.watched.certificate(namespace, secret).ok());
@@ -92,6 +93,7 @@ impl HttpBalancer for HaProxy {
                 "a plain request to the port for TLS".into(),
             );
         }
+
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
         let ingresses = self.watched.managed();
@@ -106,6 +108,7 @@ impl HttpBalancer for HaProxy {
                 format!("no Ingress has a rule for host {host} and path {path}"),
             );
         };
+
         let namespace = found.ingress.metadata.namespace();
         let name = found.ingress.metadata.name();
         if request.tls.is_none() && has_tls_for(&found.ingress, host) {
@@ -113,6 +116,7 @@ impl HttpBalancer for HaProxy {
             let reason = format!("Ingress {namespace}/{name} sends plain requests to https");
             return respond(HttpResponse::plain(302, headers, Arc::default()), "<NOSRV>", reason);
         }
+
         let Some(service) = &found.backend.service else {
             return respond(
                 self.error_response(UpstreamError::Refused),
@@ -120,6 +124,7 @@ impl HttpBalancer for HaProxy {
                 format!("Ingress {namespace}/{name} names no Service"),
             );
         };
+
         let port = port_of(service.port.as_ref());
         let reason = format!("Ingress {namespace}/{name}, {path}: Service {}", service.name);
         let upstream = format!("{namespace}_svc_{}", service.name);
@@ -132,6 +137,7 @@ impl HttpBalancer for HaProxy {
                 format!("{reason} has no ready endpoint"),
             );
         }
+
         RoutingDecision::Forward(Box::new(Upstream {
             name: upstream,
             reason,

@@ -40,6 +40,7 @@ pub(super) fn intersection(listener: Option<&str>, route: &[String]) -> Option<V
     if route.is_empty() {
         return Some(vec![listener.to_owned()]);
     }
+
     let narrower = |name: &String| {
         if name == listener || name.starts_with("*.") && rank(Some(name), listener, true).is_some()
         {
@@ -49,6 +50,7 @@ pub(super) fn intersection(listener: Option<&str>, route: &[String]) -> Option<V
             listener.starts_with("*.") && name.trim_start_matches("*.").ends_with(&listener[1..]);
         is_below.then(|| name.clone())
     };
+
     let found: Vec<String> = route.iter().filter_map(narrower).collect();
     (!found.is_empty()).then_some(found)
 }

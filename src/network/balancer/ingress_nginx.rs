@@ -102,6 +102,7 @@ impl IngressNginx {
                     continue;
                 }
             };
+
             for host in tls.hosts.iter().flatten().filter(|host| !certificate.matches_host(host)) {
                 let names = certificate.names.join(", ");
                 self.log_lines.push(format!(
@@ -118,6 +119,7 @@ impl IngressNginx {
             let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
             rules.into_iter().any(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some())
         };
+
         // One Ingress with regular expressions enables them for every path of the host.
         let by_regex = ingresses
             .iter()
@@ -161,12 +163,14 @@ impl IngressNginx {
         let annotations = Annotations(&found.ingress);
         let namespace = ingress.metadata.namespace();
         let Some(service) = &backend.service else { return not_found("the rule names no Service") };
+
         let port = port_of(service.port.as_ref());
         let port_text = match port {
             Port::Name(name) => name.to_owned(),
             Port::Number(number) => number.to_string(),
         };
         let name = format!("{namespace}-{}-{port_text}", service.name);
+
         let rule = found
             .rule
             .as_ref()
@@ -177,8 +181,11 @@ impl IngressNginx {
             ingress.metadata.name(),
             service.name
         );
+
         let mut endpoints =
             self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
+        // The annotation `default-backend` names a Service that stands in for one without
+        // endpoints.
         if endpoints.is_empty()
             && let Some(other) = annotations.default_backend()
         {
@@ -192,6 +199,7 @@ impl IngressNginx {
                 .and_then(|port| self.watched.backends.endpoints(namespace, other, port).ok())
                 .unwrap_or_default();
         }
+
         if endpoints.is_empty() {
             let response = status_page(503, "503 Service Temporarily Unavailable");
             return RoutingDecision::Respond {
@@ -200,6 +208,7 @@ impl IngressNginx {
                 reason: format!("{reason} has no ready endpoint"),
             };
         }
+
         RoutingDecision::Forward(Box::new(Upstream {
             name,
             reason,
@@ -234,6 +243,8 @@ impl HttpBalancer for IngressNginx {
             let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
             tls.map(move |tls| (ingress.metadata.namespace(), tls))
         });
+        // A certificate that is missing or for another host is no error to the client: it gets the
+        // fake one.
         let named = tls.filter(|(_, tls)| hosts::any_matches(tls.hosts.iter().flatten(), host));
         let mut found = named.filter_map(|(namespace, tls)| {
             let certificate =
@@ -256,8 +267,12 @@ impl HttpBalancer for IngressNginx {
                 reason: "a plain request to the port for TLS".into(),
             };
         }
+
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
+
+        // A canary Ingress has no rules of its own: it only diverts requests that a main Ingress
+        // matches.
         let (canaries, ingresses): (Vec<_>, Vec<_>) = self
             .watched
             .managed()
@@ -266,17 +281,21 @@ impl HttpBalancer for IngressNginx {
         let Some(found) = self.find_rule(&ingresses, host, path) else {
             return not_found(&format!("no Ingress has a rule for host {host} and path {path}"));
         };
+
         let annotations = Annotations(&found.ingress);
         let name = format!(
             "Ingress {}/{}",
             found.ingress.metadata.namespace(),
             found.ingress.metadata.name()
         );
+
         let respond = |response, reason: &str| RoutingDecision::Respond {
             response,
             upstream: String::new(),
             reason: format!("{name} {reason}"),
         };
+
+        // The checks of the matched Ingress apply even if a canary gets the request.
         if !annotations.allows_source(request.from) {
             return respond(status_page(403, "403 Forbidden"), "does not let the sender in");
         }
@@ -291,6 +310,7 @@ impl HttpBalancer for IngressNginx {
         if let Some((code, to)) = annotations.redirect(path) {
             return respond(redirect_response(code, &to), &format!("sends everybody to {to}"));
         }
+
         let max_body_size = annotations.max_body_size();
         if max_body_size > 0 && request.body.len() as u64 > max_body_size {
             return respond(
@@ -298,6 +318,7 @@ impl HttpBalancer for IngressNginx {
                 "takes no request of that size",
             );
         }
+
         let canary = self.canary_backend(&canaries, &found, request, request_number);
         self.route_to_backend(
             &found,
@@ -365,6 +386,7 @@ fn rewrite_path(rule: &HTTPIngressPath, path: &str, target: &str) -> Option<Arc<
     let wanted = rule.path.as_deref().unwrap_or("/");
     let regex = RegexBuilder::new(wanted).case_insensitive(true).build().ok()?;
     let groups = regex.captures(path)?;
+
     let mut new_path = target.to_owned();
     for index in 1..10 {
         new_path = new_path

@@ -55,6 +55,7 @@ impl Ingresses {
         let flag = flag.map(|flag| flag.replace("$(POD_NAMESPACE)", namespace));
         let (namespace, name) =
             flag.as_deref().and_then(|flag| flag.split_once('/')).unwrap_or((namespace, service));
+
         Self {
             ingresses: Informer::new(0, Kind::Ingress),
             classes: Informer::new(1, Kind::IngressClass),
@@ -97,6 +98,7 @@ impl Ingresses {
                 .or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
                 .is_some_and(is_own_class)
         };
+
         let mut managed: Vec<Arc<Ingress>> = self
             .ingresses
             .store()
@@ -132,12 +134,17 @@ impl Ingresses {
                 })
             })
         };
+
+        // As with virtual hosts, only the most specific host counts. Its misses do not fall back to
+        // a wildcard.
         let best = rules().map(|(rank, ..)| rank).max();
         let host_rules = || rules().filter(|(rank, ..)| Some(*rank) == best);
+
         let mut found: Option<(PathRank, MatchedRule)> = None;
         for (_, ingress, rule) in host_rules() {
             for one in rule.http.iter().flat_map(|http| &http.paths) {
                 let Some(rank) = match_path(ingress, one, path) else { continue };
+                // Among equal paths the older Ingress keeps its place.
                 if found.as_ref().is_none_or(|(known, _)| rank > *known) {
                     let ingress = Arc::clone(ingress);
                     let backend = one.backend.clone();
@@ -145,6 +152,7 @@ impl Ingresses {
                 }
             }
         }
+
         let default = |ingress: &Arc<Ingress>| {
             let backend = ingress.spec.as_ref()?.default_backend.clone()?;
             Some(MatchedRule { ingress: Arc::clone(ingress), rule: None, backend })
@@ -152,6 +160,7 @@ impl Ingresses {
         let has_rules = |ingress: &Ingress| {
             ingress.spec.iter().any(|spec| spec.rules.iter().flatten().next().is_some())
         };
+
         found
             .map(|(_, found)| found)
             .or_else(|| host_rules().find_map(|(_, ingress, _)| default(ingress)))
@@ -181,14 +190,17 @@ impl Ingresses {
             .into_iter()
             .map(of_ip)
             .collect();
+
         for ingress in self.managed() {
             let current = ingress
                 .status
                 .as_ref()
                 .and_then(|status| status.load_balancer.as_ref()?.ingress.clone());
+            // Each write comes back as a watch event, so writing the same again would never end.
             if current.unwrap_or_default() == addresses {
                 continue;
             }
+
             let mut changed = (*ingress).clone();
             let balancer =
                 changed.status.get_or_insert_default().load_balancer.get_or_insert_default();

@@ -78,6 +78,9 @@ impl GatewayContext<'_> {
         let is_to = |one: &Reference| {
             one.kind.as_deref() == Some(kind_to) && (one.name.is_empty() || one.name == name)
         };
+
+        // The grant lives in the namespace that is referred to, so only its owner can allow the
+        // reference.
         from == namespace
             || self.grants.iter().any(|(own_namespace, grant)| {
                 own_namespace == namespace
@@ -106,12 +109,14 @@ impl GatewayContext<'_> {
         has_conflict: bool,
     ) -> CheckedListener {
         let allowed = &listener.allowed_routes;
+        // By default only routes of the Gateway's own namespace may attach.
         let from = allowed.namespaces.from.as_deref().unwrap_or("Same");
         let namespaces = match from {
             "All" => None,
             "Selector" => Some(self.selected_namespaces(allowed.namespaces.selector.as_ref())),
             _ => Some(vec![namespace.to_owned()]),
         };
+
         let supported: &[&'static str] = match listener.protocol.as_str() {
             "HTTP" | "HTTPS" => &["HTTPRoute", "GRPCRoute"],
             "TLS" => &["TLSRoute"],
@@ -123,6 +128,7 @@ impl GatewayContext<'_> {
                 || allowed.kinds.iter().any(|one| one.kind.as_deref() == Some(**kind))
         };
         let kinds = supported.iter().filter(is_allowed).copied().collect();
+
         let (errors, certificates) =
             match self.validate(&listener, namespace, supported, has_conflict) {
                 Ok(certificates) => (Vec::new(), certificates),
@@ -154,12 +160,15 @@ impl GatewayContext<'_> {
         let protocol = &listener.protocol;
         let rejected =
             |reason, message: String| Err(vec![Condition::new("Accepted", false, reason, message)]);
+
         if supported.is_empty() {
             return rejected(
                 "UnsupportedProtocol",
                 format!("Unsupported listener protocol {protocol:?}"),
             );
         }
+
+        // Traefik opens no port for a Gateway; a listener must match one that it was started with.
         if !self.ports.contains(&port) {
             let detail =
                 format!("no matching entryPoint for port {port} and protocol {protocol:?}");
@@ -168,6 +177,7 @@ impl GatewayContext<'_> {
                 format!("Cannot find entryPoint for Gateway: {detail}"),
             );
         }
+
         let unknown = listener
             .allowed_routes
             .kinds
@@ -186,10 +196,12 @@ impl GatewayContext<'_> {
         if !unknown.is_empty() {
             return Err(unknown);
         }
+
         if has_conflict {
             let message = "A listener with the same protocol, port and hostname already exists";
             return Err(vec![Condition::new("Conflicted", true, "HostnameConflict", message)]);
         }
+
         if protocol != "HTTPS" {
             return Ok(Vec::new());
         }
@@ -209,6 +221,7 @@ impl GatewayContext<'_> {
                 message,
             )]);
         }
+
         let found =
             tls.certificate_refs.iter().map(|reference| self.certificate(reference, namespace));
         let (found, invalid): (Vec<_>, Vec<_>) = found.partition(Result::is_ok);
@@ -234,6 +247,7 @@ impl GatewayContext<'_> {
             );
             return Err(invalid("RefNotPermitted", message));
         }
+
         certificate_in(self.secrets, namespace, name).map_err(|detail| {
             let detail = match detail {
                 CertificateError::NoSecret => format!("getting secret: secret {name:?} not found"),

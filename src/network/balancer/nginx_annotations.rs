@@ -165,6 +165,7 @@ impl<'a> Annotations<'a> {
             (Some("never"), None) => return false,
             _ => {}
         }
+
         let number = |name: &str| self.text(name).and_then(|text| text.parse::<usize>().ok());
         weight_bucket(request_number, number("canary-weight-total").unwrap_or(100))
             < number("canary-weight").unwrap_or(0)

@@ -74,14 +74,17 @@ impl Router {
         if self.port != request.port || self.is_secure != request.tls.is_some() {
             return None;
         }
+
         let host = header(request, "host").unwrap_or_default();
         let named = self
             .hosts
             .iter()
             .filter_map(|name| Some((hosts::rank(Some(name), host, true)?, name.len())));
         let (host, length) = if self.hosts.is_empty() { (1, 0) } else { named.max()? };
+
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
         let (kind, depth) = path_rank(self.matcher.path.as_ref(), path)?;
+
         let method = self.matcher.method.as_deref();
         let parameter = |name: &str| {
             query.split('&').find_map(|pair| pair.split_once('=').filter(|(key, _)| *key == name))
@@ -93,6 +96,7 @@ impl Router {
             && self.matcher.query_params.iter().all(|one| {
                 parameter(&one.name).is_some_and(|(_, value)| pattern_matches(one, value))
             });
+
         let counts = (self.matcher.headers.len(), self.matcher.query_params.len());
         is_match.then_some((
             host,
@@ -134,9 +138,12 @@ impl Router {
             .hostname
             .as_deref()
             .unwrap_or_else(|| request_host.split(':').next().unwrap_or(request_host));
+
         let default_port = if scheme == "https" { 443 } else { 80 };
+        // A redirect that names a scheme and no port goes to the well-known port of that scheme.
         let port = to.port.unwrap_or(if to.scheme.is_some() { default_port } else { self.port });
         let port = if port == default_port { String::new() } else { format!(":{port}") };
+
         let path = to.path.as_ref().map_or_else(
             || request.path.to_string(),
             |path| apply_path_modifier(path, self.prefix(), &request.path),
@@ -168,6 +175,7 @@ impl Router {
             }
             change
         };
+
         let mut request_change = merge(|filter| filter.request_header_modifier.as_ref());
         let host = self
             .rule

@@ -74,6 +74,7 @@ impl Traefik {
                 valid: (0, i64::MAX),
             }),
         };
+
         let mut publish_service = (String::new(), String::new());
         for argument in arguments {
             let (name, value) = argument.split_once('=').unwrap_or((argument, ""));
@@ -92,6 +93,7 @@ impl Traefik {
                 _ => traefik.has_access_log |= name == "--accesslog" && value != "false",
             }
         }
+
         traefik.publish_service = Some(publish_service).filter(|(_, name)| !name.is_empty());
         traefik
     }
@@ -108,6 +110,7 @@ impl Traefik {
         if !self.gateway_informers.is_empty() {
             return;
         }
+
         let kind_of = |plural: &str| {
             let definition = self
                 .definitions
@@ -117,6 +120,7 @@ impl Traefik {
             custom_kind::is_established(definition)
                 .then(|| custom_kind::kinds_of(definition).first().copied())?
         };
+
         let found: Option<Vec<Kind>> = KINDS.iter().map(|plural| kind_of(plural)).collect();
         let informers =
             found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
@@ -150,6 +154,7 @@ impl Traefik {
         {
             return;
         }
+
         let classes: Vec<_> = self.list(0).into_iter().filter(is_managed_class).collect();
         for class in &classes {
             let condition =
@@ -158,6 +163,7 @@ impl Traefik {
                 [condition.to_value(class.metadata.generation.unwrap_or_default(), ctx.now)];
             update_status(class, json!({"conditions": conditions}), ctx);
         }
+
         let grants: Vec<_> = self
             .list(3)
             .iter()
@@ -169,6 +175,7 @@ impl Traefik {
             secrets: &self.secrets,
             grants: &grants,
         };
+
         let mut gateways = Vec::new();
         for object in self.list(1) {
             let gateway_spec: GatewaySpec = spec(&Object::from(Arc::clone(&object)));
@@ -178,10 +185,12 @@ impl Traefik {
                 gateways.push(ManagedGateway { object, listeners });
             }
         }
+
         let mut routers = Vec::new();
         for route in self.list(2) {
             self.load_route(&route, &mut gateways, &context, &mut routers, ctx);
         }
+
         let addresses = self
             .publish_service
             .as_ref()
@@ -192,6 +201,8 @@ impl Traefik {
             .flat_map(|one| one.certificates.iter().cloned().map(Arc::new));
         self.certificates = Arc::new(certificates.collect());
         self.routers = Arc::new(routers);
+
+        // The Gateways come last, as their status counts the routes that have attached.
         for gateway in &gateways {
             update_status(
                 &gateway.object,
@@ -216,6 +227,8 @@ impl Traefik {
         let mut resolved_refs = Condition::new("ResolvedRefs", true, "ResolvedRefs", "");
         let name = format!("{namespace}/{}", route.metadata.name()).into();
         let mut checked = CheckedRoute { name, hostnames: route_spec.hostnames, rules: Vec::new() };
+
+        // A broken backend does not reject the route: only its share of the requests fails.
         for rule in route_spec.rules {
             let errors: Vec<Option<Condition>> = rule
                 .backend_refs
@@ -226,6 +239,7 @@ impl Traefik {
             let broken = errors.iter().map(Option::is_some).collect();
             checked.rules.push((Arc::new(rule), Arc::new(broken)));
         }
+
         let mut parents = Vec::new();
         for (index, parent) in route_spec.parent_refs.iter().enumerate() {
             let Some(gateway) =
@@ -243,6 +257,7 @@ impl Traefik {
                 [&accepted, &resolved_refs].map(|one| one.to_value(generation, ctx.now));
             parents.push(json!({"parentRef": parent_ref, "controllerName": CONTROLLER, "conditions": conditions}));
         }
+
         // Preserve the entries of other controllers.
         let others =
             route.get_path("status.parents").and_then(Value::as_array).cloned().unwrap_or_default();
@@ -262,6 +277,7 @@ impl Traefik {
         let kind = kind.as_deref().unwrap_or("Service");
         let namespace = namespace.as_deref().unwrap_or(route_namespace);
         let group = group.as_deref().filter(|group| !group.is_empty()).unwrap_or("core");
+
         let unresolved = |reason, detail: String| {
             let message =
                 format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
@@ -276,6 +292,7 @@ impl Traefik {
                 format!("unsupported HTTPBackendRef {group}/{kind}/{name}"),
             );
         }
+
         let port = port.unwrap_or_default();
         match self.backends.endpoints(namespace, name, Port::Number(port.into())) {
             Err(Missing::Service) => unresolved(
@@ -318,7 +335,9 @@ impl ManagedGateway {
                 None => "NoMatchingListenerHostname",
                 Some(_) => "Accepted",
             };
+
             let is_valid = one.errors.is_empty();
+            // One listener that accepts the route is enough.
             if !accepted.status {
                 accepted = Condition::new("Accepted", reason == "Accepted" && is_valid, reason, "");
             }
@@ -337,6 +356,7 @@ impl ManagedGateway {
         let has_unresolved = |one: &CheckedListener| {
             one.errors.iter().any(|error| error.type_ == "ResolvedRefs" && !error.status)
         };
+
         let resolved_refs = if self.listeners.iter().any(has_unresolved) {
             Condition::new(
                 "ResolvedRefs",
@@ -347,6 +367,7 @@ impl ManagedGateway {
         } else {
             Condition::new("ResolvedRefs", true, "ResolvedRefs", NO_ERROR_MESSAGE)
         };
+
         let conditions = if self.listeners.iter().all(is_invalid) {
             [
                 resolved_refs,
@@ -378,6 +399,7 @@ impl ManagedGateway {
                 ),
             ]
         };
+
         json!({
             "addresses": addresses.iter().map(|ip| json!({"type": "IPAddress", "value": ip})).collect::<Vec<_>>(),
             "conditions": conditions.iter().map(|one| one.to_value(generation, now)).collect::<Vec<_>>(),
@@ -402,6 +424,7 @@ fn update_status(object: &Arc<CustomObject>, status: Value, ctx: &mut Ctx<'_>) {
     if without_timestamps(known) == without_timestamps(status.clone()) {
         return;
     }
+
     let mut changed = (**object).clone();
     changed.fields.insert("status".into(), status);
     let request =

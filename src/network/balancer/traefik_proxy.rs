@@ -42,6 +42,8 @@ impl HttpBalancer for Traefik {
             upstream: "-".to_owned(),
             reason,
         };
+
+        // The routers are in the order of the routes' age, so the older one wins a tie.
         let mut best: Option<(_, &Router)> = None;
         for router in self.routers.iter() {
             let Some(rank) = router.rank(request) else { continue };
@@ -57,6 +59,7 @@ impl HttpBalancer for Traefik {
             );
             return respond(text_response(404, "404 page not found\n"), reason);
         };
+
         let name = format!("HTTPRoute {}", router.route);
         if let Some((code, to)) = router.redirect(request) {
             let headers = vec![("Location".to_owned(), to.clone())];
@@ -65,6 +68,7 @@ impl HttpBalancer for Traefik {
                 format!("{name} sends everybody to {to}"),
             );
         }
+
         let Some((backend, is_usable)) = router.backend(request_number) else {
             return respond(text_response(500, ""), format!("{name} leads nowhere"));
         };
@@ -93,6 +97,7 @@ impl HttpBalancer for Traefik {
                 format!("{reason} has no ready endpoint"),
             );
         }
+
         let (request_headers, response_headers) = router.header_changes();
         RoutingDecision::Forward(Box::new(Upstream {
             name: format!("httproute-{}@kubernetesgateway", router.route.replace('/', "-")),

@@ -133,10 +133,12 @@ impl CacheRules {
             success_disabled_zones: Vec::new(),
             denial_disabled_zones: Vec::new(),
         };
+
         let zones = |names: &[&str]| -> Vec<String> {
             let all = names.iter().map(|zone| zone.trim_end_matches('.').to_owned());
             if names.is_empty() { vec![String::new()] } else { all.collect() }
         };
+
         for line in &directive.lines {
             let args: Vec<&str> = line.iter().map(String::as_str).collect();
             match args.as_slice() {
@@ -194,13 +196,16 @@ impl Forward {
                 "Wrong argument count or unexpected line ending after 'forward'",
             ));
         };
+
         let mut forward =
             Self { zone: zone.trim_end_matches('.').to_ascii_lowercase(), ..Self::default() };
         for arg in to {
+            // A path stands for the servers in that file, which is taken to be `/etc/resolv.conf`.
             if arg.starts_with('/') {
                 forward.servers.extend(resolv);
                 continue;
             }
+
             let address = arg.split_once("://").map_or(arg.as_str(), |(_, rest)| rest);
             let address = address.parse().ok().or_else(|| address.split_once(':')?.0.parse().ok());
             let bad = || {
@@ -208,6 +213,7 @@ impl Forward {
             };
             forward.servers.push(address.ok_or_else(bad)?);
         }
+
         let except =
             directive.lines.iter().filter(|line| line.first().is_some_and(|arg| arg == "except"));
         forward.except = except

@@ -95,6 +95,7 @@ impl CoreDns {
         if text == self.text {
             return;
         }
+
         text.clone_into(&mut self.text);
         self.log_lines.push("[INFO] Reloading".to_owned());
         match parse_chains(text, resolv) {
@@ -186,6 +187,7 @@ impl CoreDns {
         now: SimTime,
     ) {
         self.usage.count(query, reply);
+
         let chains = Arc::clone(&self.chains);
         let chain = chains
             .iter()
@@ -194,6 +196,7 @@ impl CoreDns {
         else {
             return;
         };
+
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
             let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
@@ -209,6 +212,8 @@ impl CoreDns {
                 }
             }
         }
+
+        // A made-up source port, which only has to differ from line to line.
         let port = 32_768 + self.usage.questions * 7_919 % 28_000;
         if let Some((server, error)) = reply.upstream_error.filter(|_| chain.logs_errors) {
             let server_ip = server_ip.map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
@@ -218,6 +223,7 @@ impl CoreDns {
                 query.record.as_str()
             ));
         }
+
         if chain.logs_queries {
             self.log_lines.push(log_line(query, reply, port));
         }
@@ -251,6 +257,7 @@ impl CoreDns {
                     .to_owned(),
             );
         }
+
         self.stage = Stage::Serving;
         let zones = self.chains.iter().flat_map(|chain| &chain.zones);
         let zones: Vec<String> = zones.map(|zone| format!("{zone}.:53")).collect();
@@ -286,6 +293,7 @@ impl Component for CoreDns {
             );
             ctx.timer(STARTUP_TIMEOUT, STARTUP);
         }
+
         if let Some(interval) = self.chains.iter().find_map(|chain| chain.reload) {
             ctx.timer(interval, RELOAD);
         }
@@ -303,12 +311,14 @@ impl Component for CoreDns {
             }
             _ => {}
         }
+
         let informers =
             [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut());
         let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
         else {
             return;
         };
+
         for delta in informer.handle(incoming, ctx) {
             let object = delta.object();
             let is_deleted = delta.is_removal();
@@ -318,6 +328,7 @@ impl Component for CoreDns {
                 self.on_slice(slice, is_deleted, ctx.now);
             }
         }
+
         if self.has_synced() {
             self.start_serving();
         }

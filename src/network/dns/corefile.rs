@@ -119,6 +119,7 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
             zones: zones.iter().map(|zone| parse_zone(zone)).collect(),
             plugins: Vec::new(),
         };
+
         let mut is_closed = !has_braces;
         while let Some((number, tokens)) = lines.next() {
             let Some(first) = tokens.first() else { continue };
@@ -128,6 +129,7 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
             }
             block.plugins.push(parse_directive(number, tokens, &mut lines)?);
         }
+
         if !is_closed {
             return Err(CorefileError::at(text.lines().count(), "Unexpected EOF"));
         }
@@ -145,14 +147,17 @@ fn parse_directive(
     if opens_block {
         tokens.pop();
     }
+
     let name = if tokens.is_empty() { String::new() } else { tokens.remove(0) };
     if !DIRECTIVES.contains(&&*name) {
         return Err(CorefileError::at(line, format!("Unknown directive '{name}'")));
     }
+
     let mut directive = Directive { name, args: tokens, lines: Vec::new(), line };
     if !opens_block {
         return Ok(directive);
     }
+
     loop {
         let Some((_, tokens)) = lines.next() else {
             return Err(CorefileError::at(line, "Unexpected EOF"));

@@ -71,6 +71,7 @@ impl Kubernetes {
         if plugin.zones.is_empty() {
             plugin.zones = zones.to_vec();
         }
+
         for line in &directive.lines {
             let args: Vec<&str> = line.iter().map(String::as_str).collect();
             match args.as_slice() {
@@ -120,6 +121,7 @@ impl Kubernetes {
             .iter()
             .filter(|zone| is_in_zone(name, zone))
             .max_by_key(|zone| zone.len())?;
+
         let is_reverse = REVERSE_ZONES.iter().any(|reverse| is_in_zone(zone, reverse));
         let lookup = Lookup { plugin: self, table, zone, name, record };
         let found = match name
@@ -130,6 +132,7 @@ impl Kubernetes {
             None | Some("" | "svc" | "pod") => Some(Vec::new()),
             Some(relative_name) => lookup.resolve_in_zone(relative_name, is_pod),
         };
+
         match found {
             None if self.falls_through.iter().any(|zone| is_in_zone(name, zone)) => None,
             found => {
@@ -160,6 +163,7 @@ impl<'a> Lookup<'a> {
         {
             return None;
         }
+
         match labels.as_slice() {
             [_, "svc"] => self.table.iter().any(|(name, _)| *name.0 == *namespace).then(Vec::new),
             [service, _, "svc"] => self.service(namespace, service),
@@ -188,10 +192,12 @@ impl<'a> Lookup<'a> {
     fn service(&self, namespace: &str, service: &str) -> Option<Vec<DnsRecord>> {
         let (version, service) = self.version(namespace, service)?;
         let spec = service.spec.as_ref()?;
+        // Only a CNAME: no proxy is involved.
         if spec.type_.as_deref() == Some("ExternalName") {
             let target = spec.external_name.clone().unwrap_or_default();
             return Some(vec![self.new_record(DnsData::Alias(target))]);
         }
+
         let is_empty = published_endpoints(version, service).next().is_none();
         match spec.cluster_ip.as_deref() {
             // A headless Service without a ready endpoint has no name at all.
@@ -234,15 +240,20 @@ impl<'a> Lookup<'a> {
                     .eq_ignore_ascii_case(protocol.trim_start_matches('_'))
         };
         let found = spec.ports.iter().flatten().find(matches)?;
+        // The name exists but has no record of this type, which is NOERROR and not NXDOMAIN.
         if self.record != RecordType::Srv {
             return Some(Vec::new());
         }
+
         let base = format!("{service}.{namespace}.svc.{}", self.zone);
         if spec.cluster_ip.as_deref() != Some("None") {
             let number = u16::try_from(found.port).ok()?;
             return Some(vec![self.new_record(DnsData::Service(0, 100, number, base))]);
         }
+
         let port_name = found.name.as_deref().unwrap_or_default();
+        // A headless Service has a record for each endpoint, with the Pod's port and not the
+        // Service's.
         let targets: Vec<(String, u16)> = published_endpoints(version, object)
             .filter_map(|one| {
                 Some((format!("{}.{base}", self.host_of(one)), *one.ports.get(port_name)?))
@@ -260,11 +271,13 @@ impl<'a> Lookup<'a> {
         let reversed = self.name.strip_suffix(".in-addr.arpa")?;
         let ip: IpAddr = reversed.split('.').rev().collect::<Vec<_>>().join(".").parse().ok()?;
         let domain = self.plugin.domain();
+
         if let Some((namespace, service)) = self.table.by_ip(ip) {
             return Some(vec![
                 self.new_record(DnsData::Pointer(format!("{service}.{namespace}.svc.{domain}"))),
             ]);
         }
+
         let matching = self.table.iter().flat_map(|(name, version)| {
             let endpoints = version.endpoints.iter().filter(|endpoint| endpoint.ip == ip);
             endpoints.map(move |endpoint| (name, endpoint))

@@ -38,15 +38,18 @@ impl CoreDns {
         };
         let best = self.chains.iter().filter_map(|chain| Some((zone_of(chain)?, chain)));
         let best = best.reduce(|best, one| if one.0 > best.0 { one } else { best });
+
         // REFUSED, which resolvers take as a failure too.
         let failure = Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
         let Some((_, chain)) = best.filter(|_| depth <= DEPTH_MAX) else { return failure };
+
         if let Some((outcome, expires_at)) = self.cache.get(&(query.name.clone(), query.record))
             && *expires_at > now
             && chain.cache.is_some()
         {
             return Reply { is_cached: true, ..Reply::new(outcome.clone(), expires_at.since(now)) };
         }
+
         let mut name = query.name.clone();
         let mut rewrites = Vec::new();
         for rule in &chain.rewrites {
@@ -56,9 +59,12 @@ impl CoreDns {
                 break;
             }
         }
+
         if rewrites.is_empty() {
             return self.run_plugins(chain, query, now, upstream, depth);
         }
+
+        // The answers are renamed in reverse order, each rule undoing its own change.
         let mut reply = self.run_plugins(chain, &query.with_name(&name), now, upstream, depth);
         for (rule, original, found) in rewrites.iter().rev() {
             rule.rewrite_response(&mut reply.outcome, original, found);
@@ -77,6 +83,7 @@ impl CoreDns {
         if let Some(reply) = self.autopath(chain, query, now, upstream, depth) {
             return reply;
         }
+
         if let Some(hosts) = &chain.hosts {
             let named = hosts
                 .lines
@@ -98,7 +105,9 @@ impl CoreDns {
                 return Reply::new(outcome, SimDuration::from_secs(3_600));
             }
         }
+
         if let Some(plugin) = &chain.kubernetes {
+            // SERVFAIL and not NXDOMAIN: the name may well exist, and clients cache a denial.
             if plugin.zones.iter().any(|zone| is_in_zone(&query.name, zone)) && !self.has_synced() {
                 return Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
             }
@@ -107,6 +116,7 @@ impl CoreDns {
             };
             if let Some(outcome) = plugin.resolve(&query.name, query.record, &self.table, is_pod) {
                 return match cname_target(&outcome) {
+                    // An ExternalName Service: the server follows the CNAME itself.
                     Some(target) => {
                         let found = self.resolve_at_depth(
                             &query.with_name(target),
@@ -120,6 +130,7 @@ impl CoreDns {
                 };
             }
         }
+
         match chain.forward_for(&query.name) {
             Some(forward) => self.forward(forward, chain, query, upstream),
             None => Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO),
@@ -139,6 +150,7 @@ impl CoreDns {
         let domain = chain.kubernetes.as_ref().filter(|_| chain.autopath && depth == 0)?.domain();
         let namespace = self.namespace_of(query.from?)?;
         let bare = query.name.strip_suffix(&format!(".{namespace}.svc.{domain}"))?.to_owned();
+
         let tried =
             [query.name.clone(), format!("{bare}.svc.{domain}"), format!("{bare}.{domain}"), bare];
         for name in &tried {
@@ -164,6 +176,7 @@ impl CoreDns {
         let offset = usize::try_from(self.usage.questions).unwrap_or(0);
         let count = rule.servers.len().max(1);
         let mut upstream_error = None;
+
         for server in (0..rule.servers.len().min(FORWARD_TRIES))
             .map(|index| rule.servers[(offset + index) % count])
         {

@@ -49,6 +49,7 @@ impl Rewrite {
             ["stop", rest @ ..] => (false, rest),
             all => (false, all),
         };
+
         let (match_type, from, to, answers) = match args {
             [
                 "name",
@@ -60,6 +61,7 @@ impl Rewrite {
             ["name", from, to] => ("exact", *from, *to, &[][..]),
             _ => return None,
         };
+
         let normalize = |name: &str| name.trim_end_matches('.').to_ascii_lowercase();
         let answers = match answers {
             [] if match_type == "exact" => AnswerRewrite::Auto,
@@ -70,6 +72,7 @@ impl Rewrite {
             }
             _ => return None,
         };
+
         let from = match match_type {
             "prefix" => NameMatch::Prefix(normalize(from)),
             "suffix" => NameMatch::Suffix(normalize(from)),
@@ -117,6 +120,7 @@ impl Rewrite {
             }
             AnswerRewrite::Regex(from, to) => substitute(from, to, name),
         };
+
         for DnsRecord { name, data } in records {
             *name = renamed(name).unwrap_or_else(|| std::mem::take(name));
             if let (DnsData::Alias(target) | DnsData::Pointer(target), AnswerRewrite::Auto) =

@@ -86,6 +86,7 @@ impl ServerUsage {
         };
         self.nxdomain += u64::from(code == "NXDOMAIN");
         self.servfail += u64::from(code == "SERVFAIL");
+
         if self.recent.len() == RECENT_MAX {
             self.recent.pop_front();
         }

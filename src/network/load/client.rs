@@ -122,12 +122,14 @@ impl Load {
                 );
             }
         }
+
         if !outcome.is_response() && attempt.retries > 0 {
             self.retried += u64::from(self.spec.weight());
             return NextAction::Retry(
                 self.start_attempt(attempt.first_sent_at, attempt.retries - 1),
             );
         }
+
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
         self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);

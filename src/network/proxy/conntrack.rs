@@ -78,6 +78,7 @@ impl Conntrack {
             }
             return false;
         }
+
         table.count += entries;
         *table.expiring.entry((now + timeout).as_secs() + 1).or_default() += entries;
         true

@@ -45,6 +45,7 @@ impl RuleSetSize {
         else {
             return Self::default();
         };
+
         let ports = spec.ports.iter().flatten();
         let external = spec.external_ips.as_ref().map_or(0, Vec::len) as u64;
         let (count, node_ports) = ports.fold((0, 0), |(all, open), port| {

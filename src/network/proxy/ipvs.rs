@@ -30,6 +30,7 @@ pub fn list(ports: &[ProgrammedPort], node: IpAddr) -> String {
             );
         }
     }
+
     let mut text = HEADER.to_owned();
     for ((protocol, address), (port, is_local)) in servers {
         let flags = port

@@ -82,6 +82,7 @@ impl Network {
             all.dedup();
             all
         };
+
         let ingresses = service
             .status
             .iter()

@@ -126,6 +126,7 @@ impl Network {
         let addressed_node = self.node_by_ip(to.ip()).filter(|_| by_address.is_none());
         let by_node_port = addressed_node.and_then(|_| self.table().by_node_port(to.port()));
         let Some(name) = by_address.or(by_node_port) else { return self.without_service(to) };
+
         let routing_node = addressed_node.unwrap_or(source.node);
         let known = self.programmed(name, routing_node, now);
         let Some((version, service)) =
@@ -133,6 +134,7 @@ impl Network {
         else {
             return self.without_service(to);
         };
+
         let blocked =
             |reason, is_refused| Route::Blocked { service: Some(name.clone()), reason, is_refused };
         let mode = self.proxy().mode;
@@ -140,6 +142,7 @@ impl Network {
             // In iptables mode no rule rejects the packet, so it leaves the node and is lost.
             return blocked(BlockReason::NoSuchPort, mode != Mode::Iptables);
         };
+
         let frontend = Frontend {
             is_external: addressed_node.is_some() || !is_cluster_ip(service, to.ip()),
             // iptables and nftables treat the node's own traffic as internal; IPVS does not.
@@ -147,6 +150,7 @@ impl Network {
                 && source.node == routing_node
                 && mode != Mode::Ipvs,
         };
+
         let all = usable_endpoints(version, port);
         if all.is_empty() {
             return blocked(BlockReason::NoEndpoints, true);
@@ -157,6 +161,7 @@ impl Network {
         {
             return blocked(BlockReason::NotAllowed, false);
         }
+
         let is_local = frontend.is_local_only(service);
         let candidates = self.candidates(all, routing_node, is_local);
         let udp_port = source.port.filter(|_| source.protocol == "UDP");
@@ -166,6 +171,8 @@ impl Network {
         else {
             return blocked(BlockReason::NoLocalEndpoints, mode == Mode::Ipvs);
         };
+
+        // A Pod that gets itself as the endpoint must not see its own address as the source.
         let is_hairpin = source.from == Some(endpoint.ip);
         Route::Chosen(Box::new(Choice {
             original_destination: to,
@@ -210,6 +217,7 @@ impl Network {
             all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
         let ready: Vec<_> = all.iter().filter(|(one, _)| one.is_ready).copied().collect();
         match (ready.is_empty(), is_local) {
+            // Terminating endpoints that still serve are the last resort.
             (true, _) => all,
             (false, true) => ready,
             (false, false) => self.filter_by_hints(ready, node),
@@ -226,6 +234,7 @@ impl Network {
         if ready.iter().any(|(one, _)| one.hints.is_none()) {
             return ready;
         }
+
         let zone = self.zone_of(node);
         let by_node =
             |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| hints.is_for_node(node));
@@ -256,6 +265,7 @@ impl Network {
         let previous = timeout.zip(from.ip).and_then(|(timeout, ip)| {
             self.affinity().last_endpoint(from.node, name, (ip, from.udp_port), timeout, from.now)
         });
+
         let is_match = |(one, number): &&EndpointWithPort<'a>| {
             previous == Some(SocketAddr::new(one.ip, *number))
         };
@@ -265,6 +275,7 @@ impl Network {
                 if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity },
             ));
         }
+
         if candidates.is_empty() {
             return None;
         }

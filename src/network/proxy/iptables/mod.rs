@@ -46,6 +46,7 @@ impl RuleSet {
         let mut rules = Self::default();
         rules.add_entry_points();
         rules.add_masquerading();
+
         for port in ports {
             rules.add_refusals(port);
             if port.endpoints.is_empty() {
@@ -58,6 +59,7 @@ impl RuleSet {
             }
             rules.add_endpoints(port);
         }
+
         let last = "kubernetes service nodeports; NOTE: this must be the last rule in this chain";
         rules.nat.append(SERVICES, Rule::jump(NODE_PORTS).comment(last).local("dst"));
         rules
@@ -103,11 +105,14 @@ impl RuleSet {
 
     fn add_refusals(&mut self, port: &ProgrammedPort) {
         let is_rejected = port.endpoints.is_empty();
+        // Without any endpoint the client is told at once. With endpoints only on other nodes the
+        // packet is dropped, so that a retry may reach one of those.
         let (target, reason) = if is_rejected {
             ("REJECT", "has no endpoints")
         } else {
             ("DROP", "has no local endpoints")
         };
+
         let mut add = |chain, mut rule: Rule| {
             if is_rejected {
                 rule = rule.option(
@@ -117,6 +122,7 @@ impl RuleSet {
             }
             self.filter.append(chain, rule);
         };
+
         if port.endpoints_for(port.is_internal_local).is_empty() {
             add(SERVICES, address_rule(port, port.address.ip(), reason, target));
         }
@@ -140,6 +146,8 @@ impl RuleSet {
         let ip = port.address.ip();
         self.nat.append(SERVICES, address_rule(port, ip, "cluster IP", &chain));
         if let Some(range) = pod_range {
+            // A source outside the Pod range is masqueraded, or the reply would not return through
+            // this node.
             self.nat.append(
                 &chain,
                 address_rule(port, ip, "cluster IP", MARK_MASQ).source_outside(range),
@@ -153,6 +161,7 @@ impl RuleSet {
         for ip in &port.external_ips {
             self.nat.append(SERVICES, address_rule(port, *ip, "external IP", &external));
         }
+
         let is_restricted = !port.source_ranges.is_empty() && !port.load_balancer_ips.is_empty();
         for ip in &port.load_balancer_ips {
             let target = if is_restricted { &firewall } else { &external };
@@ -166,6 +175,7 @@ impl RuleSet {
             let comment = format!("{} loadbalancer IP", port.name);
             self.nat.append(&firewall, Rule::jump(&external).source(range).comment(&comment));
         }
+
         if port.node_port.is_some() {
             self.nat.append(
                 NODE_PORTS,
@@ -181,6 +191,8 @@ impl RuleSet {
             Rule::jump(target)
                 .comment(&format!("{what} traffic for {} external destinations", port.name))
         };
+        // The policy Local is meant for outside clients: the node's Pods and processes still reach
+        // all endpoints.
         if port.is_external_local {
             if let Some(range) = pod_range {
                 self.nat.append(&chain, rule(&cluster, "pod").source(range));
@@ -190,6 +202,7 @@ impl RuleSet {
         } else {
             self.nat.append(&chain, rule(MARK_MASQ, "masquerade"));
         }
+
         if !port.endpoints_for(port.is_external_local).is_empty() {
             self.nat.append(&chain, Rule::jump(&policy_chain(port, port.is_external_local)));
         }
@@ -205,10 +218,14 @@ impl RuleSet {
                 used.extend(port.endpoints_for(is_local));
             }
         }
+
         for endpoint in used {
             let chain = chain_name("SEP", port, Some(endpoint));
+            // A Pod that reaches itself through the Service must be masqueraded, or it would answer
+            // itself directly.
             let hairpin = Rule::jump(MARK_MASQ).source(&format!("{}/32", endpoint.ip()));
             self.nat.append(&chain, hairpin.comment(&port.name));
+
             let mut rule = Rule::jump("DNAT").comment(&port.name);
             if port.affinity.is_some() {
                 rule = recent(rule, "--set", "SET", &chain);
@@ -226,6 +243,7 @@ impl RuleSet {
         let jump = |endpoint| {
             Rule::jump(&target(endpoint)).comment(&format!("{} -> {endpoint}", port.name))
         };
+
         if let Some(seconds) = port.affinity.map(|timeout| timeout.as_secs()) {
             let saved = format!("--rcheck --seconds {seconds} --reap");
             let listed = format!("CHECK seconds: {seconds} reap");
@@ -233,6 +251,9 @@ impl RuleSet {
                 self.nat.append(chain, recent(jump(endpoint), &saved, &listed, &target(endpoint)));
             }
         }
+
+        // The rules are tried in order, with probabilities 1/n, 1/(n-1) and so on. That makes all
+        // endpoints equally likely.
         for (endpoint, remaining) in endpoints.iter().zip((1..=endpoints.len()).rev()) {
             let mut rule = jump(endpoint);
             if remaining > 1 {
