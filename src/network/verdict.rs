@@ -84,6 +84,7 @@ impl Policies {
         if flow.from == flow.to.ip() {
             return Ok(());
         }
+
         let sender = self.peer(flow.from);
         let receiver = self.peer(flow.to.ip());
         if let Some(sender) = sender {
@@ -131,14 +132,18 @@ impl Policies {
         other_ip: IpAddr,
         other: Option<&Peer>,
     ) -> Result<(), Box<Denial>> {
+        // Policies only add up: none can forbid what another allows, and their order does not
+        // matter.
         let isolating: Vec<&Arc<NetworkPolicy>> = self
             .in_namespace(&subject.namespace)
             .filter(|policy| isolates(policy, direction, &subject.labels))
             .collect();
+
         // A rule's ports always refer to the destination.
         let receiver = if direction == Direction::Ingress { Some(subject) } else { other };
         let allowed = isolating.iter().any(|policy| {
             rules(policy, direction).any(|(ports, peers)| {
+                // A rule needs one of its ports and one of its peers. An empty list stands for all.
                 ports_match(ports, flow, receiver)
                     && (peers.is_empty()
                         || peers.iter().any(|peer| {
@@ -146,9 +151,11 @@ impl Policies {
                         }))
             })
         });
+
         if isolating.is_empty() || allowed {
             return Ok(());
         }
+
         let peer_text = other.map_or_else(
             || other_ip.to_string(),
             |peer| format!("pod/{}/{} ({other_ip})", peer.namespace, peer.name),
@@ -176,9 +183,13 @@ impl Policies {
             return block_contains(block, ip);
         }
         let Some(pod) = pod else { return false };
+
         let selects = |selector, labels: &Labels| {
             Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(labels))
         };
+
+        // Both selectors in one peer must match. Without a namespace selector, only the policy's
+        // own namespace does.
         let in_namespace = match &peer.namespace_selector {
             Some(selector) => selects(selector, &self.namespace_labels(&pod.namespace)),
             None => *pod.namespace == *own_namespace,

@@ -51,6 +51,7 @@ impl Scheduler {
         self.bindings.last_number += 1;
         let binding = Binding { number: self.bindings.last_number, queued, node, reservation };
         let pod = &binding.queued.info;
+
         if ctx.trace.is_recording() {
             ctx.record(
                 "bind",
@@ -58,16 +59,21 @@ impl Scheduler {
                 format!("to {}", binding.node),
             );
         }
+
         if self.are_volumes_bound(&binding.reservation) {
             self.send_binding(binding, ctx);
             return;
         }
+
+        // Provisioning can take minutes. The nomination shows others, and a new leader, where the
+        // Pod is going.
         self.write_nominated_node(&Arc::clone(pod), &binding.node, ctx);
         for object in binding.reservation.updates.clone() {
             let request = ctx.request_with(Verb::Update, object);
             let ticket = ctx.send(request);
             self.bindings.writes.insert(ticket, Arc::clone(&binding.queued.info.uid));
         }
+
         ctx.timer(VOLUME_TIMEOUT, Timer::new(TIMER_BINDING, binding.number));
         self.bindings.waiting.insert(Arc::clone(&binding.queued.info.uid), binding);
     }
@@ -103,6 +109,7 @@ impl Scheduler {
             }
             return true;
         }
+
         let Some(binding) = self.bindings.sent.remove(&ticket) else { return false };
         ctx.cause = binding.queued.cause;
         match outcome {

@@ -41,6 +41,7 @@ impl Budgets {
                 .map(|(name, _)| name.clone())
                 .collect(),
         };
+
         let key = (object.namespace().into(), object.name().into());
         if self.by_name.get(&key) != Some(&read) {
             self.by_name.insert(key, read);

@@ -42,6 +42,8 @@ impl Cache {
             self.snapshot.replace_pod(&counted.node, &before, pod);
             return;
         }
+
+        // The Pod is new, or was bound to another node than the one that was assumed.
         let node: Arc<str> = pod.pod.node_name().into();
         self.discount(&pod.uid);
         self.count(pod, &node, false);

@@ -146,6 +146,7 @@ impl Attempt {
             .and_then(|matrix| matrix.seen.get(node))
             .copied()
             .unwrap_or_default();
+
         match seen {
             NodeOutcome::NotExamined => Verdict::NotAsked,
             NodeOutcome::Feasible => Verdict::Passed,
@@ -223,6 +224,7 @@ impl Decisions {
         if attempts.len() > MAX_ATTEMPTS {
             attempts.pop_front();
         }
+
         if by_pod.len() > MAX_PODS {
             by_pod.swap_remove_index(self.oldest);
             self.oldest = (self.oldest + 1) % MAX_PODS;
@@ -246,6 +248,7 @@ impl Decisions {
             reasons: pattern.rejection.reasons,
             count: pattern.count,
         });
+
         Attempt {
             at,
             number,

@@ -58,12 +58,14 @@ impl Scheduler {
         };
         let mut old = live(&delta.old);
         let new = live(&delta.new);
+
         if let (Some(before), Some(after)) = (&old, &new)
             && !before.metadata.has_same_uid(&after.metadata)
         {
             self.pod_removed(before, ctx);
             old = None;
         }
+
         match (old, new) {
             (None, Some(pod)) => self.pod_changed(None, pod, ctx),
             (Some(old), Some(pod)) => self.pod_changed(Some(&old), pod, ctx),
@@ -77,10 +79,13 @@ impl Scheduler {
             self.bound_pod_changed(old, pod, ctx);
             return;
         }
+
+        // An assumed Pod has its node already; the API just does not show it yet.
         let info = Arc::new(self.demands.info(pod));
         if !self.is_responsible_for(&info.pod) || self.cache.is_assumed(&info.uid) {
             return;
         }
+
         let nominated = info.nominated_node();
         if !nominated.is_empty() {
             self.cache.snapshot.nominate(nominated, Arc::clone(&info));
@@ -89,6 +94,7 @@ impl Scheduler {
         {
             self.cache.snapshot.withdraw(&info.uid);
         }
+
         self.queue.update(info, ctx.cause, &self.algorithm.profiles, ctx.now);
     }
 
@@ -101,12 +107,15 @@ impl Scheduler {
         if known.is_none() {
             self.queue.remove(pod.metadata.uid());
         }
+
         let info = Arc::new(match counted {
             Some((before, _)) => self.demands.renewed(before, pod),
             None => self.demands.info(pod),
         });
         self.cache.snapshot.withdraw(&info.uid);
         self.cache.confirm(Arc::clone(&info));
+
+        // Most updates of a bound Pod are of its status, and cannot help a waiting Pod.
         let event = match old.filter(|old| !old.node_name().is_empty()) {
             None => ClusterEvent::PodAssigned(info),
             Some(old)
@@ -129,6 +138,8 @@ impl Scheduler {
         let was_nominated = self.cache.snapshot.withdraw(&info.uid);
         self.cache.remove(&info.uid);
         self.cancel_binding(&info.uid);
+
+        // A Pod that only waited in the queue held no resources.
         if !was_waiting || was_nominated {
             self.requeue_pods(&ClusterEvent::PodDeleted(info), ctx);
         }
@@ -148,6 +159,7 @@ impl Scheduler {
         };
         let old = node_info(&delta.old);
         let new = node_info(&delta.new);
+
         let event = match (old, new) {
             (old, Some(new)) => {
                 let node = new.node.clone().expect("set above");
@@ -167,6 +179,7 @@ impl Scheduler {
             }
             (None, None) => return,
         };
+
         self.requeue_pods(&event, ctx);
     }
 

@@ -47,6 +47,7 @@ impl Scheduler {
         candidate: Candidate,
         ctx: &mut Ctx<'_>,
     ) {
+        // The room that they were waiting for now goes to this Pod.
         let lower = |other: &&Arc<PodInfo>| other.priority() < pod.priority();
         let lower_priority: Vec<_> = self
             .cache
@@ -59,6 +60,8 @@ impl Scheduler {
         for other in lower_priority {
             self.clear_nomination(&other, ctx);
         }
+
+        // The condition goes first, so that a Job's failure policy can tell why the Pod has ended.
         for victim in candidate.victims {
             if victim.pod.metadata.is_terminating() {
                 continue;
@@ -83,9 +86,12 @@ impl Scheduler {
         if outcome.is_err() {
             return;
         }
+
         ctx.cause = eviction.cause;
         let victim = Arc::clone(&eviction.victim);
         match eviction.step {
+            // A deletion and not an eviction: budgets were considered when the victims were chosen,
+            // but they cannot forbid it.
             Step::Mark => {
                 let uid = Some(Arc::clone(&victim.uid)).filter(|uid| !uid.is_empty());
                 let options = DeleteOptions { uid, ..DeleteOptions::default() };

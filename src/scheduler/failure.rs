@@ -42,6 +42,7 @@ impl Scheduler {
         state: &CycleState,
         ctx: &mut Ctx<'_>,
     ) {
+        // A random start, so that preemption does not always hit the same nodes.
         let offset = ctx.random.below(self.cache.snapshot.len() as u64) as usize;
         let pod = &queued.info;
         let outcome = self.algorithm.post_filter(pod, &self.cache.snapshot, &error, state, offset);
@@ -52,11 +53,13 @@ impl Scheduler {
             }
             _ => Nomination::Clear,
         };
+
         if let PostFilterOutcome::Unschedulable(PostFilterFailure { text, .. })
         | PostFilterOutcome::Error(text) = &outcome
         {
             error.diagnosis.post_filter.clone_from(text);
         }
+
         let message: Arc<str> = error.message().into();
         let pod = Arc::clone(pod);
         let attempt_outcome = match &outcome {
@@ -71,16 +74,20 @@ impl Scheduler {
             },
             _ => AttemptOutcome::Unschedulable { message: Arc::clone(&message) },
         };
+
         let rejected_by = error.diagnosis.rejected_by;
         self.record_attempt(&queued, attempt_outcome, error.diagnosis, ctx);
         if ctx.trace.is_recording() {
             let path = Object::from(Arc::clone(&pod.pod)).key().path();
             ctx.record("find no node for", path, Arc::clone(&message));
         }
+
         self.record_failure(&pod, &message, ctx);
         if let PostFilterOutcome::Room(candidate) = outcome {
             self.evict_victims(&pod, candidate, ctx);
         }
+        // The Pod is not bound now. It goes back to the queue and needs another cycle once the
+        // victims are gone.
         self.write_failure(&pod, "Unschedulable", &message, nomination, ctx);
         self.queue.add_unschedulable(queued, rejected_by, ctx.now);
     }
@@ -169,6 +176,7 @@ impl Scheduler {
                 "observedGeneration": pod.pod.metadata.common().generation,
             }]);
         }
+
         match &nomination {
             Nomination::Keep => {}
             Nomination::Clear => {
@@ -184,6 +192,7 @@ impl Scheduler {
                 }
             }
         }
+
         if status.as_object().is_some_and(|fields| !fields.is_empty()) {
             write_status(pod, status, ctx);
         }

@@ -78,6 +78,8 @@ impl NodeInfo {
 
     pub fn replace_pod(&mut self, before: &Arc<PodInfo>, pod: Arc<PodInfo>) {
         match self.pods.iter().position(|other| Arc::ptr_eq(other, before)) {
+            // The Pod moves to the end here too, so that the order does not depend on whether its
+            // demand was shared.
             Some(index) if Arc::ptr_eq(&before.demand, &pod.demand) => {
                 self.pods.swap_remove(index);
                 self.demands.swap_remove(index);

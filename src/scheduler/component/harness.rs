@@ -107,10 +107,12 @@ impl Harness {
             identity: &self.identity,
             desk: &mut self.desk,
         };
+
         match incoming {
             None => self.scheduler.start(&mut ctx),
             Some(incoming) => self.scheduler.handle(incoming, &mut ctx),
         }
+
         for (_, effect) in self.desk.take() {
             match effect {
                 Effect::Request(ticket, request) => {

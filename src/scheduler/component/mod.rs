@@ -91,6 +91,7 @@ impl Scheduler {
         let profiles = profiles.into();
         let pods = Informer::new(Kind::Pod.number(), Kind::Pod).with_fields(LIVE_PODS);
         let names = profiles.iter().map(|profile| Arc::clone(&profile.scheduler_name));
+
         Self {
             recorders: names.map(|name| (Arc::clone(&name), Recorder::new(name))).collect(),
             demands: Demands::default(),
@@ -166,14 +167,17 @@ impl Scheduler {
         let Some(queued) = self.queue.pop() else { return };
         ctx.cause = queued.cause;
         let pod = Arc::clone(&queued.info);
+
         if pod.pod.metadata.is_terminating() {
             let note = format!("skip schedule deleting pod: {}", pod.full_name());
             self.record_failure(&pod, &note, ctx);
             return;
         }
+        // An update can put a Pod back into the queue while its binding is still under way.
         if self.cache.is_assumed(&pod.uid) {
             return;
         }
+
         self.cache.snapshot.refresh();
         match self.algorithm.schedule_pod(&pod, &self.cache.snapshot, ctx.random) {
             Ok(placement) => self.assume_and_bind(queued, placement, ctx),
@@ -191,6 +195,7 @@ impl Scheduler {
         if placement.scores.is_empty() {
             self.algorithm.reuse_buffers(&mut placement);
         }
+
         let profile = self.algorithm.profile_of(&pod);
         let attempt = self.decisions.placed(
             ctx.now,
@@ -200,6 +205,9 @@ impl Scheduler {
             &self.cache.snapshot,
         );
         self.decisions.record(pod.namespace(), pod.name(), attempt);
+
+        // The next cycle does not wait for the binding, so it must already see these resources as
+        // taken.
         self.cache.snapshot.withdraw(&pod.uid);
         self.cache.assume(pod, &node);
         self.begin_binding(queued, node, ctx);
@@ -238,6 +246,7 @@ impl Scheduler {
     fn set_timers(&mut self, ctx: &mut Ctx<'_>) {
         ctx.cause = podlab_engine::CauseId::NONE;
         self.have_informers_synced = self.have_informers_synced || self.informers.have_synced();
+
         if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
             let duration = if ctx.is_fast_start() {
@@ -247,12 +256,14 @@ impl Scheduler {
             };
             ctx.timer(duration, Timer::new(TIMER_CYCLE, 0));
         }
+
         if let Some(at) = self.queue.next_flush()
             && self.backoff_at.is_none_or(|earlier| at < earlier)
         {
             self.backoff_at = Some(at);
             ctx.timer(at.since(ctx.now), Timer::new(TIMER_BACKOFF, 0));
         }
+
         if !self.is_unschedulable_timer_set && self.queue.has_unschedulable() {
             self.is_unschedulable_timer_set = true;
             let into_period = SimDuration::from_micros(
@@ -271,6 +282,7 @@ impl Scheduler {
             self.on_election(election, ctx);
             return;
         }
+
         let informer = match &incoming {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => None,
             Incoming::Response { ticket, .. } if self.bindings.is_sent(*ticket) => None,
@@ -283,6 +295,7 @@ impl Scheduler {
             }
             return;
         }
+
         match incoming {
             Incoming::Timer(timer) => self.on_timer(timer, ctx),
             Incoming::Response { ticket, outcome } if self.on_node_metrics(ticket, &outcome) => {}
@@ -303,6 +316,7 @@ impl Component for Scheduler {
             LeaderElector::new(LEASE, identity, &self.algorithm.profiles.first().scheduler_name);
         elector.start(ctx);
         self.elector = Some(elector);
+        // An instance that does not lead watches too, so its cache is warm when it takes over.
         for informer in self.informers.informers_mut() {
             informer.start(ctx);
         }

@@ -144,6 +144,7 @@ fn fit(args: FitArgs, name: &str) -> Result<NodeResourcesFit, ConfigurationError
                 ));
             }
         };
+
         if !scoring.resources.is_empty() {
             strategy.resources =
                 scoring.resources.into_iter().map(|one| (one.name, one.weight.max(1))).collect();

@@ -26,6 +26,7 @@ impl Configuration {
             let only = ProfileConfiguration::default();
             return Ok(only.profile(self.percentage_of_nodes_to_score)?.into());
         }
+
         let mut profiles: Vec<Profile> = Vec::new();
         for one in &self.profiles {
             let profile = one.profile(self.percentage_of_nodes_to_score)?;
@@ -36,6 +37,7 @@ impl Configuration {
             }
             profiles.push(profile);
         }
+
         let first = profiles.remove(0);
         Ok(Profiles::new(first, profiles))
     }
@@ -46,7 +48,10 @@ impl ProfileConfiguration {
         let mut plugins = plugins::default_set();
         apply_everywhere(&mut plugins, &self.plugins.multi_point)?;
         apply_to_scores(&mut plugins, &self.plugins.score)?;
+
         for config in &self.plugin_config {
+            // Arguments for a plugin that does not exist are an error; those for a disabled one are
+            // not.
             find(&config.name)?;
             let configured = with_args(&config.name, &config.args)?;
             for (plugin, _) in plugins.iter_mut().filter(|(plugin, _)| plugin.name() == config.name)
@@ -56,6 +61,7 @@ impl ProfileConfiguration {
                 }
             }
         }
+
         let mut profile =
             Profile::new(self.scheduler_name.as_deref().unwrap_or(DEFAULT_NAME), plugins);
         profile.percentage_of_nodes_to_score =

@@ -35,6 +35,7 @@ impl Domains {
             });
             by_node.push(number.unwrap_or(u32::MAX));
         }
+
         let len = numbers.len();
         let is_one_each = by_node.iter().filter(|number| **number != u32::MAX).count() == len;
         by_node

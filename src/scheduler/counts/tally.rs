@@ -148,10 +148,13 @@ impl Tallies {
         topologies: &mut Topologies,
         counter: &dyn Counter,
     ) {
+        // The log of changes is of no use if it has a gap, or if nodes or namespaces have changed
+        // under it. Then all Pods are counted again.
         let taint_epoch = if counter.reads_taints() { snapshot.taint_epoch() } else { 0 };
         let epochs = Some([snapshot.topology_epoch(), snapshot.namespaces.epoch, taint_epoch]);
         let changes = snapshot.changes();
         let since = changes.since(self.position).filter(|_| self.epochs == epochs);
+
         match since {
             None => {
                 self.epochs = epochs;
@@ -179,6 +182,7 @@ impl Tallies {
                 }
             }
         }
+
         self.position = changes.position();
     }
 
@@ -200,6 +204,7 @@ impl Tallies {
         counter: &dyn Counter,
     ) {
         let number = pod.demand.number as usize;
+        // A demand that is not shared has no entry in `known`.
         if number == 0 {
             let weights = if counter.is_excluded(pod) {
                 Weights::new()
@@ -212,6 +217,7 @@ impl Tallies {
                 .for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
             return;
         }
+
         if self.known.len() <= number {
             self.known.resize(number + 1, None);
         }

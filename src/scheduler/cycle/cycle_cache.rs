@@ -66,6 +66,8 @@ impl CycleCache {
         let kind = self.kinds.remove(&pod.demand.number);
         let known =
             kind.as_ref().map(|kind| kind.class).filter(|number| self.classes.contains_key(number));
+
+        // Pods of different demands can share a class, which looks at fewer fields.
         let same_class = || {
             self.classes
                 .iter()
@@ -91,6 +93,7 @@ impl CycleCache {
         let used = self.last;
         self.classes.insert(number, (used, class));
         self.kinds.insert(pod.demand.number, Kind { used, class: number, plugin_cache });
+
         if self.classes.len() > MAX_CLASSES {
             let oldest =
                 self.classes.iter().min_by_key(|(_, (used, _))| *used).map(|(number, _)| *number);

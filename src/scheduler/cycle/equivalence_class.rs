@@ -60,6 +60,7 @@ impl EquivalenceClass {
             .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| !point.is_local()));
         let mut state = CycleState::default();
         let result = profile.pre_filter_of(non_local.complement(), &mut state, pod, snapshot);
+
         let mut absolute_scorers = Vec::new();
         let mut relative = Vec::new();
         for (index, plugin, weight) in profile.scorers() {
@@ -75,6 +76,7 @@ impl EquivalenceClass {
                 }
             }
         }
+
         let local = profile
             .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| point.is_local()));
         Self {
@@ -113,6 +115,7 @@ impl EquivalenceClass {
                     }
                 }
             }
+            // The log has a gap or the order of the nodes has changed, so all are evaluated.
             None => {
                 let nodes = snapshot.len();
                 self.order_epoch = snapshot.order_epoch();
@@ -123,6 +126,7 @@ impl EquivalenceClass {
                 (0..nodes).for_each(|node_index| self.evaluate_node(profile, snapshot, node_index));
             }
         }
+
         self.position = changes.position();
     }
 
@@ -130,6 +134,7 @@ impl EquivalenceClass {
         let pod = &self.pod;
         let node = snapshot.at(node_index);
         self.dry_runs.forget(node_index);
+
         let skipped = self.state.skip_filter.union(self.non_local);
         let answer =
             profile.filter_except_with_nominated(skipped, &self.state, pod, node, snapshot);
@@ -147,6 +152,7 @@ impl EquivalenceClass {
         if self.verdicts[node_index] != FEASIBLE {
             return;
         }
+
         let score = |plugin: usize| {
             profile.plugin(plugin).as_score().map_or(0, |point| point.score(&self.state, pod, node))
         };

@@ -55,16 +55,19 @@ impl Algorithm {
         if pod.demand.number == 0 || is_nominated {
             return None;
         }
+
         let (number, mut class, mut plugin_cache) = self.cache.take(profile, pod, snapshot);
         let mut topologies = std::mem::take(&mut self.cache.topologies);
         let mut context =
             BulkContext { pod, snapshot, topologies: &mut topologies, cache: &mut plugin_cache };
         let outcome = self.schedule_in_class(profile, &mut class, &mut context, pod, random);
+
         if let Some(Err(Unplaced::Unfit(_, state))) = &outcome
             && !state.is_partial
         {
             self.cache.current = Some(number);
         }
+
         self.cache.topologies = topologies;
         self.cache.put(pod, number, class, plugin_cache);
         outcome
@@ -81,11 +84,13 @@ impl Algorithm {
         if class.needs_slow_path {
             return None;
         }
+
         let snapshot = context.snapshot;
         class.update(profile, snapshot);
         let mut non_local = non_local(profile, class, context)?;
         let search = self.search_nodes(profile, class, &mut non_local, context);
         let diagnosis = diagnosis(class, &non_local, &search, snapshot.len());
+
         let feasible = search.feasible;
         Some(match feasible[..] {
             [] => {
@@ -123,6 +128,7 @@ impl Algorithm {
         let mut feasible = std::mem::take(&mut self.buffers.feasible);
         feasible.reserve(wanted);
         let mut search = Search { feasible, codes: None, examined: 0, start, answers: Vec::new() };
+
         if non_local.masks.is_empty() && non_local.asked.is_empty() {
             let (before, after) = class.verdicts.split_at(start);
             search.collect(after, start, wanted);
@@ -150,6 +156,7 @@ impl Algorithm {
             }
             search.codes = Some(codes);
         }
+
         self.next_start = (self.next_start + search.examined) % nodes;
         search
     }
@@ -213,6 +220,7 @@ impl NonLocalAnswers {
                     .unwrap_or(FEASIBLE - 1);
             }
         }
+
         let mut verdicts = self.masks.iter().map(|(_, mask, first)| (mask.at(node_index), first));
         match verdicts.find(|(verdict, _)| *verdict != 0) {
             Some((verdict, first)) => {
@@ -234,6 +242,7 @@ fn non_local(
     let others = profile.plugins_where(|plugin| {
         plugin.as_bulk().is_none() && plugin.as_filter().is_some_and(|point| !point.is_local())
     });
+
     let mut state = class.state.clone();
     let mut asked = PluginSet::default();
     // All plugins that must run for each node look only at volumes.
@@ -243,6 +252,7 @@ fn non_local(
             PreFilterResult::Only(..) | PreFilterResult::Rejected(..) => return None,
         }
     }
+
     let mut masks = Vec::new();
     let mut first = class.patterns.len();
     for (index, plugin) in profile.plugins().filter(|(index, _)| bulk.contains(*index)) {
@@ -252,12 +262,17 @@ fn non_local(
             first += answers;
         }
     }
+
+    // A node is reported with the first plugin that rejects it. This path runs local plugins, then
+    // those for each node, then masks, which must be their order in the profile.
     let is_plain = masks.is_empty() && asked.is_empty();
     let first_non_local =
         masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(asked.first()).min();
     let is_ordered =
         class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
             && asked.last().zip(masks.first()).is_none_or(|(asked, (plugin, ..))| asked < *plugin);
+
+    // The counts behind the masks do not include nominated Pods.
     let has_nominations =
         !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
     (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, asked, state })
@@ -300,6 +315,7 @@ impl Buffers {
         totals.extend(
             feasible.iter().map(|node_index| class.absolute_scores[*node_index] + everywhere),
         );
+
         let raw = &mut self.raw;
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score() else { continue };
@@ -307,6 +323,7 @@ impl Buffers {
                 bulk.score(context, feasible, weight, &mut totals);
                 continue;
             }
+
             raw.clear();
             if let Some(known) = class.relative.iter().find(|one| one.plugin == index) {
                 if known.is_zero {
@@ -322,6 +339,7 @@ impl Buffers {
             } else {
                 continue;
             }
+
             point.normalize(state, raw);
             totals.iter_mut().zip(&*raw).for_each(|(total, score)| *total += weight * score);
         }
@@ -350,12 +368,15 @@ fn diagnosis(
     let has_node_outcomes = nodes <= MAX_NODES_WITH_OUTCOMES || search.feasible.is_empty();
     let mut diagnosis =
         if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
+
+    // The common case: no examined node was rejected.
     if search.feasible.len() == search.examined {
         for range in search.ranges(nodes).into_iter().filter(|_| has_node_outcomes) {
             diagnosis.seen[range].fill(NodeOutcome::Feasible);
         }
         return Diagnosis { feasible: search.feasible.len(), ..diagnosis };
     }
+
     let answers = non_local
         .masks
         .iter()
@@ -363,6 +384,7 @@ fn diagnosis(
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let asked = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(asked).collect();
+
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];
     // Neighbouring nodes often have the same code, so runs of equal codes are counted at once.
@@ -375,6 +397,7 @@ fn diagnosis(
             code => counts[usize::from(code)] += length,
         }
     }
+
     let mut seen = vec![NodeOutcome::NotExamined; all.len()];
     for (code, ((plugin, rejection), count)) in
         all.into_iter().zip(counts).enumerate().filter(|(_, (_, count))| *count > 0)
@@ -389,6 +412,7 @@ fn diagnosis(
             count,
         });
     }
+
     if has_node_outcomes {
         for range in search.ranges(nodes) {
             let mut rest = &mut diagnosis.seen[range.clone()];

@@ -116,6 +116,7 @@ impl Algorithm {
         if snapshot.is_empty() {
             return Err(Unplaced::NoNodes);
         }
+
         let profile = self.profile_of(pod);
         self.cache.forget_current();
         if snapshot.len() >= self.remember_from_nodes
@@ -123,6 +124,7 @@ impl Algorithm {
         {
             return outcome;
         }
+
         let mut state = CycleState::default();
         let mut diagnosis = Diagnosis::new(snapshot.len());
         let feasible = match profile.pre_filter(&mut state, pod, snapshot) {
@@ -138,6 +140,8 @@ impl Algorithm {
                 self.find_nodes_among(&nodes, &by, &profile, &state, pod, snapshot, &mut diagnosis)
             }
         };
+
+        // A single feasible node needs no scores.
         match feasible[..] {
             [] => {
                 Err(Unplaced::Unfit(Box::new(FitError { nodes: snapshot.len(), diagnosis }), state))
@@ -177,6 +181,7 @@ impl Algorithm {
             offset,
             dry_runs: known.as_ref(),
         };
+
         let outcome = profile.post_filter(&context);
         if let Some(known) = known
             && let Some(stored) = self.cache.dry_runs()

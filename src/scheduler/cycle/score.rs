@@ -38,6 +38,7 @@ pub(super) fn choose(
             *total += one.weight * score;
         }
     }
+
     let winner = best(&feasible, &totals, random);
     Placement { scores, totals, ..placement(snapshot, winner, diagnosis, feasible) }
 }
@@ -52,6 +53,8 @@ pub(super) fn best(feasible: &[usize], totals: &[i64], random: &mut Stream) -> u
         }
         ties += usize::from(*total == best);
     }
+
+    // Always taking the first of equal nodes would send a run of Pods to the same one.
     let lot = if ties > 1 { random.below(ties as u64) as usize } else { 0 };
     let mut winners = feasible.iter().zip(totals).filter(|(_, total)| **total == best);
     winners.nth(lot).map_or(feasible[0], |(node_index, _)| *node_index)

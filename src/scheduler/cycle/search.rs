@@ -41,12 +41,15 @@ impl Algorithm {
         snapshot: &Snapshot,
         diagnosis: &mut Diagnosis,
     ) -> Vec<usize> {
+        // Pods were evicted from the nominated node to make room, so it is taken without a look at
+        // others.
         if let Some(node_index) = snapshot.index_of(pod.nominated_node())
             && profile.filter_with_nominated(state, pod, snapshot.at(node_index), snapshot).is_ok()
         {
             diagnosis.accept(node_index);
             return vec![node_index];
         }
+
         self.search(profile, snapshot.len(), snapshot.len(), |node_index| {
             check_node(profile, state, pod, snapshot, node_index, diagnosis)
         })
@@ -66,6 +69,7 @@ impl Algorithm {
     ) -> Vec<usize> {
         let node_indexes: BTreeSet<usize> =
             nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
+
         let reason = format!("node(s) didn't satisfy plugin(s) [{}]", by.join(" "));
         let mut pattern = None;
         for node_index in
@@ -85,6 +89,7 @@ impl Algorithm {
         for (index, _) in profile.plugins().filter(|(_, plugin)| by.contains(&plugin.name())) {
             diagnosis.rejected_by.insert(index);
         }
+
         let node_indexes: Vec<usize> =
             nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
         let found = self.search(profile, node_indexes.len(), snapshot.len(), |index| {
@@ -112,6 +117,8 @@ impl Algorithm {
             examined += 1;
             node_index = if node_index + 1 == candidates { 0 } else { node_index + 1 };
         }
+
+        // The next search starts where this one ended, which gives all nodes the same chance.
         self.next_start = (self.next_start + examined) % nodes;
         feasible
     }

@@ -29,12 +29,15 @@ impl Constraint {
     pub(super) fn new(constraint: &TopologySpreadConstraint, pod: &Pod) -> Self {
         let labels = pod.metadata.label_map();
         let mut typed = constraint.label_selector.clone();
+        // With `pod-template-hash` among the keys, each revision of a Deployment spreads on its
+        // own.
         if let Some(typed) = &mut typed {
             let keys = constraint.match_label_keys.iter().flatten();
             let own = keys.filter_map(|key| Some((key.clone(), labels.get(key)?.clone())));
             typed.match_labels.get_or_insert_default().extend(own);
         }
         let selector = Selector::from_typed(typed.as_ref()).unwrap_or_else(|_| Selector::nothing());
+
         Self {
             key: constraint.topology_key.clone(),
             max_skew: i64::from(constraint.max_skew),

@@ -31,6 +31,7 @@ pub(super) fn host_ports(spec: &PodSpec) -> Vec<HostPort> {
         .iter()
         .chain(sidecars)
         .flat_map(|container| container.ports.iter().flatten());
+
     let wanted =
         ports.filter_map(|port| Some((port, port.host_port.filter(|number| *number > 0)?)));
     let given = |text: &Option<String>, default: &str| {

@@ -174,11 +174,13 @@ impl Demands {
         if resized(pod).is_some() {
             return Arc::new(demand);
         }
+
         self.last += 1;
         demand.number = self.last;
         let demand = Arc::new(demand);
         self.by_hash.entry(hash).or_default().push(Arc::clone(&demand));
         self.order.push_back((hash, demand.number));
+
         if self.order.len() > MAX_DEMANDS
             && let Some((hash, number)) = self.order.pop_front()
             && let Some(all) = self.by_hash.get_mut(&hash)
@@ -203,6 +205,7 @@ fn hash_of(pod: &Pod) -> u64 {
     for (key, value) in pod.metadata.label_map() {
         hash = fold(fold(hash, key), value);
     }
+
     let first = pod.spec.containers.first().and_then(|container| container.resources.as_ref());
     for (name, amount) in
         first.and_then(|resources| resources.requests.as_ref()).into_iter().flatten()

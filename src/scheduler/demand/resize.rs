@@ -25,9 +25,11 @@ pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
     if pod.status.has_resources_of(&pod.spec) || pod.spec.containers.iter().all(has_settled) {
         return None;
     }
+
     let is_infeasible = pod.condition("PodResizePending").is_some_and(|condition| {
         condition.status == "True" && condition.reason.as_deref() == Some("Infeasible")
     });
+
     let mut spec = (*pod.spec).clone();
     for container in &mut spec.containers {
         let Some(status) = status_of(pod, &container.name) else { continue };

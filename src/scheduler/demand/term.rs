@@ -34,15 +34,18 @@ pub struct PodTerms {
 impl Term {
     fn new(term: &PodAffinityTerm, pod: &Pod) -> Self {
         let mut namespaces = term.namespaces.clone().unwrap_or_default();
+        // A term that names no namespace means the Pod's own.
         if namespaces.is_empty() && term.namespace_selector.is_none() {
             namespaces.push(pod.metadata.namespace().to_owned());
         }
+
         let labels = pod.metadata.label_map();
         let mut typed = term.label_selector.clone();
         if let Some(typed) = &mut typed {
             require(typed, term.match_label_keys.as_deref(), "In", labels);
             require(typed, term.mismatch_label_keys.as_deref(), "NotIn", labels);
         }
+
         let read = |typed: Option<&LabelSelector>| {
             Selector::from_typed(typed).unwrap_or_else(|_| Selector::nothing())
         };
@@ -77,6 +80,7 @@ impl PodTerms {
         let spec = pod.spec.affinity.as_ref();
         let affinity = spec.and_then(|spec| spec.pod_affinity.as_ref());
         let anti_affinity = spec.and_then(|spec| spec.pod_anti_affinity.as_ref());
+
         let required = |terms: Option<&Vec<PodAffinityTerm>>| {
             terms.into_iter().flatten().map(|term| Term::new(term, pod)).collect()
         };
@@ -86,6 +90,7 @@ impl PodTerms {
             };
             terms.into_iter().flatten().map(read).collect::<Vec<_>>()
         };
+
         let mut preferred = weighted(
             affinity
                 .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
@@ -96,6 +101,7 @@ impl PodTerms {
                 .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
             -1,
         ));
+
         Self {
             affinity: required(
                 affinity.and_then(|one| {

@@ -64,6 +64,7 @@ pub enum Counterfactual {
         nodes: Vec<Arc<str>>,
     },
     /// The ports.
+    /// Without its host ports.
     WithoutHostPorts { ports: Vec<i32>, nodes: Vec<Arc<str>> },
     /// If another Pod is deleted.
     AfterDeleting {
@@ -106,11 +107,13 @@ impl Scheduler {
 pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Vec<Counterfactual> {
     let mut snapshot = snapshot.clone();
     snapshot.refresh();
+
     let gates: Vec<String> =
         pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.clone()).collect();
     if !gates.is_empty() {
         return vec![Counterfactual::WithoutGates { gates }];
     }
+
     let check = FitCheck::new(profile, &snapshot, pod);
     if let Some(reason) = check.pre_filter_rejection() {
         return check.without_claims(reason).into_iter().collect();
@@ -118,6 +121,7 @@ pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Ve
     if snapshot.nodes().any(|node| check.fits(node)) {
         return Vec::new();
     }
+
     let mut found: BTreeSet<Counterfactual> = BTreeSet::new();
     found.extend(check.with_smaller_requests());
     found.extend(check.with_tolerations());

@@ -63,6 +63,7 @@ impl FitCheck<'_> {
         if lacking.is_empty() {
             return None;
         }
+
         let mut labelled = (**object).clone();
         labelled
             .metadata

@@ -56,6 +56,7 @@ impl FitCheck<'_> {
             demand.requests.set(shortage.resource, shortage.free);
             amounts.push((shortage.resource.to_owned(), shortage.free));
         }
+
         (!amounts.is_empty() && self.fits_changed_pod(&smaller, node))
             .then(|| (given_up, Arc::clone(&node.name), amounts))
     }
@@ -67,12 +68,14 @@ impl FitCheck<'_> {
             .snapshot
             .nodes()
             .map(|node| untolerated(self.pod, node).filter(not_cordon).cloned().collect());
+
         let mut distinct: Vec<Vec<Taint>> = Vec::new();
         for set in sets.filter(|set: &Vec<Taint>| !set.is_empty()) {
             if !distinct.contains(&set) {
                 distinct.push(set);
             }
         }
+
         let tried = distinct.into_iter().map(|taints| {
             let tolerations = taints.iter().map(toleration_of);
             let tolerant = self.changed(|pod| {
@@ -96,6 +99,7 @@ impl FitCheck<'_> {
         if !has_affinity && !has_selector {
             return None;
         }
+
         let nodes = self.nodes_for(&self.changed(|pod| {
             let spec = pod.spec_mut();
             spec.node_selector = None;
@@ -162,6 +166,7 @@ impl FitCheck<'_> {
         if ports.is_empty() {
             return None;
         }
+
         let nodes = self.nodes_for(&self.changed(|pod| {
             for port in pod
                 .spec_mut()
@@ -182,10 +187,13 @@ impl FitCheck<'_> {
         {
             return None;
         }
+
         let prioritized = Arc::new(self.changed(|pod| {
             pod.spec_mut().priority = Some(HIGHEST_PRIORITY);
             pod.status_mut().nominated_node_name = None;
         }));
+
+        // Preemption works from the rejections of a cycle, so the Filter plugins run first.
         let mut diagnosis = Diagnosis::new(self.snapshot.len());
         let mut tried = 0;
         for (node_index, node) in self.snapshot.nodes().enumerate() {
@@ -203,6 +211,7 @@ impl FitCheck<'_> {
                 tried += 1;
             }
         }
+
         let dry_runs = RefCell::default();
         let context = PostFilterContext {
             profile: self.profile,
@@ -213,6 +222,7 @@ impl FitCheck<'_> {
             offset: 0,
             dry_runs: Some(&dry_runs),
         };
+
         let candidate = preempt(&context, |nodes| nodes).ok()?;
         let priority = candidate.victims.iter().map(|victim| victim.priority()).max()?;
         let victims = candidate.victims.iter().map(|victim| victim.full_name()).collect();

@@ -106,6 +106,7 @@ impl Diagnosis {
         if self.rejected == self.seen.len() && helps.iter().all(|helps| *helps) {
             return (0..self.seen.len()).collect();
         }
+
         let is_resolvable = |seen: &NodeOutcome| matches!(seen, NodeOutcome::Rejected(number) if helps[usize::from(*number)]);
         self.seen
             .iter()

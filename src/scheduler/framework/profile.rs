@@ -140,7 +140,7 @@ impl Profile {
         self.pre_filter_of(PluginSet::default().complement(), state, pod, snapshot)
     }
 
-    /// The same, but only with the plugins in `asked`.
+    /// The same, but only with the plugins in `plugins`.
     pub fn pre_filter_of(
         &self,
         asked: PluginSet,
@@ -172,6 +172,7 @@ impl Profile {
                 }
             }
         }
+
         by.sort_unstable();
         only.map_or(PreFilterResult::All, |nodes| PreFilterResult::Only(nodes, by))
     }
@@ -245,6 +246,7 @@ impl Profile {
         node: &NodeInfo,
         snapshot: &Snapshot,
     ) -> Result<(), (usize, Rejection)> {
+        // Room that was made for a nominated Pod is not given to one of lower priority.
         let matters =
             |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
@@ -257,6 +259,8 @@ impl Profile {
             }
             self.filter_except(skipped, &state, pod, &node)?;
         }
+
+        // A nominated Pod may never come, so an affinity must not rest on it.
         self.filter_except(skipped, state, pod, node)
     }
 
