@@ -42,6 +42,7 @@ impl Scheduler {
             return false;
         }
         self.metrics_call = None;
+
         let mut used = BTreeMap::new();
         if let Ok(response) = outcome
             && let Payload::List(list) = &response.payload
@@ -52,6 +53,7 @@ impl Scheduler {
                 used.insert(node.metadata.name().to_owned(), NodeUsage { milli_cpu, memory });
             }
         }
+
         self.cache.snapshot.set_usage(&used);
         true
     }

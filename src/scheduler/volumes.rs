@@ -32,6 +32,7 @@ impl Volumes {
                 self.claims.insert((object.namespace().into(), name), Arc::clone(claim));
             }
             Object::PersistentVolume(volume) => {
+                // Once the API shows the binding, the reservation is no longer needed.
                 if claim_of(volume).is_some() {
                     self.assumed.remove(&name);
                 }

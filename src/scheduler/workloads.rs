@@ -57,6 +57,7 @@ impl Workloads {
     pub fn selector_of(&self, pod: &Pod) -> Selector {
         let namespace: Arc<str> = pod.metadata.namespace().into();
         let labels = pod.metadata.label_map();
+
         let mut merged = Labels::new();
         let from = (Arc::clone(&namespace), Arc::from(""));
         let services = self.services.range(from..).take_while(|((one, _), _)| *one == namespace);
@@ -67,6 +68,7 @@ impl Workloads {
                 merged.extend(selector.iter().map(|(key, value)| (key.clone(), value.clone())));
             }
         }
+
         let mut requirements: Vec<Requirement> =
             merged.iter().filter_map(|(key, value)| equals(key, value)).collect();
         let owner = pod.metadata.controller().and_then(|owner| {
@@ -78,6 +80,7 @@ impl Workloads {
             };
             self.owners.get(&(kind, (namespace, owner.name.as_str().into())))
         });
+
         requirements
             .extend(owner.into_iter().flat_map(|selector| selector.requirements().iter().cloned()));
         Selector::from_requirements(requirements)

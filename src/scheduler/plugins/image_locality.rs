@@ -53,6 +53,7 @@ impl Score for ImageLocality {
             let counts = scaled(image, snapshot.len());
             Some((name, counts))
         };
+
         state.write(Wanted {
             images: names(pod).filter_map(known).collect(),
             containers: containers(pod),
@@ -85,12 +86,14 @@ impl Bulk for ImageLocality {
             .filter_map(|name| snapshot.images.get(&name))
             .map(|image| (image, scaled(image, snapshot.len())))
             .collect();
+
         let containers = containers(context.pod);
         let all = wanted.iter().map(|(_, counts)| *counts).fold(0, i64::wrapping_add);
         let highest = share(all, containers);
         if highest == 0 {
             return;
         }
+
         // Most nodes have all images or none, which saves the division.
         for (total, node_index) in totals.iter_mut().zip(feasible) {
             let slot = snapshot.slot_at(*node_index);

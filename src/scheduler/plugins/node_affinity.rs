@@ -60,6 +60,9 @@ impl PreFilter for NodeAffinity {
         if required.is_none() && !has_selector(pod) && self.added_terms().is_none() {
             return PreFilterOutcome::Skip;
         }
+
+        // Terms that name their nodes, as those of DaemonSet Pods do, save filtering all the
+        // others.
         let named = required.as_ref().and_then(NodeTerms::explicit_node_names);
         state.write(Required(required));
         match named {
@@ -77,6 +80,7 @@ impl Filter for NodeAffinity {
         if self.added_terms().is_some_and(|terms| !terms.matches(&node.name, node.labels())) {
             return Err(Rejection::unresolvable(REASON_ENFORCED));
         }
+
         let terms_match = match state.read::<Required>() {
             Some(Required(Some(terms))) => terms.matches(&node.name, node.labels()),
             Some(Required(None)) => true,
@@ -108,6 +112,7 @@ impl Score for NodeAffinity {
             .chain(&preferred(affinity(pod)))
             .map(|term| (i64::from(term.weight), NodeTerms::new([&term.preference])))
             .collect();
+
         let has_any = !terms.is_empty();
         state.write(Preferred(terms));
         has_any

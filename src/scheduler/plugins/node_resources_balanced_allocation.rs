@@ -30,6 +30,8 @@ impl Score for NodeResourcesBalancedAllocation {
     fn score(&self, _: &CycleState, pod: &PodInfo, node: &NodeInfo) -> i64 {
         let without = balance(node, 0, 0);
         let with = balance(node, pod.demand.requests.milli_cpu, pod.demand.requests.memory);
+        // 75 if the Pod leaves the balance as it is, up to 100 if it improves it, down to 50
+        // otherwise.
         50 + (50 + with - without) / 2
     }
 
@@ -50,6 +52,7 @@ fn balance(node: &NodeInfo, milli_cpu: i64, memory: i64) -> i64 {
     let cpu =
         fraction(node.allocatable.milli_cpu, node.requested.milli_cpu.wrapping_add(milli_cpu));
     let memory = fraction(node.allocatable.memory, node.requested.memory.wrapping_add(memory));
+
     let deviation = match (cpu, memory) {
         (Some(cpu), Some(memory)) => ((cpu - memory) / 2.0).abs(),
         _ => 0.0,

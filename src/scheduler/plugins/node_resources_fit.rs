@@ -44,6 +44,7 @@ impl Filter for NodeResourcesFit {
         if fits(pod, node) {
             return Ok(());
         }
+
         let is_ignored =
             |shortage: &Shortage<'_>| self.ignored.iter().any(|name| name == shortage.resource);
         let short: Vec<Shortage<'_>> =
@@ -51,6 +52,8 @@ impl Filter for NodeResourcesFit {
         if short.is_empty() {
             return Ok(());
         }
+
+        // Preemption cannot help if the request exceeds what the empty node has.
         let hopeless = short.iter().any(|shortage| shortage.is_beyond_node);
         let code = if hopeless { Code::UnschedulableAndUnresolvable } else { Code::Unschedulable };
         Err(Rejection { code, reasons: short.iter().map(Shortage::reason).collect() })
@@ -120,6 +123,7 @@ pub fn shortages<'a>(pod: &'a PodInfo, node: &'a NodeInfo) -> impl Iterator<Item
         free: room.max(0),
         is_beyond_node: false,
     });
+
     let short = pod.demand.requests.iter().filter_map(|(resource, wanted)| {
         let free = node.free(resource);
         let is_beyond_node = wanted > node.allocatable.amount(resource);

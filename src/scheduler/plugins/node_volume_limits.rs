@@ -57,6 +57,7 @@ impl PreFilter for NodeVolumeLimits {
         if volumes.is_empty() {
             return PreFilterOutcome::Skip;
         }
+
         state.write(Wanted { volumes, all: Arc::new(snapshot.volumes.clone()) });
         PreFilterOutcome::Run
     }
@@ -69,12 +70,15 @@ impl Filter for NodeVolumeLimits {
         if limits.is_empty() {
             return Ok(());
         }
+
         let held: BTreeSet<Attached> =
             node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
         let mut by_driver: BTreeMap<&str, i64> = BTreeMap::new();
         for (driver, _) in held.union(volumes) {
             *by_driver.entry(driver).or_default() += 1;
         }
+
+        // A volume that the node has attached already takes no further slot.
         let adds = |driver: &str| volumes.difference(&held).any(|(one, _)| one == driver);
         let exceeds = |(driver, count): (&str, i64)| {
             adds(driver) && limits.iter().any(|(one, limit)| one == driver && count > *limit)

@@ -1,9 +1,9 @@
 //! The scoring strategies of NodeResourcesFit: `LeastAllocated`, `MostAllocated` and
 //! `RequestedToCapacityRatio`.
 //!
-//! Models
-//! `pkg/scheduler/framework/plugins/noderesources/{least_allocated,most_allocated,requested_to_capacity_ratio}.go` and `resource_allocation.go`,
-//! with integers as upstream.
+//! Models `least_allocated.go`, `most_allocated.go`, `requested_to_capacity_ratio.go` and
+//! `resource_allocation.go` of `pkg/scheduler/framework/plugins/noderesources`, with integers as
+//! upstream.
 
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
@@ -59,6 +59,7 @@ impl ScoringStrategy {
                 weights += weight;
             }
         }
+
         match self.kind {
             _ if weights == 0 => 0,
             Strategy::RequestedToCapacityRatio(_) => (sum as f64 / weights as f64).round() as i64,

@@ -52,6 +52,7 @@ impl Score for TaintToleration {
         if node.taints().is_empty() {
             return 0;
         }
+
         let about_preference = |toleration: &&Toleration| {
             toleration
                 .effect

@@ -53,6 +53,7 @@ impl PreFilter for VolumeRestrictions {
         if !pod.demand.has_volumes {
             return PreFilterOutcome::Skip;
         }
+
         let mut claims = Vec::new();
         for name in claims_of(&pod.pod.spec) {
             let Some(claim) = snapshot.volumes.claim(pod.namespace(), name) else {
@@ -64,11 +65,13 @@ impl PreFilter for VolumeRestrictions {
                 claims.push(name.to_owned());
             }
         }
+
         let mut restricted = Restricted { claims, in_use: 0 };
         if !restricted.claims.is_empty() {
             let others = snapshot.nodes().flat_map(|node| &node.pods);
             restricted.in_use = others.map(|other| restricted.shared_with(pod, other)).sum();
         }
+
         if restricted.in_use == 0 && !pod.pod.spec.volumes.iter().flatten().any(is_exclusive) {
             return PreFilterOutcome::Skip;
         }
@@ -95,6 +98,7 @@ impl Filter for VolumeRestrictions {
                 return Err(Rejection::unschedulable(REASON_DISK));
             }
         }
+
         match state.read::<Restricted>() {
             Some(restricted) if restricted.in_use > 0 => {
                 Err(Rejection::unschedulable(REASON_CLAIM))

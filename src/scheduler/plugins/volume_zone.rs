@@ -74,6 +74,7 @@ impl Filter for VolumeZone {
         if !LABELS.iter().any(|(label, _)| labels.contains_key(*label)) {
             return Ok(());
         }
+
         let is_there = |(label, present, values): &Place| {
             labels
                 .get(*label)
@@ -134,11 +135,13 @@ fn places(pod: &PodInfo, snapshot: &Snapshot) -> Result<Vec<Place>, String> {
                 Some(_) => return Err("PersistentVolume had no name".to_owned()),
             }
         }
+
         let volume = volumes
             .volume(volume)
             .ok_or_else(|| format!("persistentvolume {volume:?} not found"))?;
         for (label, present) in LABELS {
             if let Some(value) = volume.metadata.label(label) {
+                // A volume in several zones joins their names with `__`.
                 places.push((label, present, value.split("__").map(str::to_owned).collect()));
             }
         }

@@ -21,6 +21,7 @@ pub(super) fn cost(candidate: &Candidate) -> Cost {
     let sum = victims.iter().map(|victim| i64::from(victim.priority()) + (1 << 31)).sum();
     let top = victims.iter().filter(|victim| victim.priority() == highest);
     let earliest = top.map(|victim| started_at(victim)).min().unwrap_or(SimTime::MAX);
+
     (candidate.violations, highest, sum, victims.len(), Reverse(earliest))
 }
 
@@ -66,6 +67,7 @@ impl AlternativeNode {
         } else {
             PreemptionCriterion::Order
         };
+
         Self {
             node: Arc::clone(&candidate.node),
             victims: candidate.victims_with_priority(),

@@ -104,6 +104,8 @@ fn select_victims(
     if lower.is_empty() {
         return Err(Rejection::unresolvable(NO_VICTIMS));
     }
+
+    // If the Pod does not fit even without all of them, nothing is evicted here.
     let mut state = complete.get_or_insert_with(|| context.complete_state()).clone();
     let mut node = (**node).clone();
     for other in &lower {
@@ -114,6 +116,9 @@ fn select_victims(
         context.profile.filter_with_nominated(state, pod, node, context.snapshot)
     };
     fits(&state, &node).map_err(|(_, rejection)| rejection)?;
+
+    // Then they are put back one by one: first those that a budget protects, and in each group the
+    // most important first. Those that no longer fit are the victims.
     lower.sort_by_key(|other| importance(other));
     let (violating, others) = context.snapshot.budgets.split(&lower);
     let mut victims = Vec::new();
@@ -129,6 +134,7 @@ fn select_victims(
             victims.push(other);
         }
     }
+
     victims.sort_by_key(|other| importance(other));
     Ok(Candidate { node: Arc::clone(&node.name), victims, violations, rivals: Vec::new() })
 }

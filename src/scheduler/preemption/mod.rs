@@ -61,11 +61,13 @@ pub fn preempt(
     if let Some(text) = ineligible(context) {
         return Err(PostFilterFailure { text: text.to_owned(), is_nomination_kept: true });
     }
+
     let potential = context.diagnosis.resolvable();
     let wanted = enough(potential.len());
     let own = RefCell::default();
     let mut tried = context.dry_runs.unwrap_or(&own).borrow_mut();
     tried.resize(context.snapshot.len(), context.snapshot.budgets.epoch);
+
     let mut best: Option<(Cost, usize)> = None;
     let mut found = 0;
     let mut has_no_violation = false;
@@ -84,6 +86,7 @@ pub fn preempt(
             break;
         }
     }
+
     if let Some((cost, node_index)) = best
         && let Some(chosen) = tried.candidate(node_index)
     {
@@ -92,6 +95,7 @@ pub fn preempt(
             if potential.len() <= MAX_COMPARED { rivals(&tried, cost, others) } else { Vec::new() };
         return Ok(Candidate { rivals, ..chosen.clone() });
     }
+
     let refusals: Vec<&Rejection> =
         potential.iter().filter_map(|node_index| tried.rejection(*node_index)).collect();
     Err(PostFilterFailure {
@@ -119,6 +123,8 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
     if pod.pod.spec.preemption_policy.as_deref() == Some("Never") {
         return Some(NEVER);
     }
+
+    // While its victims are still terminating, a Pod must not evict more for the same room.
     let nominated = context.snapshot.node(pod.nominated_node())?;
     let index = context.snapshot.index_of(&nominated.name)?;
     let is_hopeless = context

@@ -77,6 +77,7 @@ impl SchedulingQueue {
             self.add(info, cause, profiles, now);
             return;
         };
+
         let event = ClusterEvent::UnscheduledPodUpdated(Arc::clone(&pod.info), Arc::clone(&info));
         let old = std::mem::replace(&mut pod.info, info);
         let may_help = match pod.subqueue {
@@ -86,6 +87,7 @@ impl SchedulingQueue {
             }
             _ => false,
         };
+
         if may_help {
             pod.cause = cause;
             self.enqueue(pod, profiles, now);
@@ -100,6 +102,7 @@ impl SchedulingQueue {
         if self.pods.is_empty() {
             self.pods.shrink_to(CAPACITY_KEPT);
         }
+
         match pod.subqueue {
             Subqueue::Active => self.active.remove(&pod.key()),
             Subqueue::Backoff | Subqueue::ErrorBackoff => {
@@ -166,12 +169,14 @@ impl SchedulingQueue {
             |uid: &&Arc<str>| self.pods.get(*uid).is_some_and(|pod| may_help(profiles, event, pod));
         let mut woken: Vec<Arc<str>> = Vec::new();
         for ((number, _), uids) in &self.unschedulable {
+            // Pods with the same demand get the same hint, so one of them is asked for all.
             if *number == 0 {
                 woken.extend(uids.iter().filter(may_be_schedulable).cloned());
             } else if uids.first().as_ref().is_some_and(may_be_schedulable) {
                 woken.extend(uids.iter().cloned());
             }
         }
+
         for uid in woken {
             self.requeue(&uid, cause, profiles, now);
         }

@@ -45,6 +45,7 @@ impl Images {
                 self.0.remove(name);
             }
         }
+
         for (name, size) in has {
             let image = self
                 .0

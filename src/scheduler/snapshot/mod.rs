@@ -153,12 +153,14 @@ impl Snapshot {
         let info = Arc::make_mut(&mut self.slots[slot].info);
         let had = std::mem::replace(&mut info.images, has);
         self.images.change(slot, &had, &info.images);
+
         let is_new = info.node.is_none();
         let is_moved =
             info.node.as_ref().is_none_or(|old| !old.metadata.has_same_labels(&node.metadata));
         self.taint_epoch += u64::from(info.taints() != node.taints());
         info.set_node(node);
         let zone: Arc<str> = info.zone().into();
+
         if is_new {
             self.next_sequence += 1;
             self.slots[slot].sequence = self.next_sequence;
@@ -167,6 +169,7 @@ impl Snapshot {
             self.slots[slot].zone = zone;
             self.is_order_stale = true;
         }
+
         self.topology_epoch += u64::from(is_moved);
         self.record_change(slot, Change::Node);
     }
@@ -199,6 +202,7 @@ impl Snapshot {
         info.allocatable = Resources::default();
         let had = std::mem::take(&mut info.images);
         self.images.change(slot, &had, &[]);
+
         self.topology_epoch += 1;
         self.is_order_stale = true;
         self.refresh();
@@ -228,6 +232,7 @@ impl Snapshot {
         self.count_terms(before, -1);
         self.count_terms(&pod, 1);
         Arc::make_mut(&mut self.slots[slot].info).replace_pod(before, Arc::clone(&pod));
+
         let old = &before.pod;
         let new = &pod.pod;
         if !Arc::ptr_eq(&before.demand, &pod.demand)
@@ -257,9 +262,12 @@ impl Snapshot {
         if !self.is_order_stale {
             return;
         }
+
         let mut present: Vec<usize> =
             (0..self.slots.len()).filter(|slot| self.slots[*slot].info.node.is_some()).collect();
         present.sort_by_key(|slot| self.slots[*slot].sequence);
+
+        // A search that stops early then still sees nodes of all zones.
         let mut zones: Vec<Vec<usize>> = Vec::new();
         let mut number_of: BTreeMap<&str, usize> = BTreeMap::new();
         for slot in present {
@@ -269,6 +277,7 @@ impl Snapshot {
             }
             zones[number].push(slot);
         }
+
         let longest = zones.iter().map(Vec::len).max().unwrap_or(0);
         self.order = (0..longest)
             .flat_map(|turn| zones.iter().filter_map(move |zone| zone.get(turn).copied()))
@@ -276,6 +285,7 @@ impl Snapshot {
         for (node_index, slot) in self.order.iter().enumerate() {
             self.slots[*slot].node_index = node_index;
         }
+
         self.names = self.nodes().map(|node| Arc::clone(&node.name)).collect();
         self.is_order_stale = false;
         self.order_epoch += 1;
@@ -346,6 +356,7 @@ impl Snapshot {
         if let Some(slot) = self.by_name.get(name) {
             return *slot;
         }
+
         let name: Arc<str> = name.into();
         let info = Arc::new(NodeInfo::new(Arc::clone(&name)));
         let fresh = Slot { info, zone: Arc::default(), sequence: 0, node_index: 0 };

@@ -91,6 +91,7 @@ impl Bulk for InterPodAffinity {
         let terms = &pod.demand.terms;
         let namespaces = &snapshot.namespaces;
         let mut masks = Vec::new();
+
         if !terms.affinity.is_empty() {
             let keys = || {
                 Entries::of(
@@ -106,16 +107,20 @@ impl Bulk for InterPodAffinity {
                 *tallies = Tallies::new(keys());
             }
             tallies.update(snapshot, context.topologies, &AffinityCounter(pod, namespaces));
+
             let is_nowhere = tallies.all().iter().all(|tally| tally.sum == 0);
             let is_first =
                 is_nowhere && terms.affinity.iter().all(|term| term.matches(&pod.pod, namespaces));
             masks.extend(tallies.all().iter().map(|tally| affinity_mask(tally, is_first)));
         }
+
         if !terms.anti_affinity.is_empty() {
             let tallies = &mut context.cache.of::<AntiAffinityTallies>().0;
             tallies.update(snapshot, context.topologies, &AntiAffinityCounter(pod, namespaces));
             masks.extend(anti_affinity_masks(tallies, REASON_ANTI_AFFINITY));
         }
+
+        // Anti-affinity is symmetric: a Pod without any terms can be kept away by those of others.
         if snapshot.has_anti_affinity() {
             let tallies = &mut context.cache.of::<ExistingAntiAffinityTallies>().0;
             tallies.update(
@@ -125,6 +130,7 @@ impl Bulk for InterPodAffinity {
             );
             masks.extend(anti_affinity_masks(tallies, REASON_EXISTING));
         }
+
         masks
     }
 
@@ -138,6 +144,7 @@ impl Bulk for InterPodAffinity {
         if !self.has_preferences(context.pod, context.snapshot) {
             return;
         }
+
         let tallies = &mut context.cache.of::<ScoreTallies>().0;
         tallies.update(
             context.snapshot,
@@ -147,12 +154,14 @@ impl Bulk for InterPodAffinity {
         if tallies.all().iter().all(|tally| tally.counts.iter().all(|count| *count == 0)) {
             return;
         }
+
         let mut raw = vec![0; feasible.len()];
         for tally in tallies.all() {
             for (score, node_index) in raw.iter_mut().zip(feasible) {
                 *score += i64::from(tally.counts[tally.domains.by_node[*node_index] as usize]);
             }
         }
+
         normalize(&mut raw);
         totals.iter_mut().zip(&raw).for_each(|(total, score)| *total += weight * score);
     }

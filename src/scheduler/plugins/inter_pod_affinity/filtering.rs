@@ -37,6 +37,7 @@ impl PreFilter for InterPodAffinity {
         if !asks && !snapshot.has_anti_affinity() {
             return PreFilterOutcome::Skip;
         }
+
         let mut counted = Counted { namespaces: snapshot.namespaces.clone(), ..Counted::default() };
         for node in snapshot.nodes() {
             for other in node
@@ -47,6 +48,7 @@ impl PreFilter for InterPodAffinity {
                 counted.count(pod, other, node, 1);
             }
         }
+
         if !asks && counted.existing.is_empty() {
             return PreFilterOutcome::Skip;
         }
@@ -72,15 +74,20 @@ impl PreFilter for InterPodAffinity {
 impl Filter for InterPodAffinity {
     fn filter(&self, state: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
         let Some(counted) = state.read::<Counted>() else { return Ok(()) };
+        // Evicting Pods cannot create a match, so preemption does not help here. It does with
+        // anti-affinity.
         if !counted.has_affinity_match(pod, node) {
             return Err(Rejection::unresolvable(REASON_AFFINITY));
         }
+
         let is_violated = |term: &Term| {
             domain(&term.key, node).is_some_and(|domain| held(&counted.anti_affinity, &domain))
         };
         if pod.demand.terms.anti_affinity.iter().any(is_violated) {
             return Err(Rejection::unschedulable(REASON_ANTI_AFFINITY));
         }
+
+        // Anti-affinity is symmetric: the terms of the Pods that are there count too.
         let mut labels = node.labels().iter();
         if !counted.existing.is_empty()
             && labels.any(|(key, value)| held(&counted.existing, &(key.clone(), value.clone())))
@@ -103,9 +110,11 @@ impl Counted {
                 .iter()
                 .for_each(|term| raise(&mut self.affinity, &term.key, node, change));
         }
+
         for term in terms.anti_affinity.iter().filter(|term| term.matches(&other.pod, namespaces)) {
             raise(&mut self.anti_affinity, &term.key, node, change);
         }
+
         for term in other
             .demand
             .terms

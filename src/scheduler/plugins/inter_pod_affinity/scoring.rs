@@ -25,6 +25,7 @@ impl InterPodAffinity {
         let own = &pod.demand.terms;
         let others = &other.demand.terms;
         let preferences = own.preferred.iter().map(|(weight, term)| (term, *weight, other));
+        // Another Pod's required affinity for this one counts as a preference to run near it.
         let required = others.affinity.iter().map(|term| (term, self.hard_affinity_weight, pod));
         let others_preferences = others.preferred.iter().map(|(weight, term)| (term, *weight, pod));
         let all = preferences
@@ -53,6 +54,7 @@ impl Score for InterPodAffinity {
         if !self.has_preferences(pod, snapshot) {
             return false;
         }
+
         let has_own = !pod.demand.terms.preferred.is_empty();
         let mut scores = Domains::new();
         for node in snapshot.nodes() {
@@ -66,6 +68,7 @@ impl Score for InterPodAffinity {
                 }
             }
         }
+
         let is_any = !scores.is_empty();
         state.write(DomainScores(scores));
         is_any

@@ -94,10 +94,12 @@ impl Counts {
         if is_stale {
             self.set_constraints(plugin.constraints(context.pod, is_hard, context.snapshot));
         }
+
         if self.constraints.is_empty() {
             self.epochs = epochs;
             return false;
         }
+
         let requires_all = is_hard || plugin.requires_all_labels(context.pod);
         let counter = Spread {
             pod: context.pod,
@@ -106,6 +108,7 @@ impl Counts {
             counts_hosts_everywhere: !is_hard,
         };
         self.tallies.update(context.snapshot, context.topologies, &counter);
+
         if is_stale {
             self.epochs = epochs;
             self.present = self.tallies.all().iter().map(Tally::present).collect();
@@ -133,6 +136,7 @@ impl Bulk for PodTopologySpread {
         if context.pod.demand.spread.is_empty() && self.defaults == super::Defaults::System {
             return Vec::new();
         }
+
         let mut counts = std::mem::take(&mut context.cache.of::<HardCounts>().0);
         let mut masks = Vec::new();
         if counts.update(self, true, context) {
@@ -140,6 +144,7 @@ impl Bulk for PodTopologySpread {
             masks
                 .extend(all.map(|((constraint, tally), present)| mask(constraint, tally, present)));
         }
+
         context.cache.of::<HardCounts>().0 = counts;
         masks
     }
@@ -185,6 +190,7 @@ fn score_by_host(
     if requires_all || !is_usual || hosts.domains.len != hosts.domains.by_node.len() {
         return false;
     }
+
     // Every node is a domain of its own, and they are numbered in search order.
     let case_of = |node_index: usize| {
         (zones.domains.by_node[node_index] as usize, hosts.counts[node_index] as usize)
@@ -196,6 +202,7 @@ fn score_by_host(
         }
         held_by_zone[zone] |= 1 << held;
     }
+
     let present = || (0..=zones.domains.len).filter(|zone| held_by_zone[*zone] != 0);
     let cases = || present().flat_map(|zone| (0..CASES_MAX).map(move |held| (zone, held)));
     let cases = || cases().filter(|(zone, held)| held_by_zone[*zone] & 1 << held != 0);
@@ -205,8 +212,10 @@ fn score_by_host(
             .then(|| part(zones.counts[zone].into(), by_zone, weights[1]));
         rounded(part(held as i64, by_host, weights[0]) + of_zone.unwrap_or(0.0))
     };
+
     let mut scores: Vec<i64> = cases().map(raw).collect();
     normalize(&mut scores, |_| false);
+
     let mut table = [[0_i32; CASES_MAX]; CASES_MAX];
     cases().zip(scores).for_each(|((zone, held), score)| table[zone][held] = score as i32);
     for (total, (zone, held)) in
@@ -233,6 +242,7 @@ fn mask(constraint: &Constraint, tally: &Tally, present: &[bool]) -> Mask {
             || counts.iter().zip(present).filter(|(_, present)| **present).map(|(count, _)| *count);
         (held().count(), held().min())
     };
+
     let least = if number < constraint.min_domains { 0 } else { i64::from(least.unwrap_or(0)) };
     let most = constraint.max_skew + least - i64::from(constraint.counts_itself);
     let mut verdicts: Vec<u8> =
@@ -254,6 +264,7 @@ impl Buffers {
         let hosts = self.find_ignored(counts, requires_all, feasible);
         self.scores.clear();
         self.scores.resize(feasible.len(), 0.0);
+
         for (constraint, tally) in counts.constraints.iter().zip(counts.tallies.all()) {
             let domains = &tally.domains;
             let size =
@@ -280,6 +291,7 @@ impl Buffers {
                 }
             }
         }
+
         self.raw.clear();
         self.raw.extend(self.scores.iter().copied().map(rounded));
         let ignored = &self.ignored;
@@ -298,6 +310,7 @@ impl Buffers {
             && tallies
                 .iter()
                 .any(|tally| tally.domains.by_node.contains(&(tally.domains.len as u32)));
+
         self.ignored.clear();
         if may_ignore {
             self.ignored.extend(feasible.iter().map(|node_index| is_ignored(*node_index)));

@@ -31,6 +31,9 @@ impl PreFilter for PodTopologySpread {
         if constraints.is_empty() {
             return PreFilterOutcome::Skip;
         }
+
+        // A domain without matching Pods is entered with 0: it is the minimum that the skew is
+        // measured against.
         let mut domains = vec![BTreeMap::new(); constraints.len()];
         for node in snapshot.nodes().filter(|node| has_all_labels(&constraints, node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
@@ -43,6 +46,7 @@ impl PreFilter for PodTopologySpread {
                 }
             }
         }
+
         state.write(Counted { constraints, domains });
         PreFilterOutcome::Run
     }
@@ -69,6 +73,9 @@ impl Filter for PodTopologySpread {
             let Some(domain) = node.labels().get(&constraint.key) else {
                 return Err(Rejection::unresolvable(REASON_LABEL));
             };
+
+            // With fewer domains than `minDomains` the minimum counts as 0, so Pods stay pending
+            // until another domain appears.
             let too_few = domains.len() < constraint.min_domains;
             let least = if too_few { 0 } else { domains.values().copied().min().unwrap_or(0) };
             let held = domains.get(domain).copied().unwrap_or(0);
@@ -87,6 +94,7 @@ fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, node: &NodeIn
     if other.namespace() != pod.namespace() || !has_all_labels(&counted.constraints, node) {
         return;
     }
+
     let mut counted = counted.clone();
     for (constraint, domains) in counted.constraints.iter().zip(&mut counted.domains) {
         if constraint.selector.matches(other.pod.metadata.label_map())

@@ -84,6 +84,7 @@ impl PodTopologySpread {
                 .cloned()
                 .collect();
         }
+
         let listed: Vec<(&str, i64)> = match &self.defaults {
             Defaults::System if is_hard => Vec::new(),
             Defaults::System => vec![(HOSTNAME, 3), (ZONE, 5)],
@@ -96,6 +97,9 @@ impl PodTopologySpread {
         if listed.is_empty() {
             return Vec::new();
         }
+
+        // Default constraints have no selector; they spread the Pods of the same Services and
+        // controller.
         let selector = snapshot.workloads.selector_of(&pod.pod);
         if selector.is_empty() {
             return Vec::new();
@@ -120,6 +124,7 @@ impl Enqueue for PodTopologySpread {
         };
         let counted = |other: &PodInfo| other.namespace() == pod.namespace() && matches(&other.pod);
         let in_domains = |node: &NodeInfo| hard().all(|one| node.labels().contains_key(&one.key));
+
         match event {
             ClusterEvent::PodAssigned(other) | ClusterEvent::PodDeleted(other) => {
                 counted(other).into()

@@ -38,10 +38,13 @@ impl Score for PodTopologySpread {
         if constraints.is_empty() {
             return false;
         }
+
         let requires_all = self.requires_all_labels(pod);
         let is_ignored = |node: &NodeInfo| requires_all && !has_all_labels(&constraints, node);
         let nodes = || feasible.iter().map(|node_index| snapshot.at(*node_index));
         let ignored: Vec<bool> = nodes().map(|node| is_ignored(node)).collect();
+
+        // Only domains with a feasible node are compared.
         let mut domains = vec![BTreeMap::<String, i64>::new(); constraints.len()];
         for (node, _) in nodes().zip(&ignored).filter(|(_, ignored)| !**ignored) {
             for (constraint, domains) in
@@ -53,12 +56,15 @@ impl Score for PodTopologySpread {
                 }
             }
         }
+
         let hosts = ignored.iter().filter(|ignored| !**ignored).count();
         let sizes = constraints
             .iter()
             .zip(&domains)
             .map(|(one, all)| if one.key == HOSTNAME { hosts } else { all.len() });
         let weights = sizes.map(normalizing_weight).collect();
+
+        // Their Pods count on all their nodes, feasible or not.
         for node in snapshot.nodes().filter(|node| !is_ignored(node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
                 if includes(constraint, pod, node)
@@ -68,6 +74,7 @@ impl Score for PodTopologySpread {
                 }
             }
         }
+
         state.write(Counted { constraints, domains, weights, ignored, requires_all });
         true
     }
@@ -77,6 +84,7 @@ impl Score for PodTopologySpread {
         if counted.requires_all && !has_all_labels(&counted.constraints, node) {
             return 0;
         }
+
         let mut score = 0.0;
         for ((constraint, domains), weight) in
             counted.constraints.iter().zip(&counted.domains).zip(&counted.weights)
@@ -109,6 +117,7 @@ pub(super) fn normalize(scores: &mut [i64], is_ignored: impl Fn(usize) -> bool) 
     };
     let least = counted().min().unwrap_or(0);
     let most = counted().max().unwrap_or(0).max(0);
+
     for (index, score) in scores.iter_mut().enumerate() {
         *score = match (is_ignored(index), most) {
             (true, _) => 0,

@@ -60,6 +60,8 @@ impl ClaimSet {
                 has_unbound = true;
             }
         }
+
+        // Such a claim is the volume binder's job, and its volume decides where the Pod can run.
         if has_unbound { Err(Rejection::unresolvable(REASON_UNBOUND)) } else { Ok(set) }
     }
 
@@ -105,6 +107,7 @@ fn usable<'a>(
         };
         return Err(Rejection::unresolvable(text));
     };
+
     if claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Lost") {
         let volume = volume_name(claim);
         let text = format!(

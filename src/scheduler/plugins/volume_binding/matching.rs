@@ -1,8 +1,8 @@
 //! Finds the volume for an unbound claim on a node: the smallest one that is large enough, or a new
 //! one.
 //!
-//! Models
-//! `staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go`, `FindMatchingVolume`.
+//! Models `FindMatchingVolume` of
+//! `staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go`.
 
 use std::sync::Arc;
 
@@ -34,6 +34,7 @@ pub(super) type Match = (Arc<PersistentVolumeClaim>, Found);
 pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
     let mut sorted: Vec<&Delayed> = delayed.iter().collect();
     sorted.sort_by_key(|one| requested(&one.claim));
+
     let mut taken: Vec<&str> = Vec::new();
     let mut found = Vec::new();
     for one in sorted {
@@ -47,6 +48,7 @@ pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
             found.push((Arc::clone(&one.claim), Found::Provisioner));
             continue;
         }
+
         let candidates = one.open.iter().filter(|volume| !taken.contains(&volume.metadata.name()));
         let fitting =
             candidates.filter(|volume| suits(volume, &one.claim) && reaches(volume, node));
@@ -59,6 +61,7 @@ pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
             return None;
         }
     }
+
     Some(found)
 }
 

@@ -99,6 +99,7 @@ impl Filter for VolumeBinding {
         if claims.bound.iter().any(|bound| bound.volume.is_none()) {
             reasons.push(REASON_NO_SUCH_VOLUME.into());
         }
+
         match reasons.is_empty() {
             true => Ok(()),
             false => Err(Rejection { reasons, ..Rejection::unresolvable("") }),
@@ -110,6 +111,8 @@ impl Reserve for VolumeBinding {
     fn reserve(&self, pod: &PodInfo, node: &NodeInfo, volumes: &mut Volumes) -> VolumeReservation {
         let mut reservation = VolumeReservation::default();
         let Ok(claims) = ClaimSet::of(pod, volumes) else { return reservation };
+        // The scheduler only writes its choice. The volume binder or the provisioner completes the
+        // binding, which PreBind waits for.
         for (claim, found) in find(&claims.delayed, node).unwrap_or_default() {
             reservation.awaited.push(Object::from((*claim).clone()).key());
             match found {
