@@ -48,9 +48,11 @@ impl VolumePlugins for VolumeBackend {
         if let Some(source) = &volume.host_path {
             return host_path::set_up(&volume.name, &source.path, source.type_.as_deref(), machine);
         }
+
         if payload::supports(volume) {
             let payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
             let handle = empty_dir::handle(request);
+            // Secrets and tokens are kept in a tmpfs, so that they never reach the node's disk.
             let in_memory = volume.secret.is_some() || volume.projected.is_some();
             let options = VolumeOptions { size_limit: None, in_memory };
             let mut contents = atomic_writer::directory(payload, request.now);
@@ -65,6 +67,7 @@ impl VolumePlugins for VolumeBackend {
                 cleanup: VolumeCleanup::Pod(handle),
             });
         }
+
         if let Some(spec) = VolumeSpec::inline(volume) {
             return remote::set_up(request, &spec, objects, &mut self.disks, machine);
         }

@@ -43,6 +43,7 @@ impl DiskSpec {
                 .filter(|bytes| *bytes > 0)
                 .ok_or_else(|| format!("\"{size}\" is not a size; write it like 10Gi"))
         });
+
         let mut disk = Disk::formatted(self.type_, size.transpose()?, self.zone.as_deref());
         for (name, text) in &self.files {
             add_file(&mut disk.contents, name, text)?;

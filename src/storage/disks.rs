@@ -193,6 +193,7 @@ impl Disks {
                 return Err(AttachError::InUse(other.node.clone()));
             }
         }
+
         self.attachments.insert(name.to_owned(), new);
         Ok(())
     }
@@ -232,6 +233,7 @@ impl Disks {
         self.sync(machine);
         let disk = self.disks.get(id)?;
         let handle = VolumeHandle::new(&format!("{:?}/{}", id.type_, id.name));
+
         let mounts = self.mounts.entry(Arc::clone(&machine.config().name)).or_default();
         let mount = mounts.entry(handle.clone()).or_insert_with(|| {
             copy_to(machine, &handle, disk);
@@ -268,6 +270,7 @@ impl Disks {
             else {
                 continue;
             };
+            // Whoever syncs last wins: there is no merge of two machines' writes.
             if !volume.directory.is_same_as(&mount.last_synced) {
                 disk.contents = volume.directory.clone();
             }

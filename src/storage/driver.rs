@@ -127,6 +127,7 @@ impl Driver {
                 (aws_id("i", node), Some(26), vec!["topology.ebs.csi.aws.com/zone", ZONE_LABEL])
             }
         };
+
         CSINodeDriver {
             name: self.name().to_owned(),
             node_id,
@@ -202,6 +203,7 @@ fn gce_attach_error(error: &AttachError, handle: &str, zone: Option<&str>) -> St
             gce_resource(zone, "instances", holder)
         ),
     };
+
     let text = format!(
         "Failed to Attach: failed cloud service attach disk call: googleapi: Error 400: {detail}"
     );

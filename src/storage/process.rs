@@ -56,6 +56,7 @@ impl ControllerProcess {
         let Some(incoming) = incoming else {
             return self.caches.informers_mut().for_each(|informer| informer.start(ctx));
         };
+
         self.handle(incoming, ctx);
         if self.runner.has_work() && self.caches.stores().count() == self.synced_informers() {
             self.swap_disks(disks);
@@ -86,6 +87,7 @@ impl ControllerProcess {
             }
             return;
         }
+
         match incoming {
             Incoming::Response { ticket, outcome } if self.runner.expects(ticket) => {
                 self.runner.on_outcome(ticket, &outcome, ctx);
@@ -103,6 +105,7 @@ impl ControllerProcess {
                 self.watch(*kind, ctx);
             }
         }
+
         let snapshot_kind = |object: &Option<podlab_model::Object>| {
             let definition = object.as_ref()?.get::<CustomResourceDefinition>()?;
             let is_served = definition.spec.group == snapshot::GROUP && is_established(definition);

@@ -33,6 +33,7 @@ impl VolumeSpec {
         if csi.is_none() && volume.iscsi.is_none() && volume.nfs.is_none() {
             return None;
         }
+
         let iscsi = volume.iscsi.as_ref().map(|source| ISCSIPersistentVolumeSource {
             target_portal: source.target_portal.clone(),
             iqn: source.iqn.clone(),
@@ -40,12 +41,14 @@ impl VolumeSpec {
             read_only: source.read_only,
             ..ISCSIPersistentVolumeSource::default()
         });
+
         let name =
             csi.as_ref().map(|csi| format!("{}-{}", csi.driver, disk_name(&csi.volume_handle)));
         let access_modes = csi.as_ref().map(|csi| {
             let is_shared = csi.driver == GCE_PD_DRIVER && csi.read_only == Some(true);
             vec![if is_shared { "ReadOnlyMany" } else { "ReadWriteOnce" }.to_owned()]
         });
+
         let spec = PersistentVolumeSpec {
             csi,
             iscsi,

@@ -91,6 +91,7 @@ impl Attachment {
             self.is_mounted =
                 status.volumes_in_use.as_ref().is_some_and(|all| all.contains(&self.device));
         }
+
         match desired.filter(|_| self.state != State::Detaching) {
             Some(desired) => self.attach(desired, caches, recorder, ctx),
             None => self.detach(caches, ctx),
@@ -121,17 +122,20 @@ impl Attachment {
             }
             return Next::default();
         };
+
         let State::Attaching { deadline, reported } = &mut self.state else {
             // Somebody has deleted the VolumeAttachment.
             self.state = State::attaching(ctx.now);
             return self.attach(desired, caches, recorder, ctx);
         };
+
         if let Some(error) = status.and_then(|status| status.attach_error.as_ref()) {
             if reported.replace(error.clone()).as_ref() != Some(error) {
                 desired.report(Err(error.message.as_deref().unwrap_or_default()), recorder, ctx);
             }
             return Next::default();
         }
+
         if *deadline <= ctx.now {
             *deadline = ctx.now + ATTACH_TIMEOUT;
             let driver = &csi.driver;
@@ -141,6 +145,7 @@ impl Attachment {
             );
             desired.report(Err(&error), recorder, ctx);
         }
+
         let wake_at = Some(*deadline);
         let request = object
             .is_none()
@@ -162,6 +167,8 @@ impl Attachment {
 
     fn detach(&mut self, caches: &Caches, ctx: &mut Ctx<'_>) -> Next {
         if self.state != State::Detaching {
+            // Detaching a mounted disk can corrupt it, so the node gets time to unmount. Only a
+            // node that is not ready, or declared out of service, loses the disk without that.
             let node = caches.get::<Node>("", &self.node);
             let force_at = *self.unneeded_since.get_or_insert(ctx.now) + FORCE_DETACH_AFTER;
             let is_forced = node.is_some_and(|node| is_out_of_service(node))
@@ -169,11 +176,13 @@ impl Attachment {
             if self.is_mounted && !is_forced {
                 return Next { request: None, wake_at: Some(force_at).filter(|at| *at > ctx.now) };
             }
+
             ctx.record("detach disk", format!("nodes/{}", self.node), self.device.as_str());
             self.state = State::Detaching;
         } else if self.object(caches).is_none_or(|object| object.metadata.is_terminating()) {
             return Next::default();
         }
+
         // The object may be too new for the cache.
         let metadata = podlab_model::metav1::ObjectMeta {
             name: self.object_name.clone(),

@@ -36,6 +36,7 @@ impl DesiredVolume<'_> {
                 format!("failed for volume \"{name}\" : {error}"),
             ),
         };
+
         for pod in &self.pods {
             recorder.event(
                 ctx,
@@ -106,6 +107,7 @@ pub(super) fn describe_users(
     let (near, far): (Vec<_>, Vec<_>) =
         users.partition(|pod| pod.metadata.namespace() == namespace);
     let names = near.iter().map(|pod| pod.metadata.name()).collect::<Vec<_>>().join(", ");
+
     match (near.len(), far.len()) {
         (0, 0) => {
             "Volume is already exclusively attached to one node and can't be attached to another"

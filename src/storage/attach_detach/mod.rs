@@ -73,6 +73,8 @@ impl Controller for AttachDetach {
                     .for_each(|pod| add(pod.node_name()));
             }
         };
+
+        // The change may have freed a disk that another node waits for.
         add(changed);
         self.waiting.keys().for_each(|node| add(node));
     }
@@ -87,12 +89,14 @@ impl Controller for AttachDetach {
         if !std::mem::replace(&mut self.is_populated, true) {
             self.populate(caches, ctx);
         }
+
         let node = caches.get::<Node>("", &key.name);
         let desired = node.map(|_| desired::volumes_of(&key.name, caches)).unwrap_or_default();
         let mut own = self.actual.remove(&key.name).unwrap_or_default();
         own.retain(|_, attachment| !attachment.is_gone(caches));
         let new: Vec<_> = desired.iter().filter(|(device, _)| !own.contains_key(*device)).collect();
         own.extend(self.grant(key, new, caches, recorder, ctx));
+
         let next: Vec<_> = own
             .iter_mut()
             .map(|(device, one)| one.advance(desired.get(device), caches, recorder, ctx))
@@ -104,11 +108,13 @@ impl Controller for AttachDetach {
         if !own.is_empty() {
             self.actual.insert(Arc::clone(&key.name), own);
         }
+
         // The kubelet must stop mounting a disk before the driver detaches it.
         let mut plan = match node.is_some_and(|node| listed_volumes(node) != attached) {
             true => Plan::call(patch_status(key, &json!({"volumesAttached": attached}), ctx)),
             false => Plan::none(),
         };
+
         let timers = next.iter().filter_map(|next| next.wake_at).map(|at| at.since(ctx.now));
         plan.requeue_after =
             timers.chain(self.waiting.contains_key(&key.name).then_some(BUSY_RETRY)).min();
@@ -141,6 +147,7 @@ impl AttachDetach {
                 add(&object.spec.node_name, &device, State::attaching(ctx.now));
             }
         }
+
         for node in caches.all::<Node>() {
             listed_volumes(node)
                 .iter()
@@ -173,6 +180,7 @@ impl AttachDetach {
                 ));
                 continue;
             };
+
             for pod in &desired.pods {
                 let waiter = (pod.metadata.uid().to_owned(), device.clone());
                 if !reported.contains(&waiter) {

@@ -39,6 +39,7 @@ impl ContentCache {
         if let Some(known) = self.0.iter().find(|known| known.as_slice() == bytes) {
             return Arc::clone(known);
         }
+
         let fresh = Arc::new(bytes.to_vec());
         // Prefer to evict an entry that only the cache references.
         let unused = self.0.iter().position(|known| Arc::strong_count(known) == 1);
@@ -73,6 +74,8 @@ fn write(payload: Payload, now: SimTime) -> Directory {
         // A path below another file cannot be made; the API refuses such volumes.
         version.put(&parts, Node::File(file)).unwrap_or_default();
     }
+
+    // The visible names point through `..data`, so an update replaces only that one link.
     let stamp = time::timestamp(now).strftime("..%Y_%m_%d_%H_%M_%S").to_string();
     let stamp = format!("{stamp}.{:010}", now.as_micros() % 1_000_000 * 1_000);
     let mut root = Directory::default();
@@ -122,6 +125,7 @@ pub fn is_same(one: &Directory, two: &Directory) -> bool {
             }
         }
     }
+
     let all = |root| {
         let mut files = BTreeMap::new();
         current_version(root).into_iter().for_each(|version| flatten("", version, &mut files));

@@ -64,6 +64,7 @@ pub(crate) fn resolve(
             object.get::<PersistentVolumeClaim>().map(Arc::clone).ok_or(VolumeError::Wait)?
         }
     };
+
     if claim.metadata.deletion_timestamp.is_some() {
         return Err(claim_error("PVC is being deleted"));
     }
@@ -74,6 +75,7 @@ pub(crate) fn resolve(
     if phase != "Bound" || bound.is_empty() {
         return Err(claim_error("PVC is not bound"));
     }
+
     let volume = match objects.lookup(Kind::PersistentVolume, "", bound) {
         Lookup::Unknown => return Err(VolumeError::Wait),
         Lookup::Missing => {
@@ -119,6 +121,7 @@ fn mount(
     if let Some(source) = &spec.host_path {
         return host_path::set_up(name, &source.path, source.type_.as_deref(), machine);
     }
+
     if let Some(source) = &spec.local {
         let parts = path::parts("/", &source.path);
         if machine.host_files_mut().get(&parts).is_none() {
@@ -134,6 +137,7 @@ fn mount(
             cleanup: VolumeCleanup::Nothing,
         });
     }
+
     if spec.csi.is_some() || spec.iscsi.is_some() || spec.nfs.is_some() {
         return remote::set_up(request, volume, objects, disks, machine);
     }

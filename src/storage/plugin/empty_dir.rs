@@ -28,6 +28,7 @@ pub fn set_up(
         .filter(|_| in_memory)
         .map(|limit| limit.value().max(0) as u64)
         .filter(|limit| *limit > 0);
+
     let handle = handle(request);
     machine.create_volume(handle.clone(), VolumeOptions { size_limit, in_memory });
     fs_group::apply_to_volume(request, &handle, machine);

@@ -44,6 +44,7 @@ pub fn apply_to_disk(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine
         .security_context
         .as_ref()
         .and_then(|context| context.fs_group_change_policy.as_deref());
+
     let root = machine.volume(handle).map(|volume| &volume.directory.meta);
     let bits = READ_WRITE | DIRECTORY_BITS;
     let root_matches =

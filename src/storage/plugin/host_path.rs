@@ -39,6 +39,7 @@ fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static 
             Err("a file")
         };
     }
+
     match (type_, files.get(&parts)) {
         // Without a type nothing is checked, and the runtime creates a missing path as a directory.
         ("" | "DirectoryOrCreate", None) => {

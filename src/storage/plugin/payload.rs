@@ -71,6 +71,7 @@ pub fn build(
     } else {
         Ok(())
     };
+
     match result {
         Ok(()) => Ok(payload.payload),
         Err(PayloadError::Wait) => Err(VolumeError::Wait),
@@ -116,6 +117,7 @@ fn project(
         };
         config_map(&selection, request, objects, payload)?;
     }
+
     if let Some(source) = &source.secret {
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection {
@@ -126,6 +128,7 @@ fn project(
         };
         secret(&selection, request, objects, payload)?;
     }
+
     if let Some(source) = &source.downward_api {
         downward_api(source.items.as_deref().unwrap_or_default(), mode, request, payload)?;
     }
@@ -149,6 +152,7 @@ fn config_map(
     let found = lookup(Kind::ConfigMap, "configmap", selection, request, objects)?;
     let Some(object) = found else { return Ok(()) };
     let Some(map) = object.get::<ConfigMap>() else { return Ok(()) };
+
     let mut data: BTreeMap<&str, &[u8]> = BTreeMap::new();
     data.extend(map.data.iter().flatten().map(|(key, text)| (key.as_str(), text.as_bytes())));
     data.extend(
@@ -204,6 +208,7 @@ fn select(
         data.iter().for_each(|(key, bytes)| payload.insert(key, bytes, mode_bits(selection.mode)));
         return Ok(());
     }
+
     for item in selection.items {
         match data.get(item.key.as_str()) {
             Some(bytes) => {
@@ -251,6 +256,7 @@ fn downward_api(
         } else {
             continue;
         };
+
         let text = text.map_err(PayloadError::Invalid)?;
         payload.insert(&item.path, text.as_bytes(), mode_bits(item.mode.unwrap_or(mode)));
     }

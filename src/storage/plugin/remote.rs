@@ -26,15 +26,19 @@ pub fn set_up(
     disks: &mut Disks,
     machine: &mut Machine,
 ) -> Result<MountedVolume, VolumeError> {
+    // The kubelet does not attach. It waits until the controller lists the disk in the node's
+    // status.
     let device = volume.device().filter(|_| !skips_attach(volume, objects));
     let mut attached = request.node.into_iter().flat_map(listed_volumes);
     if device.as_ref().is_some_and(|device| attached.all(|one| one.name != *device)) {
         return Err(VolumeError::Wait);
     }
+
     let error = |(operation, text)| VolumeError::Operation(operation, volume.name.clone(), text);
     let disk =
         volume.disk().filter(|_| volume.driver().is_none_or(|driver| driver.runs_on(machine)));
     let disk = disk.ok_or_else(|| error(unregistered_driver(volume)))?;
+
     // The size in a PersistentVolume does not limit an export, and the kubelet does not manage its
     // ownership.
     let is_block_device = disk.type_ != DiskType::Nfs;
@@ -43,6 +47,7 @@ pub fn set_up(
     let handle = disks
         .connect(&disk, &user, machine)
         .ok_or_else(|| error(missing_disk(request, volume, &disk, disks)))?;
+
     let claim = request.volume.persistent_volume_claim.as_ref();
     let read_only =
         volume.is_read_only() || claim.is_some_and(|claim| claim.read_only == Some(true));
@@ -50,6 +55,7 @@ pub fn set_up(
         fs_group::apply_to_disk(request, &handle, machine);
         disks.sync(machine);
     }
+
     let source = MountSource::Volume(handle.clone());
     let cleanup = VolumeCleanup::Disk(handle, user);
     Ok(MountedVolume { source, read_only, is_live: false, device: device.map(Into::into), cleanup })

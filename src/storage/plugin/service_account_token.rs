@@ -108,9 +108,13 @@ impl Token {
             .unwrap_or("default");
         let audience =
             source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
+
+        // The automounted token really lasts much longer than it asks for, for clients that never
+        // read it again. `warnafter` has the time that was asked for.
         let expires = issued + source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
         let is_extended =
             source.expiration_seconds == Some(AUTOMOUNT_TTL_SECONDS) && audience == ISSUER;
+
         self.key.sign(&Claims {
             aud: [audience],
             exp: if is_extended { issued + EXTENDED_TTL_SECONDS } else { expires },

@@ -20,13 +20,16 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         scope.disks.detach(&scope.key.name);
         return None;
     };
+
     let metadata = &attachment.metadata;
     let now = scope.ctx.now;
     let finalizer = format!("external-attacher/{}", scope.driver.name().replace(['.', '/'], "-"));
+    // The finalizer comes first, so that the object cannot disappear while the disk is attached.
     if !metadata.has_finalizer(&finalizer) {
         return (!metadata.is_terminating())
             .then(|| Plan::call(add_finalizer(scope.key, metadata, &finalizer, scope.ctx)));
     }
+
     let requested_at = metadata
         .deletion_timestamp
         .as_ref()
@@ -35,6 +38,7 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     if now < done_at {
         return Some(Plan::after(done_at.since(now)));
     }
+
     if metadata.is_terminating() {
         scope.disks.detach(&scope.key.name);
         return Some(Plan::call(remove_finalizer(scope.key, metadata, &finalizer, scope.ctx)));
@@ -42,11 +46,12 @@ pub(super) fn reconcile(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     if attachment.status.as_ref().is_some_and(|status| status.attached) {
         return None;
     }
+
     let error = attach(attachment, scope)
         .err()
         .map(|message| json!({"message": message, "time": time::time(now)}));
     let status = json!({"attached": error.is_none(), "attachError": error});
-    // To wait as long as it has failed so far doubles the interval.
+    // Waiting as long as it has been failing doubles the interval each time.
     let requeue_after = error.map(|_| now.since(done_at).clamp(RETRY_FIRST, RETRY_LONGEST));
     Some(Plan { requeue_after, ..Plan::call(patch_status(scope.key, &status, scope.ctx)) })
 }
@@ -64,9 +69,11 @@ fn attach(attachment: &VolumeAttachment, scope: &mut Scope<'_, '_>) -> Result<()
         .as_ref()
         .ok_or("pv contained non-csi source that was not migrated")?
         .volume_handle;
+
     if !scope.is_registered_on(node) {
         return Err(format!("CSINode {node} does not contain driver {}", driver.name()));
     }
+
     let disk = driver.disk(handle);
     let zone = scope.zone_of(node);
     scope.disks.open(&disk, volume.capacity(), zone);

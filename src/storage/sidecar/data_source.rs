@@ -20,6 +20,7 @@ pub(super) fn contents(
     let source =
         source.or(claim.data_source_ref.as_ref().map(|source| (&source.kind, &source.name)));
     let Some((kind, name)) = source else { return Ok(None) };
+
     let contents = match kind.as_str() {
         SNAPSHOT => of_snapshot(name, size, scope),
         "PersistentVolumeClaim" => of_claim(name, size, scope),
@@ -39,6 +40,7 @@ fn of_snapshot(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory
     let content =
         content.filter(|content| text(content, ".spec.driver") == Some(scope.driver.name()));
     let content = content.ok_or("snapshot in dataSource not bound or invalid")?;
+
     let handle = text(content, ".status.snapshotHandle")
         .ok_or_else(|| format!("snapshot {name} is not Ready"))?;
     let disk = scope.disks.snapshots.get(handle).ok_or_else(|| not_found(handle))?;
@@ -55,6 +57,7 @@ fn of_claim(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, S
     let claim = scope.caches.get::<PersistentVolumeClaim>(namespace, name).ok_or_else(|| {
         format!("error getting PVC {name} (namespace \"{namespace}\") from api server: persistentvolumeclaim \"{name}\" not found")
     })?;
+
     let volume = claim
         .spec
         .as_ref()
@@ -64,6 +67,7 @@ fn of_claim(name: &str, size: u64, scope: &Scope<'_, '_>) -> Result<Directory, S
         .filter(|one| one.driver() == Some(scope.driver));
     let disk = volume.and_then(|volume| scope.disks.disk(&volume.disk()?));
     let disk = disk.ok_or("claim in dataSource not bound or invalid")?;
+
     match disk.capacity.filter(|needed| size < *needed) {
         Some(needed) => Err(format!(
             "error, new PVC request must be greater than or equal in size to the specified PVC data source, requested {size} but source is {needed}"

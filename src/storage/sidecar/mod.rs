@@ -64,6 +64,7 @@ impl Sidecars {
         if attachment.spec.attacher != self.driver.name() {
             return;
         }
+
         // Its own report of an error must not cut the back-off short.
         let old = delta.old.as_ref().and_then(Object::get::<VolumeAttachment>);
         if attachment.metadata.is_terminating()
@@ -71,6 +72,7 @@ impl Sidecars {
         {
             enqueue.add(delta.object().key());
         }
+
         if let Some(volume) =
             attachment.spec.source.persistent_volume_name.as_deref().filter(|_| delta.is_removal())
         {

@@ -57,11 +57,13 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     let node = claim.metadata.annotation(SELECTED_NODE).filter(|node| !node.is_empty());
     let waits =
         node.is_none() && class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
+    // The name follows from the claim's UID, so a retry cannot create a second disk.
     let name = format!("pvc-{}", claim.metadata.uid());
     let exists = scope.caches.get::<PersistentVolume>("", &name).is_some();
     if is_bound(claim) || claim.metadata.is_terminating() || waits || exists {
         return None;
     }
+
     let object = Object::from(Arc::clone(claim));
     let class_name = class.metadata.name();
     let message = format!(
@@ -69,6 +71,7 @@ pub(super) fn provision(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         scope.key.namespaced_name()
     );
     scope.recorder.event(scope.ctx, &object, EventType::Normal, "Provisioning", message);
+
     match choose_zone(&name, class, node, scope)
         .and_then(|zone| create_volume(name, claim, class, zone, scope))
     {
@@ -117,6 +120,7 @@ fn choose_zone<'a>(
         None if scope.driver == Driver::BuiltIn => return Ok(None),
         None => {}
     }
+
     let nodes = scope
         .caches
         .all::<Node>()
@@ -154,6 +158,7 @@ fn create_volume(
     {
         return Err(error);
     }
+
     let requested =
         spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()?.get("storage"));
     let size = driver.round_up(requested.ok_or("the claim requests no storage")?);
@@ -164,11 +169,13 @@ fn create_volume(
         disk.contents = contents;
     }
     scope.disks.create(id, disk);
+
     let mut volume = with_source(driver, &class.provisioner, handle);
     volume.metadata.name = Some(name);
     volume.spec = volume.spec.map(|source| PersistentVolumeSpec {
         access_modes: spec.access_modes,
         capacity: Some(BTreeMap::from([("storage".to_owned(), size)])),
+        // The volume is born reserved for its claim, so the binder cannot give it to another.
         claim_ref: Some(reference(&Object::from(Arc::clone(claim)))),
         mount_options: class.mount_options.clone(),
         node_affinity: zone.map(|zone| zone_affinity(driver.topology_key(), zone)),
@@ -204,6 +211,7 @@ fn with_source(driver: Driver, provisioner: &str, handle: String) -> PersistentV
             AWSElasticBlockStoreVolumeSource { volume_id: handle, fs_type, ..Default::default() };
         spec.aws_elastic_block_store = Some(source);
     }
+
     if spec.csi.is_none() {
         annotations.insert(MIGRATED_TO.to_owned(), driver.name().to_owned());
     }
@@ -231,6 +239,7 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     if phase != "Released" || policy != "Delete" || !is_ours {
         return None;
     }
+
     let disk = VolumeSpec::persistent(volume).disk()?;
     if let Some(attachment) = scope.disks.attachments_of(&disk).next() {
         let message = format!(
@@ -246,6 +255,7 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         );
         return Some(Plan::failed());
     }
+
     scope.disks.destroy(disk);
     if volume.metadata.is_terminating() {
         return None;

@@ -32,10 +32,12 @@ pub(super) fn resize(scope: &mut Scope<'_, '_>) -> Option<Plan> {
         scope.caches.get::<PersistentVolume>("", claim.spec.as_ref()?.volume_name.as_ref()?)?;
     let spec =
         Some(VolumeSpec::persistent(volume)).filter(|spec| spec.driver() == Some(scope.driver))?;
+
     let mut changed = PersistentVolumeClaim::clone(claim);
     let status = changed.status.get_or_insert_default();
     let allocated = status.allocated_resources.as_ref().and_then(|all| all.get("storage"));
     let mut plan = Plan::none();
+    // Each sync takes one stage and records it in the claim, from which the next one goes on.
     if allocated.is_none_or(|allocated| bytes(allocated) < bytes(&size)) {
         let text = format!("External resizer is resizing volume {}", volume.metadata.name());
         scope.recorder.event(
@@ -58,6 +60,7 @@ pub(super) fn resize(scope: &mut Scope<'_, '_>) -> Option<Plan> {
             Driver::GcePd | Driver::AwsEbs => set_stage(status, FILE_SYSTEM_PENDING, scope.ctx.now),
         }
     }
+
     Some(plan.then(scope.ctx.request_with(Verb::Update, changed).part(Subresource::Status)))
 }
 
@@ -111,6 +114,7 @@ fn set_stage(status: &mut PersistentVolumeClaimStatus, condition: &str, now: Sim
             ),
         ),
     };
+
     status.allocated_resource_statuses = Some([("storage".into(), stage.into())].into());
     status.conditions.get_or_insert_default().push(PersistentVolumeClaimCondition {
         type_: condition.into(),

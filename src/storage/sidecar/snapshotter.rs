@@ -53,6 +53,7 @@ fn take(content: &CustomObject, scope: &mut Scope<'_, '_>) -> Result<Value, Stri
         handle = scope.driver.snapshot_handle(&scope.key.name.replace("snapcontent-", "snapshot-"));
         scope.disks.snapshots.entry(handle.clone()).or_insert(disk);
     }
+
     let size = scope.disks.snapshots.get(&handle).ok_or_else(|| not_found(&handle))?.capacity;
     let nanoseconds = time::timestamp(scope.ctx.now).as_second().saturating_mul(1_000_000_000);
     Ok(

@@ -64,9 +64,12 @@ impl Controller for SnapshotController {
         };
         let content = get(CONTENT, "", &content_name(snapshot), caches)
             .filter(|content| is_for(content, snapshot));
+
         match (snapshot.metadata.has_finalizer(FINALIZER), snapshot.metadata.is_terminating()) {
             (false, true) => Plan::none(),
             (false, false) => Plan::call(add_finalizer(key, &snapshot.metadata, FINALIZER, ctx)),
+            // With the policy Delete the content goes first; the finalizer keeps the snapshot until
+            // then.
             (true, true) => Plan::call(match content.filter(|content| deletes(content)) {
                 Some(content) => ctx.deletion(Kind::Custom(content.kind), &content.metadata),
                 None => remove_finalizer(key, &snapshot.metadata, FINALIZER, ctx),
@@ -113,6 +116,7 @@ fn create_content(
     let (Some(claim), Some(Kind::Custom(kind))) = (claim, kind_named(CONTENT, caches)) else {
         return Err(("SnapshotContentMissing", "VolumeSnapshotContent is missing".to_owned()));
     };
+
     let (driver, handle) = source_volume(snapshot, claim, caches).map_err(|error| {
         (
             "SnapshotContentCreationFailed",
@@ -121,12 +125,16 @@ fn create_content(
     })?;
     let class = class_of(snapshot, &driver, caches)?;
     let object = Object::from(Arc::clone(snapshot));
+
+    // The default class is written into the snapshot, so a later change of the default has no
+    // effect on it.
     if text(snapshot, ".spec.volumeSnapshotClassName").is_none() {
         let spec = json!({"source": snapshot.get_path(".spec.source"), "volumeSnapshotClassName": class.metadata.name()});
         let mut defaulted = CustomObject::clone(snapshot);
         defaulted.fields.insert("spec".into(), spec);
         return Ok(Plan::call(ctx.request_with(Verb::Update, defaulted)));
     }
+
     let mut content = CustomObject::empty(kind);
     content.metadata.name = Some(content_name(snapshot));
     let spec = json!({
@@ -134,6 +142,7 @@ fn create_content(
         "volumeSnapshotClassName": class.metadata.name(), "volumeSnapshotRef": reference(&object),
     });
     content.fields.insert("spec".into(), spec);
+
     let message = format!(
         "Waiting for a snapshot {} to be created by the CSI driver.",
         object.key().namespaced_name()
@@ -179,6 +188,7 @@ fn class_of<'a>(
         );
         return get(CLASS, "", name, caches).ok_or(("GetSnapshotClassFailed", message));
     }
+
     let own = all(CLASS, caches).filter(|class| text(class, ".driver") == Some(driver));
     let defaults: Vec<_> =
         own.filter(|class| class.metadata.annotation(DEFAULT_CLASS) == Some("true")).collect();
@@ -208,6 +218,7 @@ fn report(
     {
         return Ok(Plan::none());
     }
+
     let object = Object::from(Arc::clone(snapshot));
     let name = content.metadata.name();
     let mut status = json!({"boundVolumeSnapshotContentName": name, "readyToUse": is_ready(content), "error": null});
