@@ -40,7 +40,7 @@ impl Controller for ClusterRoleAggregation {
         let Some(role) = caches.get::<ClusterRole>("", &key.name) else { return Plan::none() };
         let Some(aggregation) = &role.aggregation_rule else { return Plan::none() };
 
-        let rules = gathered(role, aggregation, caches);
+        let rules = aggregated_rules(role, aggregation, caches);
         if rules == role.rules.as_deref().unwrap_or_default() {
             return Plan::none();
         }
@@ -61,7 +61,11 @@ fn roles(caches: &Caches) -> impl Iterator<Item = &ClusterRole> {
 }
 
 /// The rules of all selected roles, in the order of their names, without duplicates.
-fn gathered(own: &ClusterRole, aggregation: &AggregationRule, caches: &Caches) -> Vec<PolicyRule> {
+fn aggregated_rules(
+    own: &ClusterRole,
+    aggregation: &AggregationRule,
+    caches: &Caches,
+) -> Vec<PolicyRule> {
     let mut rules: Vec<PolicyRule> = Vec::new();
     for selector in aggregation.cluster_role_selectors.iter().flatten() {
         let Ok(selector) = Selector::from_typed(Some(selector)) else { continue };

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_client::{Caches, Ctx, Request, Verb};
+use podlab_client::{Caches, Call, Ctx, Request, Verb};
 use podlab_model::apps::ControllerRevision;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::meta::controller_reference;
@@ -23,6 +23,8 @@ use super::deployment::hash;
 pub const REVISION_LABEL: &str = "controller-revision-hash";
 /// The label of a StatefulSet's ControllerRevision. Source: `history.ControllerRevisionHashLabel`.
 const HASH_LABEL: &str = "controller.kubernetes.io/hash";
+/// The default of `revisionHistoryLimit`.
+const DEFAULT_LIMIT: i32 = 10;
 
 /// The ControllerRevisions of one owner, oldest first.
 #[derive(Clone, Debug, Default)]
@@ -111,6 +113,22 @@ impl History {
             self.all.iter().filter(|one| !is_live(one.metadata.name())).cloned().collect();
         let count = unused.len().saturating_sub(limit);
         unused.into_iter().take(count).collect()
+    }
+
+    /// The calls that delete the unused revisions beyond `revisionHistoryLimit`, each with `tag`.
+    pub(crate) fn prune(
+        &self,
+        limit: Option<i32>,
+        is_live: impl Fn(&str) -> bool,
+        tag: u64,
+        ctx: &Ctx<'_>,
+    ) -> Vec<Call> {
+        let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT)).unwrap_or(0);
+        let delete = |revision: &Arc<ControllerRevision>| Call {
+            request: ctx.deletion(Kind::ControllerRevision, &revision.metadata),
+            tag,
+        };
+        self.surplus(limit, is_live).iter().map(delete).collect()
     }
 }
 
@@ -204,7 +222,7 @@ fn data(template: &PodTemplateSpec) -> Value {
 /// The Pod template in a revision.
 #[must_use]
 pub fn template(revision: &ControllerRevision) -> Option<PodTemplateSpec> {
-    let mut kept = revision.data.as_ref()?.0.get("spec")?.get("template")?.clone();
-    kept.as_object_mut()?.remove("$patch");
-    podlab_model::from_value(kept).ok()
+    let mut template = revision.data.as_ref()?.0.get("spec")?.get("template")?.clone();
+    template.as_object_mut()?.remove("$patch");
+    podlab_model::from_value(template).ok()
 }

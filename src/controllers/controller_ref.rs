@@ -9,11 +9,17 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_client::{
-    Body, Caches, Ctx, Delta, Enqueue, Outcome, PatchType, Reason, Request, Verb, Verdict,
+    Body, Caches, Call, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason, Request, Verb,
+    Verdict,
 };
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
+
+/// The tag of the call that reads the owner. A controller numbers its own calls below this.
+pub(crate) const CHECK: u64 = 0x100;
+/// The tag of the patches that adopt and release.
+pub(crate) const CLAIM: u64 = 0x101;
 
 #[must_use]
 pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
@@ -128,6 +134,15 @@ impl<R: Resource> ClaimedObjects<R> {
         };
         self.adopt.iter().map(adopt).chain(self.release.iter().map(release)).collect()
     }
+}
+
+/// The first stages of a sync: [`ClaimedObjects::owner_check`], then the patches. Their calls have
+/// the tags [`CHECK`] and [`CLAIM`].
+pub(crate) fn claim_plan(check: Option<Request>, patches: Vec<Request>) -> Plan {
+    let tagged = |tag| move |request| Call { request, tag };
+    Plan::none()
+        .stage(check.into_iter().map(tagged(CHECK)).collect())
+        .stage(patches.into_iter().map(tagged(CLAIM)).collect())
 }
 
 fn patch<R: Resource>(

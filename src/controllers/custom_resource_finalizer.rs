@@ -65,10 +65,9 @@ impl Controller for CustomResourceFinalizer {
         }
 
         // A merge patch replaces the whole list; the resource version guards against a lost update.
-        let kept: Vec<&String> =
+        let remaining: Vec<&String> =
             meta.finalizers.iter().flatten().filter(|one| *one != FINALIZER).collect();
-        let patch =
-            json!({"metadata": {"finalizers": kept, "resourceVersion": meta.resource_version}});
+        let patch = json!({"metadata": {"finalizers": remaining, "resourceVersion": meta.resource_version}});
         let request = ctx.request(Verb::Patch, key.kind, "").named(key.name.clone());
         let finalize =
             Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };

@@ -19,8 +19,8 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
         return None;
     }
 
-    let kept = current.filter(|condition| condition.status == "True");
-    let since = kept.and_then(|condition| condition.last_transition_time.clone());
+    let already_true = current.filter(|condition| condition.status == "True");
+    let since = already_true.and_then(|condition| condition.last_transition_time.clone());
     let condition = PodCondition {
         type_: "DisruptionTarget".to_owned(),
         status: "True".to_owned(),

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Reason, Recorder, Verb, Verdict,
+    Reason, Recorder, Request, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
@@ -41,6 +41,11 @@ const BACKOFF: (SimDuration, SimDuration) =
 
 /// Address family and ports.
 type SliceKey = (&'static str, PortKey);
+
+struct SliceContent {
+    ports: Vec<EndpointPort>,
+    members: Vec<Endpoint>,
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct EndpointSliceMirroringController {
@@ -92,15 +97,15 @@ impl Controller for EndpointSliceMirroringController {
         let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name);
         let service = caches.get::<Service>(&key.namespace, &key.name);
         // A Service with a selector gets its slices from the EndpointSlice controller.
-        let is_by_hand = |service: &&Arc<Service>| {
+        let has_no_selector = |service: &&Arc<Service>| {
             service.spec.as_ref().is_none_or(|spec| spec.selector.is_none())
         };
         let endpoints = endpoints.filter(|endpoints| is_mirrored(&endpoints.metadata));
-        let (Some(endpoints), Some(_)) = (endpoints, service.filter(is_by_hand)) else {
+        let (Some(endpoints), Some(_)) = (endpoints, service.filter(has_no_selector)) else {
             self.tracker.forget(key);
             return existing
                 .iter()
-                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx).request));
+                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx)));
         };
 
         if self.tracker.is_stale(key, &existing) {
@@ -172,8 +177,8 @@ fn wanted(
     endpoints: &Arc<Endpoints>,
     recorder: &mut Recorder,
     ctx: &mut Ctx<'_>,
-) -> BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> {
-    let mut wanted: BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> = BTreeMap::new();
+) -> BTreeMap<SliceKey, SliceContent> {
+    let mut wanted: BTreeMap<SliceKey, SliceContent> = BTreeMap::new();
     let mut invalid = 0;
     let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
@@ -188,10 +193,10 @@ fn wanted(
                 (_, Ok(ip)) => {
                     remaining -= 1;
                     let family = if ip.is_ipv4() { "IPv4" } else { "IPv6" };
-                    let entry = wanted
-                        .entry((family, port_key(&ports)))
-                        .or_insert_with(|| (ports.clone(), Vec::new()));
-                    entry.1.push(endpoint(address, ip, ready));
+                    let entry = wanted.entry((family, port_key(&ports))).or_insert_with(|| {
+                        SliceContent { ports: ports.clone(), members: Vec::new() }
+                    });
+                    entry.members.push(endpoint(address, ip, ready));
                 }
             }
         }
@@ -241,13 +246,13 @@ fn endpoint(address: &EndpointAddress, ip: IpAddr, ready: bool) -> Endpoint {
 fn plan(
     endpoints: &Endpoints,
     existing: &[Arc<EndpointSlice>],
-    wanted: BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)>,
+    wanted: BTreeMap<SliceKey, SliceContent>,
     ctx: &Ctx<'_>,
 ) -> Plan {
     let mut spare: Vec<&Arc<EndpointSlice>> = existing.iter().collect();
     let mut create = Vec::new();
     let mut update = Vec::new();
-    for ((family, key), (ports, members)) in wanted {
+    for ((family, key), SliceContent { ports, members }) in wanted {
         let fits = |slice: &&Arc<EndpointSlice>| {
             slice.address_type == family
                 && port_key(slice.ports.as_deref().unwrap_or_default()) == key
@@ -273,7 +278,7 @@ fn plan(
     for slice in update {
         plan = plan.then(ctx.request_with(Verb::Update, slice));
     }
-    spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx).request))
+    spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx)))
 }
 
 fn slice(
@@ -308,14 +313,13 @@ fn slice(
 }
 
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
-    let none = BTreeMap::new();
     let sorted = |slice: &EndpointSlice| {
         let mut all = slice.endpoints.clone().unwrap_or_default();
         all.sort_by(|one, two| one.addresses.cmp(&two.addresses));
         all
     };
     let annotations =
-        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_else(|| none.clone());
+        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_default();
     old.metadata.labels == new.metadata.labels
         && annotations(old) == annotations(new)
         && old.metadata.owners().first().map(|owner| &owner.uid)
@@ -330,9 +334,9 @@ fn renamed(mut slice: EndpointSlice, old: &EndpointSlice) -> EndpointSlice {
     slice
 }
 
-fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Call {
+fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Request {
     let options =
         DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
-    Call { request: request.named(slice.metadata.name()).body(Body::Delete(options)), tag: 0 }
+    request.named(slice.metadata.name()).body(Body::Delete(options))
 }

@@ -42,7 +42,9 @@ impl Controller for EphemeralVolumeController {
             Object::Pod(pod) if delta.old.is_none() => add(pod),
             // A claim that is deleted while its Pod exists is created again.
             Object::PersistentVolumeClaim(claim) if delta.is_removal() => {
-                caches.list::<Pod>(claim.metadata.namespace()).for_each(add);
+                for pod in caches.list::<Pod>(claim.metadata.namespace()) {
+                    add(pod);
+                }
             }
             _ => {}
         }

@@ -43,6 +43,7 @@ mod selected_pods;
 pub mod service_account;
 pub mod service_account_token;
 pub mod stateful_set;
+mod status_counts;
 pub mod taint_eviction;
 pub mod ttl;
 pub mod ttl_after_finished;

@@ -20,7 +20,7 @@ use super::rest_mapper::preferred_kind;
 /// The name of the lease and the event source.
 const NAME: &str = "kube-controller-manager";
 /// Informers of custom kinds are numbered from here, above those of built-in kinds.
-const DECLARED: u16 = 0x1000;
+const FIRST_CUSTOM_INFORMER: u16 = 0x1000;
 
 /// An instance of kube-controller-manager.
 #[derive(Clone)]
@@ -68,7 +68,7 @@ impl ControllerManager {
             busy: BTreeSet::new(),
             have_caches_synced: false,
             elector: None,
-            next_informer: DECLARED,
+            next_informer: FIRST_CUSTOM_INFORMER,
         }
     }
 
@@ -158,7 +158,7 @@ impl ControllerManager {
     fn on_informer(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let Some(informer) = self.caches.informer_for(&incoming) else { return };
         let deltas = informer.handle(incoming, ctx);
-        self.watch_declared(&deltas, ctx);
+        self.watch_custom_kinds(&deltas, ctx);
         if self.leads() {
             self.distribute(&deltas, ctx);
             self.work(ctx);
@@ -167,7 +167,7 @@ impl ControllerManager {
 
     /// Starts and stops the informers of custom kinds, if a controller wants them. Source:
     /// `(*GarbageCollector).Sync`, which finds new kinds by discovery every 30 seconds.
-    fn watch_declared(&mut self, deltas: &[Delta], ctx: &mut Ctx<'_>) {
+    fn watch_custom_kinds(&mut self, deltas: &[Delta], ctx: &mut Ctx<'_>) {
         for delta in deltas {
             let Some(definition) = CustomResourceDefinition::of(delta.object()) else { continue };
             if !self.runners.iter().any(|runner| runner.controller().watches_custom()) {
@@ -187,15 +187,15 @@ impl ControllerManager {
         }
     }
 
-    fn on_response(&mut self, ticket: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
+    fn on_response(&mut self, call: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let Some((number, runner)) =
-            self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(ticket))
+            self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(call))
         else {
             self.on_informer(incoming, ctx);
             return;
         };
         if let Incoming::Response { outcome, .. } = incoming {
-            runner.on_outcome(ticket, &outcome, ctx);
+            runner.on_outcome(call, &outcome, ctx);
             runner.work(&self.caches, ctx);
             self.busy.insert(number);
         }

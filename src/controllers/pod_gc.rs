@@ -37,8 +37,6 @@ pub struct PodGarbageCollector {
     unscheduled: BTreeSet<ObjectKey>,
     /// Missing nodes, and since when they are known to be missing.
     missing: BTreeMap<Arc<str>, SimTime>,
-    /// Pods to delete, with reason and message of their DisruptionTarget condition.
-    to_delete: BTreeMap<ObjectKey, Option<(&'static str, &'static str)>>,
     /// The Pods of a node that is being looked up.
     orphans: BTreeMap<ObjectKey, Vec<Arc<Pod>>>,
 }
@@ -58,10 +56,9 @@ impl Controller for PodGarbageCollector {
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, _: &mut Enqueue) {
         let Some(pod) = delta.object().get::<Pod>() else { return };
-        let is_there = !delta.is_removal();
-        let has_terminated = is_there && pod.is_terminal();
-        let is_unscheduled =
-            is_there && pod.metadata.is_terminating() && pod.node_name().is_empty();
+        let exists = !delta.is_removal();
+        let has_terminated = exists && pod.is_terminal();
+        let is_unscheduled = exists && pod.metadata.is_terminating() && pod.node_name().is_empty();
         // The tests for emptiness save building a key for each change of each Pod.
         if has_terminated || !self.terminated.is_empty() {
             self.terminated.remove(&delta.object().key());
@@ -84,19 +81,18 @@ impl Controller for PodGarbageCollector {
     }
 
     fn on_tick(&mut self, caches: &Caches, enqueue: &mut Enqueue, _: &mut Ctx<'_>) {
-        let mut to_delete: Vec<(ObjectKey, Option<(&str, &str)>)> = Vec::new();
+        let mut to_delete: Vec<ObjectKey> = Vec::new();
         if self.terminated.len() > THRESHOLD {
             let mut oldest: Vec<_> = self.terminated.iter().collect();
             oldest.sort_by_key(|(_, (evicted, created))| (!*evicted, *created));
             let surplus = self.terminated.len() - THRESHOLD;
-            to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| (key.clone(), None)));
+            to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| key.clone()));
         }
 
-        to_delete.extend(self.unscheduled.iter().map(|key| (key.clone(), None)));
+        to_delete.extend(self.unscheduled.iter().cloned());
         to_delete.extend(out_of_service(caches));
 
-        for (key, condition) in to_delete {
-            self.to_delete.insert(key.clone(), condition);
+        for key in to_delete {
             enqueue.add(key);
         }
         self.look_for_missing_nodes(caches, enqueue);
@@ -116,9 +112,8 @@ impl Controller for PodGarbageCollector {
             return Plan::none().stage(vec![Call { request, tag: NODE }]);
         }
 
-        let condition = self.to_delete.remove(key).flatten();
         let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name) else { return Plan::none() };
-        delete(std::slice::from_ref(pod), condition, ctx)
+        delete(std::slice::from_ref(pod), None, ctx)
     }
 
     fn on_outcome(
@@ -185,7 +180,7 @@ impl PodGarbageCollector {
 }
 
 /// Pods that are being deleted on nodes with the taint [`OUT_OF_SERVICE`].
-fn out_of_service(caches: &Caches) -> Vec<(ObjectKey, Option<(&'static str, &'static str)>)> {
+fn out_of_service(caches: &Caches) -> Vec<ObjectKey> {
     let is_down = |node: &&Arc<Node>| {
         node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready()
     };
@@ -193,36 +188,33 @@ fn out_of_service(caches: &Caches) -> Vec<(ObjectKey, Option<(&'static str, &'st
         caches.all::<Node>().filter(is_down).flat_map(|node| caches.pods_on(node.metadata.name()));
     let key =
         |pod: &Arc<Pod>| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-    pods.filter(|pod| pod.metadata.is_terminating()).map(|pod| (key(pod), None)).collect()
+    pods.filter(|pod| pod.metadata.is_terminating()).map(key).collect()
 }
 
 /// Sets the phase Failed and deletes the Pods with grace period 0, as there is no kubelet that
 /// could confirm it.
 fn delete(pods: &[Arc<Pod>], condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Plan {
-    let status = |pod: &Arc<Pod>| {
-        let with_condition =
-            condition.and_then(|(reason, text)| with_disruption_target(pod, reason, text, ctx.now));
-        if pod.is_terminal() {
-            return None;
-        }
+    let running = pods.iter().filter(|pod| !pod.is_terminal());
+    Plan::none()
+        .stage(running.map(|pod| mark_failed(pod, condition, ctx)).collect())
+        .stage(pods.iter().map(|pod| force_delete(pod, ctx)).collect())
+}
 
-        let mut pod = with_condition.unwrap_or_else(|| (**pod).clone());
-        pod.status_mut().phase = Some(PodPhase::Failed.into());
-        let request = ctx
-            .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
-            .named(pod.metadata.name());
-        let request = request.part(Subresource::Status).body(Body::StatusOf(pod.into()));
-        Some(Call { request, tag: 0 })
-    };
+/// `condition` is the reason and message of a DisruptionTarget condition.
+fn mark_failed(pod: &Pod, condition: Option<(&str, &str)>, ctx: &Ctx<'_>) -> Call {
+    let with_condition =
+        condition.and_then(|(reason, text)| with_disruption_target(pod, reason, text, ctx.now));
+    let mut pod = with_condition.unwrap_or_else(|| pod.clone());
+    pod.status_mut().phase = Some(PodPhase::Failed.into());
 
-    let remove = |pod: &Arc<Pod>| {
-        let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
-        let request = ctx
-            .request(Verb::Delete, Kind::Pod, pod.metadata.namespace())
-            .named(pod.metadata.name());
-        Call { request: request.body(Body::Delete(options)), tag: 0 }
-    };
+    let request =
+        ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+    Call { request: request.part(Subresource::Status).body(Body::StatusOf(pod.into())), tag: 0 }
+}
 
-    let failed = pods.iter().filter_map(status).collect();
-    Plan::none().stage(failed).stage(pods.iter().map(remove).collect())
+fn force_delete(pod: &Pod, ctx: &Ctx<'_>) -> Call {
+    let options = DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
+    let request =
+        ctx.request(Verb::Delete, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
+    Call { request: request.body(Body::Delete(options)), tag: 0 }
 }

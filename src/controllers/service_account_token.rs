@@ -51,8 +51,8 @@ impl TokensController {
         fill("namespace", &|| namespace.to_owned());
         fill("token", &|| self.token(secret, account));
 
-        let notes = filled.metadata.annotations.get_or_insert_default();
-        notes.insert(ACCOUNT_UID.to_owned(), uid.to_owned());
+        let annotations = filled.metadata.annotations.get_or_insert_default();
+        annotations.insert(ACCOUNT_UID.to_owned(), uid.to_owned());
         (filled != *secret).then_some(filled)
     }
 
@@ -97,13 +97,13 @@ impl Controller for TokensController {
         } else if object.kind() == Kind::ServiceAccount {
             let secrets = caches.list::<Secret>(object.namespace());
             let own = secrets.filter(|secret| account_of(secret) == Some(object.name()));
-            own.for_each(|secret| {
+            for secret in own {
                 enqueue.add(ObjectKey::new(
                     Kind::Secret,
                     object.namespace(),
                     secret.metadata.name(),
-                ))
-            });
+                ));
+            }
         }
     }
 

@@ -13,6 +13,7 @@ use podlab_client::{
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{Node, ObjectReference, Taint, Toleration};
 use podlab_model::node::NodeExt;
+use podlab_model::toleration::tolerates;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::disruption_target::with_disruption_target;
@@ -59,22 +60,7 @@ pub fn toleration_time<'a>(
     })
 }
 
-/// Source: `core/v1/toleration.go`, `ToleratesTaint`.
-fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
-    let fits = |own: &Option<String>, of_taint: &str| {
-        own.as_deref().is_none_or(|own| own.is_empty() || own == of_taint)
-    };
-    let value = |one: &Option<String>| one.clone().unwrap_or_default();
-    fits(&toleration.effect, &taint.effect)
-        && fits(&toleration.key, &taint.key)
-        && match toleration.operator.as_deref() {
-            Some("Exists") => true,
-            None | Some("" | "Equal") => value(&toleration.value) == value(&taint.value),
-            Some(_) => false,
-        }
-}
-
-fn evicting(node: &Node) -> impl Iterator<Item = &Taint> {
+fn no_execute_taints(node: &Node) -> impl Iterator<Item = &Taint> {
     node.taints().iter().filter(|taint| taint.effect == "NoExecute")
 }
 
@@ -96,7 +82,7 @@ impl Controller for TaintEvictionController {
         let new = delta.new.as_ref();
         if delta.object().kind() == Kind::Node {
             let taints = |node: Option<&Arc<Node>>| {
-                node.map(|node| evicting(node).cloned().collect::<Vec<_>>())
+                node.map(|node| no_execute_taints(node).cloned().collect::<Vec<_>>())
             };
             let old = taints(old.and_then(|old| old.get()));
             let new = taints(new.and_then(|new| new.get()));
@@ -119,7 +105,7 @@ impl Controller for TaintEvictionController {
         let tainted = || {
             caches
                 .get::<Node>("", pod.node_name())
-                .is_some_and(|node| evicting(node).next().is_some())
+                .is_some_and(|node| no_execute_taints(node).next().is_some())
         };
 
         if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
@@ -137,7 +123,10 @@ impl Controller for TaintEvictionController {
         let pod = caches.get::<Pod>(&key.namespace, &key.name);
         let node = pod.and_then(|pod| caches.get::<Node>("", pod.node_name()));
         let toleration_time = pod.zip(node).map_or(TolerationTime::Forever, |(pod, node)| {
-            toleration_time(evicting(node), pod.spec.tolerations.as_deref().unwrap_or_default())
+            toleration_time(
+                no_execute_taints(node),
+                pod.spec.tolerations.as_deref().unwrap_or_default(),
+            )
         });
 
         let Some((pod, TolerationTime::For(span))) = pod.map(|pod| (pod, toleration_time)) else {
@@ -149,12 +138,12 @@ impl Controller for TaintEvictionController {
         // leader therefore starts it again.
         let due = match self.scheduled.get(key).copied() {
             Some(None) => return Plan::none(),
-            Some(Some(set)) if set.at <= ctx.now => set.at,
+            Some(Some(scheduled)) if scheduled.at <= ctx.now => scheduled.at,
             // A scheduled eviction keeps its time unless the toleration has become shorter.
-            Some(Some(set)) if set.since + span >= set.at => set.at,
-            Some(Some(set)) => {
+            Some(Some(scheduled)) if scheduled.since + span >= scheduled.at => scheduled.at,
+            Some(Some(scheduled)) => {
                 self.cancel(key, recorder, ctx);
-                self.schedule(key, set.since, set.since + span)
+                self.schedule(key, scheduled.since, scheduled.since + span)
             }
             None => self.schedule(key, ctx.now, ctx.now + span),
         };
@@ -196,7 +185,7 @@ impl Controller for TaintEvictionController {
 impl TaintEvictionController {
     /// The scheduled evictions with their times.
     pub fn pending(&self) -> impl Iterator<Item = (&ObjectKey, SimTime)> {
-        self.scheduled.iter().filter_map(|(key, set)| Some((key, set.as_ref()?.at)))
+        self.scheduled.iter().filter_map(|(key, scheduled)| Some((key, scheduled.as_ref()?.at)))
     }
 
     fn schedule(&mut self, key: &ObjectKey, since: SimTime, at: SimTime) -> SimTime {

@@ -13,10 +13,22 @@ use podlab_model::{Kind, Meta, ObjectKey};
 
 /// Source: `core.ObjectTTLAnnotationKey`.
 const ANNOTATION: &str = "node.alpha.kubernetes.io/ttl";
-/// Fewest and most nodes of a step, and its seconds. The steps overlap, so that one node more or
-/// less changes nothing. Source: `ttlBoundaries`.
-const STEPS: [(usize, usize, u32); 5] =
-    [(0, 100, 0), (90, 500, 15), (450, 1000, 30), (900, 2000, 60), (1800, usize::MAX, 300)];
+
+/// The TTL for clusters of a range of sizes.
+struct Step {
+    min_nodes: usize,
+    max_nodes: usize,
+    seconds: u32,
+}
+
+/// The steps overlap, so that one node more or less changes nothing. Source: `ttlBoundaries`.
+const STEPS: [Step; 5] = [
+    Step { min_nodes: 0, max_nodes: 100, seconds: 0 },
+    Step { min_nodes: 90, max_nodes: 500, seconds: 15 },
+    Step { min_nodes: 450, max_nodes: 1000, seconds: 30 },
+    Step { min_nodes: 900, max_nodes: 2000, seconds: 60 },
+    Step { min_nodes: 1800, max_nodes: usize::MAX, seconds: 300 },
+];
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TtlController {
@@ -36,7 +48,7 @@ impl Controller for TtlController {
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
         if delta.is_removal() {
             self.nodes = self.nodes.saturating_sub(1);
-            if STEPS.get(self.step).is_some_and(|(fewest, ..)| self.nodes < *fewest) {
+            if STEPS.get(self.step).is_some_and(|step| self.nodes < step.min_nodes) {
                 self.step -= 1;
             }
             return;
@@ -44,7 +56,7 @@ impl Controller for TtlController {
 
         if delta.old.is_none() {
             self.nodes += 1;
-            if STEPS.get(self.step).is_some_and(|(_, most, _)| self.nodes > *most) {
+            if STEPS.get(self.step).is_some_and(|step| self.nodes > step.max_nodes) {
                 self.step += 1;
             }
         }
@@ -87,11 +99,11 @@ impl TtlController {
     /// The annotation of each node, once the controller has seen this many.
     #[must_use]
     pub fn annotation_for(nodes: usize) -> (&'static str, String) {
-        let step = STEPS.iter().take_while(|(_, most, _)| nodes > *most).count();
+        let step = STEPS.iter().take_while(|step| nodes > step.max_nodes).count();
         (ANNOTATION, Self { nodes, step }.seconds())
     }
 
     fn seconds(&self) -> String {
-        STEPS.get(self.step).map_or(0, |(.., seconds)| *seconds).to_string()
+        STEPS.get(self.step).map_or(0, |step| step.seconds).to_string()
     }
 }

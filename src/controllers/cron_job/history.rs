@@ -19,14 +19,14 @@ pub fn surplus(cron: &CronJob, jobs: &[Arc<Job>]) -> Vec<Arc<Job>> {
     surplus
 }
 
-fn oldest(jobs: &[Arc<Job>], ending: &str, kept: i32) -> Vec<Arc<Job>> {
+fn oldest(jobs: &[Arc<Job>], ending: &str, limit: i32) -> Vec<Arc<Job>> {
     let mut ended: Vec<_> =
         jobs.iter().filter(|job| holding(job, ending).is_some()).cloned().collect();
     let started = |job: &Job| {
         job.status.as_ref().and_then(|status| status.start_time.as_ref().map(|at| at.0))
     };
     ended.sort_by_key(|job| (started(job), job.metadata.name.clone()));
-    let count = ended.len().saturating_sub(usize::try_from(kept).unwrap_or(0));
+    let count = ended.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
     ended.truncate(count);
     ended
 }

@@ -300,7 +300,7 @@ impl Sync {
 
     fn schedule(
         &mut self,
-        plan: Plan,
+        mut plan: Plan,
         jobs: &[Arc<Job>],
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
@@ -356,7 +356,6 @@ impl Sync {
         }
 
         let is_busy = self.status.active.as_ref().is_some_and(|active| !active.is_empty());
-        let mut plan = plan;
         match spec.concurrency_policy.as_deref() {
             Some("Forbid") if is_busy => {
                 let text = "Not starting job because prior execution is running and concurrency policy is Forbid";

@@ -50,11 +50,11 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
 #[must_use]
 pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> Vec<SimTime> {
     // More than 100 are reported as too many, so a few more than that are enough.
-    const KEPT: usize = 128;
+    const MAX_TIMES: usize = 128;
     let mut found = Vec::new();
     let mut at = earliest;
     while let Some(due) = next(schedule, at).filter(|due| *due <= now) {
-        if found.len() >= KEPT {
+        if found.len() >= MAX_TIMES {
             found.remove(0);
         }
         found.push(due);
@@ -86,14 +86,14 @@ pub fn text(at: SimTime) -> String {
 
 /// Minute, hour, day of the month, month and day of the week, in the order of a cron expression.
 fn fields(at: u64, zone: &TimeZone) -> (u32, u32, u32, u32, u32) {
-    let schedule = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
+    let local = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
     let number = |value: i8| u32::try_from(value).unwrap_or(0);
-    let weekday = number(schedule.weekday().to_sunday_zero_offset());
+    let weekday = number(local.weekday().to_sunday_zero_offset());
     (
-        number(schedule.minute()),
-        number(schedule.hour()),
-        number(schedule.day()),
-        number(schedule.month()),
+        number(local.minute()),
+        number(local.hour()),
+        number(local.day()),
+        number(local.month()),
         weekday,
     )
 }

@@ -22,17 +22,19 @@ use podlab_client::{
     Verb, Verdict,
 };
 use podlab_engine::SimDuration;
-use podlab_model::apps::{ControllerRevision, DaemonSet, DaemonSetStatus};
+use podlab_model::apps::{DaemonSet, DaemonSetStatus};
 use podlab_model::core::Node;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_history::History;
 use super::controller_ref::{
-    ClaimedObjects, Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, ClaimedObjects, Orphans, claim_objects, claim_plan, enqueue_adopters,
+    owner_check_verdict, patch_verdict,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
+use super::replicaset::status::availability_delay;
 use backoff::FailedPodsBackoff;
 pub use rollout_status::rollout_status;
 use state::DaemonSetState;
@@ -41,8 +43,6 @@ const REVISION: u64 = 1;
 const CREATE: u64 = 2;
 const DELETE: u64 = 3;
 const PRUNE: u64 = 4;
-const CHECK: u64 = 5;
-const ADOPT: u64 = 6;
 
 #[derive(Clone, Debug, Default)]
 pub struct DaemonSetController {
@@ -94,7 +94,9 @@ impl Controller for DaemonSetController {
                 enqueue.add(object.key());
             }
             Kind::Node => {
-                self.states.values_mut().for_each(|state| state.observe_node(object.name()));
+                for state in self.states.values_mut() {
+                    state.observe_node(object.name());
+                }
                 if let Some(node) = Node::of(object).filter(|_| node::is_relevant(delta)) {
                     for set in
                         caches.all::<DaemonSet>().filter(|set| node::affects(set, node, caches))
@@ -136,7 +138,7 @@ impl Controller for DaemonSetController {
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
-        let hash = template_revision.name().rsplit('-').next().unwrap_or_default();
+        let hash = hash_of(template_revision.name());
 
         // The state of the last sync is reused unless a Pod has to be adopted or released.
         let orphans = || self.orphans.in_namespace::<Pod>(&key.namespace, caches);
@@ -159,10 +161,7 @@ impl Controller for DaemonSetController {
         let check = check.or_else(|| revisions.owner_check(Kind::DaemonSet, &set.metadata, ctx));
         let mut patches = revisions.patches(Kind::DaemonSet, &set.metadata, ctx);
         patches.extend(daemons.patches(Kind::DaemonSet, &set.metadata, ctx));
-        let tagged = |tag| move |request| Call { request, tag };
-        let plan = Plan::none()
-            .stage(check.into_iter().map(tagged(CHECK)).collect())
-            .stage(patches.into_iter().map(tagged(ADOPT)).collect());
+        let mut plan = claim_plan(check, patches);
 
         // The collision count is a part of the hash, so the next sync finds another name.
         if template_revision.collides(caches) {
@@ -182,7 +181,6 @@ impl Controller for DaemonSetController {
         let pods = PodControl::of(object);
         let status = Some(status::status(set, &state));
         let mut sync = Sync { set: Arc::clone(set), status, pods, retry_after: state.next_check() };
-        let mut plan = plan;
 
         // Until the cache shows the Pods that the last sync created and deleted, acting on it would
         // do the same again.
@@ -197,16 +195,8 @@ impl Controller for DaemonSetController {
             );
         }
 
-        let limit = usize::try_from(spec.revision_history_limit.unwrap_or(10)).unwrap_or(0);
-        let prune = |one: &Arc<ControllerRevision>| {
-            let request = ctx.deletion(Kind::ControllerRevision, &one.metadata);
-            Call { request, tag: PRUNE }
-        };
-        let is_live = |name: &str| {
-            name == template_revision.name()
-                || state.uses(name.rsplit('-').next().unwrap_or_default())
-        };
-        plan = plan.stage(history.surplus(limit, is_live).iter().map(prune).collect());
+        let is_live = |name: &str| name == template_revision.name() || state.uses(hash_of(name));
+        plan = plan.stage(history.prune(spec.revision_history_limit, is_live, PRUNE, ctx));
 
         if daemons.adopt.is_empty() && daemons.release.is_empty() {
             self.states.insert(key.clone(), state);
@@ -228,7 +218,7 @@ impl Controller for DaemonSetController {
         };
         match call.tag {
             CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
-            ADOPT => patch_verdict(outcome),
+            CLAIM => patch_verdict(outcome),
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
             DELETE => sync.pods.on_deleted(
                 &call.request.name,
@@ -279,7 +269,9 @@ impl DaemonSetController {
         orphans.observe(delta);
 
         for pod in delta.old.iter().chain(&delta.new).filter_map(Pod::of) {
-            self.states.values_mut().for_each(|state| state.observe_pod(pod));
+            for state in self.states.values_mut() {
+                state.observe_pod(pod);
+            }
         }
         if !delta.is_removal() {
             enqueue_adopters::<DaemonSet>(
@@ -303,17 +295,13 @@ impl DaemonSetController {
                 self.expectations.creation_observed(&key);
             }
             // A graceful deletion can take long, so it counts from the deletion timestamp on.
-            let was_ending = delta.old.as_ref().is_some_and(|old| old.is_terminating());
-            if delta.is_removal() || (object.is_terminating() && !was_ending) {
+            let was_terminating = delta.old.as_ref().is_some_and(|old| old.is_terminating());
+            if delta.is_removal() || (object.is_terminating() && !was_terminating) {
                 self.expectations.deletion_observed(&key, object.uid());
             }
             let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
             if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
-                // One more second, since timestamps are cut to whole ones.
-                enqueue.add_after(
-                    key.clone(),
-                    SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1),
-                );
+                enqueue.add_after(key.clone(), availability_delay(min_ready));
             }
         }
 
@@ -361,4 +349,9 @@ impl Sync {
         let creations = self.pods.create(pods, CREATE, expectations, ctx);
         plan.slow_start(creations).stage(self.pods.delete(&steps.delete, DELETE, expectations, ctx))
     }
+}
+
+/// A ControllerRevision is named `SET-HASH`.
+fn hash_of(revision: &str) -> &str {
+    revision.rsplit('-').next().unwrap_or_default()
 }

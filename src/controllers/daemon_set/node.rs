@@ -75,7 +75,8 @@ fn tolerates(tolerations: &[Toleration], node: &Node, effect: &str) -> bool {
 #[must_use]
 pub fn is_relevant(delta: &Delta) -> bool {
     let node = |side: &Option<Object>| side.as_ref().and_then(Node::of).cloned();
-    let (Some(new), old) = (node(&delta.new), node(&delta.old)) else { return false };
+    let Some(new) = node(&delta.new) else { return false };
+    let old = node(&delta.old);
     let taints = |node: &Node| node.spec.as_ref().and_then(|spec| spec.taints.clone());
     old.is_none_or(|old| old.metadata.labels != new.metadata.labels || taints(&old) != taints(&new))
 }
@@ -84,13 +85,13 @@ pub fn is_relevant(delta: &Delta) -> bool {
 /// status counts a Pod that may stay until the next sync. Source: `syncNodeUpdate`.
 #[must_use]
 pub fn affects(set: &DaemonSet, node: &Node, caches: &Caches) -> bool {
-    let is_there = caches
+    let has_pod = caches
         .pods_on(node.metadata.name())
         .any(|pod| pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid()));
-    let has_stray = set.status.as_ref().is_some_and(|status| status.number_misscheduled > 0);
+    let has_misscheduled = set.status.as_ref().is_some_and(|status| status.number_misscheduled > 0);
     match fit(set, node) {
-        NodeFit::ShouldRun => !is_there || has_stray,
-        NodeFit::ShouldContinueRunning => is_there && has_stray,
-        NodeFit::ShouldNotRun => is_there,
+        NodeFit::ShouldRun => !has_pod || has_misscheduled,
+        NodeFit::ShouldContinueRunning => has_pod && has_misscheduled,
+        NodeFit::ShouldNotRun => has_pod,
     }
 }

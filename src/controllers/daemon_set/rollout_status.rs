@@ -5,15 +5,15 @@ use std::sync::Arc;
 use crate::controller_history::REVISION_LABEL;
 use crate::deployment::bounds::scaled;
 use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
+use crate::status_counts::to_i32;
 use podlab_client::Caches;
 use podlab_model::apps::{ControllerRevision, DaemonSet};
 use podlab_model::{Meta, Pod};
 
 #[must_use]
 pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
-    let (Some(spec), status) = (&set.spec, set.status.clone().unwrap_or_default()) else {
-        return RolloutStatus::Progressing;
-    };
+    let Some(spec) = &set.spec else { return RolloutStatus::Progressing };
+    let status = set.status.clone().unwrap_or_default();
     if status.observed_generation < set.metadata.generation {
         return RolloutStatus::NotObserved;
     }
@@ -40,23 +40,23 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
         );
     }
 
-    let sick: Vec<BlockingPod> =
+    let not_ready: Vec<BlockingPod> =
         pods.iter().filter(|pod| !pod.is_ready()).map(|pod| BlockingPod::of(pod)).collect();
-    if sick.is_empty() {
+    if not_ready.is_empty() {
         return RolloutStatus::Progressing;
     }
 
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
     let limit = |number| scaled(number, desired, true);
     let surge = limit(rolling.and_then(|rolling| rolling.max_surge.as_ref()));
-    let missing = rolling
+    let max_unavailable = rolling
         .and_then(|rolling| rolling.max_unavailable.as_ref())
         .map_or(1, |number| limit(Some(number)));
     RolloutStatus::WaitsForNewPods(RollingUpdateStatus {
         updated: (updated, desired),
-        total: (i32::try_from(pods.len()).unwrap_or(i32::MAX), desired.saturating_add(surge)),
-        available: (available, desired.saturating_sub(missing.max(i32::from(surge == 0)))),
-        pods: sick,
+        total: (to_i32(pods.len()), desired.saturating_add(surge)),
+        available: (available, desired.saturating_sub(max_unavailable.max(i32::from(surge == 0)))),
+        pods: not_ready,
         timed_out: false,
     })
 }

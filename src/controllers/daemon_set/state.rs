@@ -74,16 +74,15 @@ impl DaemonSetState {
             let Some(name) = pods::target_node(pod) else { continue };
             by_node.entry(name).or_default().push(Arc::clone(pod));
         }
-        let (nodes, groups, revisions, dirty) = Default::default();
 
         let mut state = Self {
             set: Arc::clone(set),
             now,
             hash: hash.to_owned(),
-            nodes,
-            groups,
-            revisions,
-            dirty,
+            nodes: Arc::default(),
+            groups: Arc::default(),
+            revisions: BTreeMap::new(),
+            dirty: BTreeMap::new(),
         };
 
         for (name, pods) in by_node {
@@ -287,14 +286,14 @@ impl DaemonSetState {
 
     /// Deletes the surplus Pods of a node. Source: `podsShouldBeOnNode`.
     fn manage_node(&self, name: &str, node_pods: &NodePods, steps: &mut Steps) {
-        let ending = |pod: &&Arc<Pod>| pod.metadata.is_terminating();
+        let staying = node_pods.pods.iter().filter(|pod| !pod.metadata.is_terminating());
         if node_pods.fit == NodeFit::ShouldNotRun {
-            steps.delete.extend(node_pods.pods.iter().filter(|pod| !ending(pod)).cloned());
+            steps.delete.extend(staying.cloned());
             return;
         }
 
         let mut running = Vec::new();
-        for pod in node_pods.pods.iter().filter(|pod| !ending(pod)) {
+        for pod in staying {
             if pod.has_phase(PodPhase::Failed) {
                 steps.failed.push((Arc::clone(pod), name.to_owned()));
             } else if pod.is_terminal() {
@@ -322,11 +321,11 @@ impl DaemonSetState {
     fn limit(
         &self,
         field: impl Fn(&podlab_model::apps::RollingUpdateDaemonSet) -> Option<IntOrString>,
-        otherwise: usize,
+        default: usize,
     ) -> usize {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         match strategy.and_then(|strategy| strategy.rolling_update.as_ref()).and_then(field) {
-            None => otherwise,
+            None => default,
             Some(IntOrString::Int(number)) => usize::try_from(number).unwrap_or(0),
             Some(IntOrString::String(text)) => {
                 let percent: usize =
@@ -344,7 +343,7 @@ impl DaemonSetState {
             return self.surge(surge, steps);
         }
 
-        let most = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
+        let max_unavailable = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
         // Nodes without a Pod do not count: one is being created, or none should run there.
         let unavailable = [Group::OldUnavailable, Group::OldAndNew, Group::Replacing]
             .map(|group| self.groups.count(group));
@@ -355,11 +354,12 @@ impl DaemonSetState {
         // Deleting a Pod that is unavailable anyway costs no availability.
         steps.delete.extend(old_pods(Group::OldUnavailable));
         steps.delete.extend(
-            old_pods(Group::OldAvailable).take(most.saturating_sub(unavailable.iter().sum())),
+            old_pods(Group::OldAvailable)
+                .take(max_unavailable.saturating_sub(unavailable.iter().sum())),
         );
     }
 
-    fn surge(&self, most: usize, steps: &mut Steps) {
+    fn surge(&self, max_surge: usize, steps: &mut Steps) {
         // An old Pod goes only when the new one beside it is available.
         let mut surging = 0;
         for pods in self.pods_in(Group::OldAndNew) {
@@ -373,6 +373,8 @@ impl DaemonSetState {
 
         // An unavailable Pod is replaced without using the surge.
         steps.create.extend(self.names_in(Group::OldUnavailable));
-        steps.create.extend(self.names_in(Group::OldAvailable).take(most.saturating_sub(surging)));
+        steps
+            .create
+            .extend(self.names_in(Group::OldAvailable).take(max_surge.saturating_sub(surging)));
     }
 }

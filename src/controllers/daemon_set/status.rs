@@ -6,11 +6,12 @@ use podlab_model::apps::{DaemonSet, DaemonSetStatus};
 
 use super::node_groups::Group;
 use super::state::DaemonSetState;
+use crate::status_counts::{omit_zero, to_i32};
 
 #[must_use]
 pub fn status(set: &DaemonSet, state: &DaemonSetState) -> DaemonSetStatus {
     let old = set.status.clone().unwrap_or_default();
-    let count = |group| i32::try_from(state.groups.count(group)).unwrap_or(i32::MAX);
+    let count = |group| to_i32(state.groups.count(group));
     DaemonSetStatus {
         observed_generation: set.metadata.generation,
         collision_count: old.collision_count,
@@ -23,9 +24,4 @@ pub fn status(set: &DaemonSet, state: &DaemonSetState) -> DaemonSetStatus {
         number_available: omit_zero(count(Group::Available)),
         number_unavailable: omit_zero(count(Group::Desired) - count(Group::Available)),
     }
-}
-
-/// `None` for 0, as Go's `omitempty` leaves it out.
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }

@@ -94,7 +94,7 @@ fn with_pause_condition(view: &View) -> Option<Deployment> {
     // The condition exists so that a pause does not count against the progress deadline.
     progress_deadline(&view.deployment)?;
     let reason = progress_reason(&view.deployment);
-    let (why, message) = match (is_paused(&view.deployment), reason) {
+    let (new_reason, message) = match (is_paused(&view.deployment), reason) {
         // A pause does not replace the condition of a rollout that has timed out.
         (_, reason::TIMED_OUT) | (true, reason::PAUSED) => return None,
         (true, _) => (reason::PAUSED, "Deployment is paused"),
@@ -103,7 +103,7 @@ fn with_pause_condition(view: &View) -> Option<Deployment> {
     };
 
     let mut deployment = (*view.deployment).clone();
-    let reason = condition(PROGRESSING, "Unknown", why, message, view.now);
-    conditions::set(deployment.status.get_or_insert_default(), reason);
+    let progressing = condition(PROGRESSING, "Unknown", new_reason, message, view.now);
+    conditions::set(deployment.status.get_or_insert_default(), progressing);
     Some(deployment)
 }

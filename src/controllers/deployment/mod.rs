@@ -41,16 +41,13 @@ use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
 use super::controller_ref::{
-    Orphans, claim_objects, controller_uid, enqueue_adopters, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_uid, enqueue_adopters,
+    owner_check_verdict, patch_verdict,
 };
 use parsed_spec::ParsedSpec;
 use replica_sets::View;
 pub use rollout_status::rollout_status;
 use sync::Sync;
-
-/// What a call is for. All other calls belong to a [`Step`](step::Step).
-const CHECK: u64 = 1;
-const CLAIM: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct DeploymentController {
@@ -104,22 +101,9 @@ impl Controller for DeploymentController {
         let owned = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid());
         let orphans = self.orphans.in_namespace::<ReplicaSet>(&key.namespace, caches);
         let claim = claim_objects(&deployment.metadata, selector, owned, orphans);
-        let tagged = |tag| move |request| Call { request, tag };
-        let plan = Plan::none()
-            .stage(
-                claim
-                    .owner_check(Kind::Deployment, &deployment.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CHECK))
-                    .collect(),
-            )
-            .stage(
-                claim
-                    .patches(Kind::Deployment, &deployment.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CLAIM))
-                    .collect(),
-            );
+        let check = claim.owner_check(Kind::Deployment, &deployment.metadata, ctx);
+        let patches = claim.patches(Kind::Deployment, &deployment.metadata, ctx);
+        let plan = claim_plan(check, patches);
 
         let view =
             View::split_by(Arc::clone(deployment), claim.claimed, ctx.now, |rs| parsed.is_new(rs));

@@ -51,37 +51,38 @@ fn scale_down(view: &View, new: &ReplicaSet) -> Vec<Step> {
     // the rollout and does not take the old Pods down.
     let min_available = bounds::min_available(&view.deployment);
     let new_unavailable = replicas(new) - available(new);
-    let may_go = view.total(replicas).wrapping_sub(min_available).wrapping_sub(new_unavailable);
-    if sizes.is_empty() || may_go <= 0 {
+    let max_scale_down =
+        view.total(replicas).wrapping_sub(min_available).wrapping_sub(new_unavailable);
+    if sizes.is_empty() || max_scale_down <= 0 {
         return Vec::new();
     }
 
     let mut steps = Vec::new();
     // First the unavailable Pods of old ReplicaSets: deleting them costs no availability, and they
     // would block the rollout.
-    let mut left = may_go;
+    let mut left = max_scale_down;
     for (rs, size) in &mut sizes {
-        let gone = (*size - available(rs)).min(left);
-        if gone > 0 {
-            shrink(&mut steps, rs, size, gone);
-            left -= gone;
+        let count = (*size - available(rs)).min(left);
+        if count > 0 {
+            shrink(&mut steps, rs, size, count);
+            left -= count;
         }
     }
 
     // Then available Pods, oldest ReplicaSet first, as far as `maxUnavailable` allows.
     let mut left = view.total(available).wrapping_sub(min_available);
     for (rs, size) in &mut sizes {
-        let gone = (*size).min(left);
-        if gone > 0 {
-            shrink(&mut steps, rs, size, gone);
-            left -= gone;
+        let count = (*size).min(left);
+        if count > 0 {
+            shrink(&mut steps, rs, size, count);
+            left -= count;
         }
     }
     steps
 }
 
-fn shrink(steps: &mut Vec<Step>, rs: &ReplicaSet, size: &mut i32, gone: i32) {
-    *size -= gone;
+fn shrink(steps: &mut Vec<Step>, rs: &ReplicaSet, size: &mut i32, count: i32) {
+    *size -= count;
     steps.push(Step::scale(rs, *size));
 }
 

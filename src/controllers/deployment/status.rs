@@ -9,6 +9,7 @@ use podlab_model::{Meta, time};
 use super::bounds;
 use super::conditions::{self, AVAILABLE, PROGRESSING, REPLICA_FAILURE, condition, reason};
 use super::replica_sets::{self, View};
+use crate::status_counts::omit_zero;
 
 /// `None` when the rollout may take for ever.
 #[must_use]
@@ -44,12 +45,12 @@ pub fn counted(view: &View) -> DeploymentStatus {
     };
 
     let enough = available >= bounds::min_available(deployment);
-    let (truth, why, message) = if enough {
+    let (status_text, why, message) = if enough {
         ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
     } else {
         ("False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.")
     };
-    conditions::set(&mut status, condition(AVAILABLE, truth, why, message, view.now));
+    conditions::set(&mut status, condition(AVAILABLE, status_text, why, message, view.now));
     status
 }
 
@@ -88,8 +89,8 @@ fn set_progress_condition(
         Some(rs) => format!("ReplicaSet \"{}\"", rs.metadata.name()),
         None => format!("Deployment \"{}\"", view.deployment.metadata.name()),
     };
-    let progressing = |truth, why, rest: &str| {
-        condition(PROGRESSING, truth, why, &format!("{who} {rest}"), view.now)
+    let progressing = |status_text, why, rest: &str| {
+        condition(PROGRESSING, status_text, why, &format!("{who} {rest}"), view.now)
     };
 
     if is_complete(&view.deployment, status) {
@@ -180,10 +181,6 @@ fn failure(view: &View) -> Option<DeploymentCondition> {
         .as_deref()
         .and_then(failure_of)
         .or_else(|| view.old.iter().find_map(|rs| failure_of(rs)))
-}
-
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }
 
 /// Whether two statuses are equal; a missing count is 0.

@@ -203,7 +203,7 @@ impl Sync {
             // If the cache does not know the ReplicaSet, the watch will deliver it. If it has
             // another owner or template, two templates have the same hash.
             let Some(same_name) = &self.same_name else { return Verdict::Retry };
-            if self.is_mine(same_name, rs) {
+            if self.is_own(same_name, rs) {
                 return Verdict::Retry;
             }
             let deployment = revision::after_collision(&self.view.deployment);
@@ -223,7 +223,7 @@ impl Sync {
         Verdict::Continue
     }
 
-    fn is_mine(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
+    fn is_own(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
         let template = |rs: &ReplicaSet| {
             rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default()
         };

@@ -17,12 +17,10 @@ impl PodCounts {
     pub(super) fn add(&mut self, pod: &Arc<Pod>) {
         self.healthy += usize::from(is_healthy(pod));
         match controller(pod) {
-            Some(key) => drop(
-                self.managed
-                    .entry(key)
-                    .or_default()
-                    .insert(pod.metadata.name().into(), Arc::clone(pod)),
-            ),
+            Some(key) => {
+                let pods = self.managed.entry(key).or_default();
+                pods.insert(pod.metadata.name().into(), Arc::clone(pod));
+            }
             None => self.unmanaged += 1,
         }
     }

@@ -22,6 +22,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
 
 use super::deployment::bounds::scaled;
 use super::selected_pods::SelectedPods;
+use crate::status_counts::to_i32;
 use counts::PodCounts;
 use owners::Owners;
 
@@ -109,8 +110,12 @@ impl Controller for DisruptionController {
         let (selection, changed) = self.selected.sync(key, &selector, caches);
         let pods = &selection.pods;
         let counts = &mut selection.derived;
-        changed.iter().filter_map(|change| change.old.as_ref()).for_each(|pod| counts.remove(pod));
-        changed.iter().filter_map(|change| change.new.as_ref()).for_each(|pod| counts.add(pod));
+        for pod in changed.iter().filter_map(|change| change.old.as_ref()) {
+            counts.remove(pod);
+        }
+        for pod in changed.iter().filter_map(|change| change.new.as_ref()) {
+            counts.add(pod);
+        }
         if pods.is_empty() {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
@@ -294,13 +299,13 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
         let left = (time::sim_time(granted.0) + DELETION_TIMEOUT).since(now);
         let stays = sync.evicted.contains_key(name) && left > SimDuration::ZERO;
         if stays {
-            recheck = Some(recheck.map_or(left, |least: SimDuration| least.min(left)));
+            recheck = Some(recheck.map_or(left, |earlier: SimDuration| earlier.min(left)));
         }
         stays
     });
 
     let healthy =
-        number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+        to_i32(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
     // A budget without Pods allows nothing, so it is safe when its first Pods appear.
     let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
     let verdict = if allowed > 0 {
@@ -324,17 +329,20 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
 /// The number of expected Pods, and how many of them must be healthy.
 fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32, i32) {
     let Some(spec) = &budget.spec else { return (0, 0) };
-    if let Some(most) = &spec.max_unavailable {
+    if let Some(max_unavailable) = &spec.max_unavailable {
         let expected = owners.scale();
-        return (expected, expected.wrapping_sub(scaled(Some(most), expected, true)).max(0));
+        return (
+            expected,
+            expected.wrapping_sub(scaled(Some(max_unavailable), expected, true)).max(0),
+        );
     }
     match &spec.min_available {
-        Some(IntOrString::Int(least)) => (number(pods), *least),
+        Some(IntOrString::Int(min)) => (to_i32(pods), *min),
         Some(share) => {
             let expected = owners.scale();
             (expected, scaled(Some(share), expected, true))
         }
-        None => (number(pods), 0),
+        None => (to_i32(pods), 0),
     }
 }
 
@@ -358,8 +366,4 @@ fn condition(
         last_transition_time: before
             .map_or_else(|| time::time(now), |one| one.last_transition_time.clone()),
     }
-}
-
-fn number(count: usize) -> i32 {
-    i32::try_from(count).unwrap_or(i32::MAX)
 }

@@ -50,9 +50,9 @@ impl Owners {
                     ));
                 }
                 Some(kind) => {
-                    let nobody =
+                    let not_found =
                         format!("found no controllers for pod \"{}\"", pod.metadata.name());
-                    owners.requested.entry((kind, owner.name.clone())).or_insert(Err(nobody));
+                    owners.requested.entry((kind, owner.name.clone())).or_insert(Err(not_found));
                 }
             }
         }
@@ -107,8 +107,8 @@ fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(Stri
     let (uid, size) = match owner.kind.as_str() {
         "ReplicaSet" => {
             let set = caches.get::<ReplicaSet>(namespace, name)?;
-            let above = set.metadata.controller().filter(|above| above.kind == "Deployment");
-            match above.and_then(|above| caches.get::<Deployment>(namespace, &above.name)) {
+            let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
+            match parent.and_then(|parent| caches.get::<Deployment>(namespace, &parent.name)) {
                 Some(one) => (one.metadata.uid(), one.spec.as_ref().and_then(|spec| spec.replicas)),
                 None => (set.metadata.uid(), set.spec.as_ref().and_then(|spec| spec.replicas)),
             }

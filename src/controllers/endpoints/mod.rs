@@ -118,7 +118,9 @@ impl Controller for EndpointsController {
             state.update(service, &changed);
         } else {
             *state = ServiceState { service: Some(Arc::clone(service)), ..ServiceState::default() };
-            selection.pods.values().for_each(|pod| state.addresses.add_pod(service, pod));
+            for pod in selection.pods.values() {
+                state.addresses.add_pod(service, pod);
+            }
         }
 
         if present
@@ -128,8 +130,9 @@ impl Controller for EndpointsController {
             return Plan::none();
         }
 
-        let (subsets, is_cut) = state.addresses.truncated();
-        if !is_cut && present.is_some_and(|present| is_up_to_date(present, service, &subsets)) {
+        let (subsets, is_truncated) = state.addresses.truncated();
+        if !is_truncated && present.is_some_and(|present| is_up_to_date(present, service, &subsets))
+        {
             state.verified = present.cloned();
             return Plan::none();
         }
@@ -141,12 +144,14 @@ impl Controller for EndpointsController {
         endpoints.metadata.labels = Some(labels(service));
         let annotations = endpoints.metadata.annotations.get_or_insert_default();
         match trigger {
-            Some(at) => drop(
-                annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string()),
-            ),
-            None => drop(annotations.remove(trigger::ANNOTATION)),
+            Some(at) => {
+                annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string());
+            }
+            None => {
+                annotations.remove(trigger::ANNOTATION);
+            }
         }
-        if is_cut {
+        if is_truncated {
             annotations.insert(OVER_CAPACITY.into(), "truncated".into());
         } else {
             annotations.remove(OVER_CAPACITY);
@@ -172,8 +177,9 @@ impl Controller for EndpointsController {
             };
         };
 
-        let verb = match outcome {
+        let status = match outcome {
             Ok(response) => {
+                // An update that changes nothing keeps its revision, and no watch event follows.
                 let written = response.object().map_or(0, |object| object.revision());
                 if call.request.verb == Verb::Update && written != sent.revision() {
                     self.replaced.insert(key.clone(), sent.revision());
@@ -181,15 +187,15 @@ impl Controller for EndpointsController {
                 return Verdict::Continue;
             }
             Err(status) if is_namespace_terminating(status) => return Verdict::Continue,
-            Err(_) if call.request.verb == Verb::Create => {
-                ("FailedToCreateEndpoint", "create endpoint for service")
-            }
-            Err(_) => ("FailedToUpdateEndpoint", "update endpoint"),
+            Err(status) => status,
         };
-        if let Err(status) = outcome {
-            let text = format!("Failed to {} {}: {status}", verb.1, key.namespaced_name());
-            recorder.event(ctx, sent, EventType::Warning, verb.0, text);
-        }
+
+        let (reason, action) = match call.request.verb {
+            Verb::Create => ("FailedToCreateEndpoint", "create endpoint for service"),
+            _ => ("FailedToUpdateEndpoint", "update endpoint"),
+        };
+        let text = format!("Failed to {action} {}: {status}", key.namespaced_name());
+        recorder.event(ctx, sent, EventType::Warning, reason, text);
         Verdict::Retry
     }
 

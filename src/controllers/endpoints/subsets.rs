@@ -158,10 +158,9 @@ pub fn repack(subsets: &[EndpointSubset]) -> Vec<EndpointSubset> {
         for (addresses, is_ready) in
             [(&subset.addresses, true), (&subset.not_ready_addresses, false)]
         {
-            addresses
-                .iter()
-                .flatten()
-                .for_each(|address| all.add(address.clone(), &ports, is_ready));
+            for address in addresses.iter().flatten() {
+                all.add(address.clone(), &ports, is_ready);
+            }
         }
     }
     all.subsets(all.entries.len())

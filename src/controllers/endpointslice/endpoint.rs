@@ -106,7 +106,7 @@ fn target(port: &ServicePort, pod: &Pod) -> Option<i32> {
         Some(IntOrString::String(name)) => {
             let sidecars = pod.spec.init_containers.iter().flatten();
             let sidecars =
-                sidecars.filter(|container| container.restart_policy.as_deref() == Some("Always"));
+                sidecars.filter(|container| podlab_model::resources::is_sidecar(container));
             let containers = pod.spec.containers.iter().chain(sidecars);
             let mut open = containers.flat_map(|container| container.ports.iter().flatten());
             let same = |one: Option<&str>| protocol(one) == protocol(port.protocol.as_deref());

@@ -131,7 +131,9 @@ impl Controller for EndpointSliceController {
                 node_changes,
                 ..ServiceState::default()
             };
-            pods.values().for_each(|pod| state.add(service, pod, caches));
+            for pod in pods.values() {
+                state.add(service, pod, caches);
+            }
         }
 
         self.incomplete.insert(key.clone(), !state.without_node.is_empty());
@@ -332,10 +334,12 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
     let stamped = |mut slice: EndpointSlice| {
         let mut annotations = slice.metadata.annotations.take().unwrap_or_default();
         match trigger {
-            Some(at) => drop(
-                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string()),
-            ),
-            None => drop(annotations.remove(trigger::ANNOTATION)),
+            Some(at) => {
+                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string());
+            }
+            None => {
+                annotations.remove(trigger::ANNOTATION);
+            }
         }
         slice.metadata.annotations =
             Some(annotations).filter(|annotations| !annotations.is_empty());

@@ -167,7 +167,7 @@ fn fill(
 
     // The rest goes to one unchanged slice that can take all of it, or else to new slices.
     while rest.len() > 0 {
-        let roomy = existing
+        let with_room = existing
             .iter()
             .filter(|slice| {
                 unchanged.contains(slice.metadata.name())
@@ -175,7 +175,7 @@ fn fill(
             })
             .max_by_key(|slice| len(slice));
         let mut slice =
-            roomy.map_or_else(|| new_slice(service, &group.ports), |slice| (**slice).clone());
+            with_room.map_or_else(|| new_slice(service, &group.ports), |slice| (**slice).clone());
         top_up(&mut slice, &mut rest);
         match slice.metadata.name.clone() {
             Some(name) => {

@@ -67,7 +67,9 @@ impl PortGroup {
         }
         for slice in existing {
             if !self.is_verified(slice) {
-                uids(slice).for_each(|uid| self.invalidate_slice_of(uid));
+                for uid in uids(slice) {
+                    self.invalidate_slice_of(uid);
+                }
             }
         }
     }

@@ -172,8 +172,7 @@ impl Controller for GarbageCollector {
                 sync.owners.insert(index, OwnerState::Dangling);
             }
             (_, Err(status)) if status.is(Reason::NotFound) => {}
-            // The object was replaced by another one of the same name.
-            (ACT, Err(status)) if status.is(Reason::Conflict) => return Verdict::Retry,
+            // This includes a conflict: the object was changed or replaced since it was read.
             _ => return Verdict::Retry,
         }
         Verdict::Continue
@@ -416,7 +415,9 @@ fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
 
 fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
     let mut owners = object.owners().to_vec();
-    owners.iter_mut().for_each(|owner| owner.block_owner_deletion = Some(false));
+    for owner in &mut owners {
+        owner.block_owner_deletion = Some(false);
+    }
     let meta = object.meta();
     let body =
         json!({"metadata": {"ownerReferences": owners, "resourceVersion": meta.resource_version}});

@@ -105,7 +105,7 @@ impl Controller for HorizontalPodAutoscalerController {
 
         // The autoscaler polls: metrics have no watch. It knows its target only by the `scale`
         // subresource, which is why it can scale any kind that has one.
-        let again = Plan::after(PERIOD);
+        let periodic = Plan::after(PERIOD);
         let Some(target) = kind_of(&version, &reference.kind, caches) else {
             let group = version.split_once('/').map_or("", |(group, _)| group);
             sync.no_scale(
@@ -114,13 +114,13 @@ impl Controller for HorizontalPodAutoscalerController {
                 ctx,
             );
             self.syncs.insert(key.clone(), sync);
-            return again;
+            return periodic;
         };
 
         sync.target = target;
         let request = ctx.request(Verb::Get, target, &key.namespace).named(reference.name.as_str());
         self.syncs.insert(key.clone(), sync);
-        again.stage(vec![Call { request: request.part(Subresource::Scale), tag: GET }])
+        periodic.stage(vec![Call { request: request.part(Subresource::Scale), tag: GET }])
     }
 
     fn on_outcome(

@@ -166,23 +166,23 @@ impl ScaleHistory {
         let current = bounds.current;
         if desired > current {
             let rate_limit = self.scale_limit(current, up, true, now).max(current);
-            let (most, why) = if bounds.max > rate_limit {
+            let (max, why) = if bounds.max > rate_limit {
                 (rate_limit, UP_LIMIT)
             } else {
                 (bounds.max, TOO_MANY)
             };
-            if desired > most {
-                return (most, why);
+            if desired > max {
+                return (max, why);
             }
         } else if desired < current {
             let rate_limit = self.scale_limit(current, down, false, now).min(current);
-            let (least, why) = if bounds.min < rate_limit {
+            let (min, why) = if bounds.min < rate_limit {
                 (rate_limit, DOWN_LIMIT)
             } else {
                 (bounds.min, TOO_FEW)
             };
-            if desired < least {
-                return (least, why);
+            if desired < min {
+                return (min, why);
             }
         }
         (desired, WITHIN)
@@ -238,12 +238,12 @@ impl ScaleHistory {
 /// The limits without `spec.behavior`. Source: `convertDesiredReplicasWithRules`.
 fn limit(desired: i32, bounds: Bounds) -> (i32, (&'static str, &'static str)) {
     let rate_limit = bounds.current.saturating_mul(SCALE_UP_FACTOR).max(SCALE_UP_MINIMUM);
-    let (most, why) =
+    let (max, why) =
         if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
     if desired < bounds.min {
         (bounds.min, TOO_FEW)
-    } else if desired > most {
-        (most, why)
+    } else if desired > max {
+        (max, why)
     } else {
         (desired, WITHIN)
     }

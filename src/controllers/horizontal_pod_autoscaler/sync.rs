@@ -44,6 +44,26 @@ pub(super) enum Next {
     Nothing,
 }
 
+/// Why the selector of the target cannot be used.
+struct SelectorError {
+    event_reason: &'static str,
+    condition_reason: &'static str,
+    condition_message: String,
+    error: String,
+}
+
+impl SelectorError {
+    /// The Event and the condition say the same.
+    fn new(reason: &'static str, error: String) -> Self {
+        Self {
+            event_reason: reason,
+            condition_reason: reason,
+            condition_message: error.clone(),
+            error,
+        }
+    }
+}
+
 impl Sync {
     pub(super) fn object(&self) -> Object {
         Object::from(Arc::clone(&self.shared))
@@ -111,10 +131,10 @@ impl Sync {
                 self.selector = Arc::clone(&scale.selector);
                 self.next = Next::Measure;
             }
-            Err((event, reason, message, why)) => {
-                recorder.event(ctx, &self.object(), EventType::Warning, event, why.clone());
-                self.condition("ScalingActive", false, reason, &message, ctx);
-                self.fail(&why, recorder, ctx);
+            Err(SelectorError { event_reason, condition_reason, condition_message, error }) => {
+                recorder.event(ctx, &self.object(), EventType::Warning, event_reason, &error);
+                self.condition("ScalingActive", false, condition_reason, &condition_message, ctx);
+                self.fail(&error, recorder, ctx);
             }
         }
     }
@@ -233,29 +253,27 @@ impl Sync {
         );
     }
 
-    /// Parses the selector of the target. An error consists of the reason of the event, the reason
-    /// and message of the condition, and the error text. Source: `validateAndParseSelector`.
+    /// Parses the selector of the target. Source: `validateAndParseSelector`.
     fn selector(
         &mut self,
         key: &ObjectKey,
         text: &str,
         selectors: &mut BTreeMap<ObjectKey, Selector>,
-    ) -> Result<(), (&'static str, &'static str, String, String)> {
+    ) -> Result<(), SelectorError> {
         if text.is_empty() {
-            let message = "the HPA target's scale is missing a selector".to_owned();
-            return Err((
-                "SelectorRequired",
-                "InvalidSelector",
-                message,
-                "selector is required".to_owned(),
-            ));
+            return Err(SelectorError {
+                event_reason: "SelectorRequired",
+                condition_reason: "InvalidSelector",
+                condition_message: "the HPA target's scale is missing a selector".to_owned(),
+                error: "selector is required".to_owned(),
+            });
         }
 
         let selector = Selector::parse(text).map_err(|error| {
             let why = format!(
                 "couldn't convert selector into a corresponding internal selector object: {error}"
             );
-            ("InvalidSelector", "InvalidSelector", why.clone(), why)
+            SelectorError::new("InvalidSelector", why)
         })?;
 
         self.pods.retain(|pod| selector.matches(pod.metadata.label_map()));
@@ -265,17 +283,17 @@ impl Sync {
         let selects = |selector: &Selector| {
             self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
         };
-        let rivals = selectors
+        let autoscalers = selectors
             .iter()
             .filter(|(one, selector)| one.namespace == key.namespace && selects(selector));
-        let rivals: Vec<String> =
-            rivals.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
-        if rivals.len() > 1 {
+        let autoscalers: Vec<String> =
+            autoscalers.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
+        if autoscalers.len() > 1 {
             let why = format!(
                 "pods by selector {text} are controlled by multiple HPAs: [{}]",
-                rivals.join(" ")
+                autoscalers.join(" ")
             );
-            return Err(("AmbiguousSelector", "AmbiguousSelector", why.clone(), why));
+            return Err(SelectorError::new("AmbiguousSelector", why));
         }
         Ok(())
     }

@@ -9,7 +9,7 @@ use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Source: `DefaultJobPodFailureBackOff`, `MaxJobPodFailureBackOff`.
 const INITIAL: SimDuration = SimDuration::from_secs(10);
-const MOST: SimDuration = SimDuration::from_secs(600);
+const MAX: SimDuration = SimDuration::from_secs(600);
 
 /// The earliest time for the next Pod: the back-off after the last failure, which doubles with each
 /// failure since the last success.
@@ -29,7 +29,7 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
 #[must_use]
 pub fn wait(failures: i32) -> SimDuration {
     match u32::try_from(failures) {
-        Ok(failures @ 1..) => (INITIAL * (1 << (failures - 1).min(16))).min(MOST),
+        Ok(failures @ 1..) => (INITIAL * (1 << (failures - 1).min(16))).min(MAX),
         _ => SimDuration::ZERO,
     }
 }
@@ -41,9 +41,9 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
         let ended = status.state.as_ref()?.terminated.as_ref()?;
         Some(time::sim_time(ended.finished_at.as_ref()?.0))
     });
-    let asked = pod.metadata.common().deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
+    let deleted = pod.metadata.common().deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
     let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
-    ends.max().or(asked).or_else(|| condition.map(|at| time::sim_time(at.0)))
+    ends.max().or(deleted).or_else(|| condition.map(|at| time::sim_time(at.0)))
 }
 
 #[cfg(test)]

@@ -115,12 +115,13 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     }
 
     let succeeded = counts.succeeded(job);
-    let given_up = counts.index_failures.failed.len();
-    if spec.max_failed_indexes.is_some_and(|most| given_up > most) {
+    let failed_indexes = counts.index_failures.failed.len();
+    if spec.max_failed_indexes.is_some_and(|max| failed_indexes > max) {
         let message = "Job has exceeded the specified maximal number of failed indexes";
         return Some(Ending::new(false, "MaxFailedIndexesExceeded", message));
     }
-    if given_up > 0 && given_up.wrapping_add(succeeded) >= spec.completions.unwrap_or(0) {
+    if failed_indexes > 0 && failed_indexes.wrapping_add(succeeded) >= spec.completions.unwrap_or(0)
+    {
         return Some(Ending::new(false, "FailedIndexes", "Job has failed indexes"));
     }
 

@@ -31,12 +31,13 @@ use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    ClaimedObjects, Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, enqueue_adopters, owner_check_verdict,
+    patch_verdict,
 };
 use super::expectations::Expectations;
 use pod_counts::PodCounts;
 pub use rollout_status::rollout_status;
-use sync::{ADOPT, CHECK, CREATE, DELETE, STATUS, Sync, UNTRACK};
+use sync::{CREATE, DELETE, STATUS, Sync, UNTRACK};
 
 /// The finalizer that keeps a Pod until it has been counted. Source: `batch.JobTrackingFinalizer`.
 pub const FINALIZER: &str = "batch.kubernetes.io/job-tracking";
@@ -107,9 +108,12 @@ impl Controller for JobController {
             self.orphans.in_namespace::<Pod>(&key.namespace, caches),
         );
 
+        let check = pods.owner_check(Kind::Job, &job.metadata, ctx);
+        let plan =
+            claim_plan(check, pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx));
+
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
         let may_manage = self.expectations.satisfied(key, ctx.now);
-        let plan = claim_plan(&pods, job, ctx);
         let (sync, plan) = Sync::begin(job, counts, plan, may_manage, &mut self.expectations, ctx);
         sync.report_surplus(recorder, ctx);
         self.syncs.insert(key.clone(), sync);
@@ -127,7 +131,7 @@ impl Controller for JobController {
         let Some(sync) = self.syncs.get_mut(key) else { return verdict(outcome) };
         match call.tag {
             CHECK => owner_check_verdict(sync.job().metadata.uid(), outcome),
-            ADOPT => patch_verdict(outcome),
+            CLAIM => patch_verdict(outcome),
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
             DELETE => sync.pods.on_deleted(
                 &call.request.name,
@@ -223,26 +227,17 @@ impl JobController {
         if delta.old.is_none() {
             self.expectations.creation_observed(&key);
         }
-        let begins_to_end = pod.metadata.is_terminating()
+        let begins_terminating = pod.metadata.is_terminating()
             && delta
                 .old
                 .as_ref()
                 .and_then(Pod::of)
                 .is_none_or(|old| old.metadata.deletion_timestamp.is_none());
-        if delta.is_removal() || begins_to_end {
+        if delta.is_removal() || begins_terminating {
             self.expectations.deletion_observed(&key, pod.metadata.uid());
         }
         enqueue.add(key);
     }
-}
-
-/// Adopts matching orphans and releases Pods that no longer match.
-fn claim_plan(pods: &ClaimedObjects<Pod>, job: &Job, ctx: &Ctx<'_>) -> Plan {
-    let tagged = |tag| move |request| Call { request, tag };
-    let check =
-        pods.owner_check(Kind::Job, &job.metadata, ctx).into_iter().map(tagged(CHECK)).collect();
-    let patches = pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx);
-    Plan::none().stage(check).stage(patches.into_iter().map(tagged(ADOPT)).collect())
 }
 
 /// Whether another controller manages the Job. Source: `managedByExternalController`.
@@ -271,13 +266,9 @@ fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
     else {
         return Plan::none();
     };
-    let owner = pod
-        .metadata
-        .controller()
-        .map(|owner| (owner.name.clone(), owner.uid.clone()))
-        .unwrap_or_default();
-    let job =
-        caches.get::<Job>(&key.namespace, &owner.0).filter(|job| job.metadata.uid() == owner.1);
+    let job = pod.metadata.controller().and_then(|owner| {
+        caches.get::<Job>(&key.namespace, &owner.name).filter(|job| job.metadata.uid() == owner.uid)
+    });
     if job.is_some_and(|job| !conditions::is_finished(job) && !job.metadata.is_terminating()) {
         return Plan::none();
     }

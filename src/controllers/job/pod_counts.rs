@@ -14,6 +14,7 @@ use podlab_model::{Meta, Pod, PodPhase};
 use super::indexes::{self, Indexes};
 use super::is_tracked;
 use super::policies::{self, FailureAction, IndexFailures};
+use crate::status_counts::to_i32;
 
 /// The Pods of a Job, counted at one instant.
 #[derive(Clone, Debug, Default)]
@@ -78,18 +79,18 @@ impl PodCounts {
 
     /// Pods listed as uncounted in the status that have lost their finalizer are counted.
     fn count_untracked(&mut self, pods: &[Arc<Pod>], known: &UncountedTerminatedPods) {
-        let still = |uid: &&String| {
+        let is_still_tracked = |uid: &&String| {
             pods.iter().any(|pod| pod.metadata.uid() == uid.as_str() && is_tracked(pod))
         };
         for uid in known.succeeded.iter().flatten() {
-            if still(&uid) {
+            if is_still_tracked(&uid) {
                 self.uncounted_succeeded.insert(uid.clone());
             } else {
                 self.counted_succeeded = self.counted_succeeded.wrapping_add(1);
             }
         }
         for uid in known.failed.iter().flatten() {
-            if still(&uid) {
+            if is_still_tracked(&uid) {
                 self.uncounted_failed.insert(uid.clone());
             } else {
                 self.counted_failed = self.counted_failed.wrapping_add(1);
@@ -98,17 +99,17 @@ impl PodCounts {
     }
 
     fn add(&mut self, job: &Job, pod: &Arc<Pod>) {
-        let is_ending = pod.metadata.is_terminating();
+        let is_terminating = pod.metadata.is_terminating();
         let succeeded = pod.has_phase(PodPhase::Succeeded);
         // A Pod that is being deleted counts as failed, unless `podReplacementPolicy` is Failed.
         let failed = pod.has_phase(PodPhase::Failed)
-            || (is_ending && !succeeded && !replaces_only_failed(job));
-        if is_ending && !pod.is_terminal() {
+            || (is_terminating && !succeeded && !replaces_only_failed(job));
+        if is_terminating && !pod.is_terminal() {
             self.terminating += 1;
         }
 
         if !succeeded && !failed {
-            if !is_ending {
+            if !is_terminating {
                 self.ready += i32::from(pod.is_ready());
                 self.active.push(Arc::clone(pod));
             }
@@ -138,9 +139,13 @@ impl PodCounts {
             // `completions` may have been reduced since.
             (true, Some(index)) if index < completions(job) => self.completed.insert(index),
             (true, Some(_)) => {}
-            (true, None) => drop(self.uncounted_succeeded.insert(uid)),
+            (true, None) => {
+                self.uncounted_succeeded.insert(uid);
+            }
             (false, _) if action == FailureAction::Ignore => {}
-            (false, _) => drop(self.uncounted_failed.insert(uid)),
+            (false, _) => {
+                self.uncounted_failed.insert(uid);
+            }
         }
     }
 
@@ -149,12 +154,12 @@ impl PodCounts {
         if indexes::is_indexed(job) {
             return self.completed.len();
         }
-        self.counted_succeeded.wrapping_add(number(self.uncounted_succeeded.len()))
+        self.counted_succeeded.wrapping_add(to_i32(self.uncounted_succeeded.len()))
     }
 
     #[must_use]
     pub fn failed(&self) -> i32 {
-        self.counted_failed.wrapping_add(number(self.uncounted_failed.len()))
+        self.counted_failed.wrapping_add(to_i32(self.uncounted_failed.len()))
     }
 
     /// The uncounted Pods in the format of the status.
@@ -179,8 +184,4 @@ fn completions(job: &Job) -> i32 {
 #[must_use]
 pub fn replaces_only_failed(job: &Job) -> bool {
     job.spec.as_ref().and_then(|spec| spec.pod_replacement_policy.as_deref()) == Some("Failed")
-}
-
-pub(super) fn number(count: usize) -> i32 {
-    i32::try_from(count).unwrap_or(i32::MAX)
 }

@@ -25,7 +25,7 @@ pub(super) fn pod(
     // The Pod is born with the finalizer, so it cannot disappear before it is counted.
     pod.metadata.finalizers.get_or_insert_default().push(FINALIZER.to_owned());
     if let Some(index) = index {
-        number(job, &mut pod, index);
+        set_index(job, &mut pod, index);
     }
     for (key, value) in carried {
         pod.metadata.annotations.get_or_insert_default().insert(key.into(), value);
@@ -33,7 +33,7 @@ pub(super) fn pod(
     pod
 }
 
-fn number(job: &Job, pod: &mut Pod, index: i32) {
+fn set_index(job: &Job, pod: &mut Pod, index: i32) {
     let text = index.to_string();
     pod.metadata.annotations.get_or_insert_default().insert(INDEX.into(), text.clone());
     pod.metadata.labels.get_or_insert_default().insert(INDEX.into(), text);

@@ -123,8 +123,16 @@ pub fn success(job: &Job, succeeded: &Indexes) -> Option<String> {
 pub struct IndexFailures {
     /// Indexes that have reached their limit.
     pub failed: Indexes,
-    /// For each other index: counted failures, ignored failures, and the time of the last one.
-    counts: BTreeMap<i32, (i32, i32, SimTime)>,
+    /// The other indexes that have failed.
+    counts: BTreeMap<i32, FailureCount>,
+}
+
+/// The greatest is that of the latest Pod of an index.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct FailureCount {
+    counted: i32,
+    ignored: i32,
+    last_at: SimTime,
 }
 
 impl IndexFailures {
@@ -152,9 +160,10 @@ impl IndexFailures {
             return;
         }
 
-        let at = backoff::finished_at(pod).unwrap_or_default();
-        let entry = self.counts.entry(index).or_insert((0, 0, at));
-        *entry = (*entry).max((failures, ignored, at));
+        let last_at = backoff::finished_at(pod).unwrap_or_default();
+        let entry =
+            self.counts.entry(index).or_insert(FailureCount { last_at, ..FailureCount::default() });
+        *entry = (*entry).max(FailureCount { counted: failures, ignored, last_at });
     }
 
     /// How many indexes have failed before and get another try.
@@ -165,15 +174,16 @@ impl IndexFailures {
     /// The earliest time for the next Pod of this index.
     #[must_use]
     pub fn next_try(&self, index: i32) -> Option<SimTime> {
-        let (failures, ignored, at) = self.counts.get(&index)?;
-        Some(*at + backoff::wait(failures.wrapping_add(*ignored)))
+        let count = self.counts.get(&index)?;
+        Some(count.last_at + backoff::wait(count.counted.wrapping_add(count.ignored)))
     }
 
     /// The annotations of the next Pod of this index.
     #[must_use]
     pub fn annotations(&self, index: i32) -> Vec<(&'static str, String)> {
-        let (failures, ignored, _) = self.counts.get(&index).copied().unwrap_or_default();
-        let mut carried = vec![(FAILURES, failures.to_string())];
+        let FailureCount { counted, ignored, .. } =
+            self.counts.get(&index).copied().unwrap_or_default();
+        let mut carried = vec![(FAILURES, counted.to_string())];
         if ignored > 0 {
             carried.push((IGNORED, ignored.to_string()));
         }

@@ -6,24 +6,30 @@ use std::sync::Arc;
 use crate::expectations::Expectations;
 use crate::pod_control::PodControl;
 use crate::replicaset::ranking::pods_to_delete;
+use crate::status_counts::{omit_zero, to_i32};
 use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Subresource, Verb, Verdict};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::{Meta, Object, Pod, time};
 
 use super::conditions::{self, Ending};
-use super::pod_counts::{PodCounts, number, replaces_only_failed};
+use super::pod_counts::{PodCounts, replaces_only_failed};
 use super::{backoff, indexes, pods, policies, untrack};
 
 pub(super) const CREATE: u64 = 1;
 pub(super) const DELETE: u64 = 2;
 pub(super) const UNTRACK: u64 = 3;
 pub(super) const STATUS: u64 = 4;
-pub(super) const CHECK: u64 = 5;
-pub(super) const ADOPT: u64 = 6;
 
 /// The most Pods that one sync creates or deletes. Source: `MaxPodCreateDeletePerSync`.
 const BURST: usize = 500;
+
+/// A change of the condition Suspended, which gets an Event once the status is written.
+#[derive(Clone, Copy, Debug)]
+enum SuspensionChange {
+    Suspended,
+    Resumed,
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
@@ -33,7 +39,7 @@ pub(super) struct Sync {
     pub(super) pods: PodControl,
     status_written: bool,
     has_ended: bool,
-    suspension: Option<&'static str>,
+    suspension: Option<SuspensionChange>,
     pub(super) requeue_after: Option<SimDuration>,
 }
 
@@ -110,20 +116,20 @@ impl Sync {
         }
 
         // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
-        let ending = if replaces_only_failed(&job) {
+        let terminating = if replaces_only_failed(&job) {
             usize::try_from(self.counts.terminating).unwrap_or(0)
         } else {
             0
         };
-        let missing = wanted.saturating_sub(active + ending).min(BURST);
+        let missing = wanted.saturating_sub(active + terminating).min(BURST);
         if missing == 0 {
             return plan;
         }
 
         // With `backoffLimitPerIndex` each index has a back-off of its own.
-        let has_limits = policies::limit_per_index(&job).is_some();
-        let next_try =
-            backoff::next_try(&self.counts.finished).filter(|at| *at > ctx.now && !has_limits);
+        let has_limit_per_index = policies::limit_per_index(&job).is_some();
+        let next_try = backoff::next_try(&self.counts.finished)
+            .filter(|at| *at > ctx.now && !has_limit_per_index);
         if let Some(at) = next_try {
             self.requeue_within(at.since(ctx.now));
             return plan;
@@ -141,7 +147,7 @@ impl Sync {
 
         let failures = &self.counts.index_failures;
         let carried = |index: Option<i32>| {
-            index.filter(|_| has_limits).map(|index| failures.annotations(index))
+            index.filter(|_| has_limit_per_index).map(|index| failures.annotations(index))
         };
         let pods: Vec<_> = numbers
             .into_iter()
@@ -238,16 +244,16 @@ impl Sync {
             return;
         }
 
-        let mut tell =
+        let mut warn =
             |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
         if !self.counts.active.is_empty() {
-            tell(
+            warn(
                 "TooManyActivePods",
                 "Too many active pods running after completion count reached",
             );
         }
         if self.counts.succeeded(&self.job) > completions {
-            tell(
+            warn(
                 "TooManySucceededPods",
                 "Too many succeeded pods running after completion count reached",
             );
@@ -284,8 +290,11 @@ impl Sync {
         if verdict != Verdict::Continue {
             return;
         }
-        if let Some(reason) = self.suspension {
-            let text = if reason == "Suspended" { "Job suspended" } else { "Job resumed" };
+        if let Some(change) = self.suspension {
+            let (reason, text) = match change {
+                SuspensionChange::Suspended => ("Suspended", "Job suspended"),
+                SuspensionChange::Resumed => ("Resumed", "Job resumed"),
+            };
             recorder.event(ctx, self.pods.owner(), EventType::Normal, reason, text);
         }
 
@@ -351,7 +360,7 @@ impl Sync {
 
         let active =
             (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
-        status.active = omit_zero(number(active));
+        status.active = omit_zero(to_i32(active));
         status.ready = Some(if active == 0 { 0 } else { self.counts.ready });
         status.terminating = Some(self.counts.terminating);
         status.failed = omit_zero(self.counts.counted_failed);
@@ -397,7 +406,7 @@ impl Sync {
             "Job suspended",
             now,
         ));
-        self.suspension = Some("Suspended");
+        self.suspension = Some(SuspensionChange::Suspended);
     }
 
     fn resume(&mut self, status: &mut JobStatus, now: SimTime) {
@@ -407,7 +416,7 @@ impl Sync {
         {
             *held = conditions::condition("Suspended", "False", "JobResumed", "Job resumed", now);
             status.start_time = Some(time::time(now));
-            self.suspension = Some("Resumed");
+            self.suspension = Some(SuspensionChange::Resumed);
         }
     }
 
@@ -432,9 +441,4 @@ impl Sync {
         self.counts.counted_failed =
             self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
     }
-}
-
-/// `None` for 0, as Go's `omitempty` leaves it out.
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }

@@ -94,14 +94,14 @@ impl Controller for NamespaceController {
         // The longest grace period tells how soon it is worth looking again.
         let grace_of = |pod: &Arc<Pod>| if pod.is_terminal() { 0 } else { grace_seconds(pod) };
         let grace = caches.list::<Pod>(&key.name).map(grace_of).max().unwrap_or(0);
-        let asked_at = namespace
+        let deleted_at = namespace
             .metadata
             .deletion_timestamp
             .as_ref()
             .map_or(ctx.now, |at| time::sim_time(at.0));
         // Pods whose grace period is over are reported as an error.
         let grace =
-            if ctx.now.since(asked_at) >= SimDuration::from_secs(grace) { 0 } else { grace };
+            if ctx.now.since(deleted_at) >= SimDuration::from_secs(grace) { 0 } else { grace };
 
         let remaining =
             RemainingContent { unserved: unserved(caches), ..RemainingContent::default() };
@@ -300,9 +300,9 @@ fn unserved(caches: &Caches) -> Vec<String> {
         conditions.iter().any(|one| one.type_ == "Available" && one.status == "True")
     };
 
-    let lost =
+    let unavailable =
         caches.all::<APIService>().filter(is_remote).filter(|service| !is_available(service));
-    let mut names: Vec<String> = lost
+    let mut names: Vec<String> = unavailable
         .filter_map(|service| {
             let spec = service.spec.as_ref()?;
             Some(format!("{}/{}", spec.group.as_deref()?, spec.version.as_deref()?))
@@ -317,10 +317,10 @@ fn is_finalized(namespace: &Namespace) -> bool {
 }
 
 fn grace_seconds(pod: &Pod) -> u64 {
-    let asked = pod
+    let grace = pod
         .metadata
         .common()
         .deletion_grace_period_seconds
         .or(pod.spec.termination_grace_period_seconds);
-    asked.and_then(|seconds| u64::try_from(seconds).ok()).unwrap_or(0)
+    grace.and_then(|seconds| u64::try_from(seconds).ok()).unwrap_or(0)
 }

@@ -65,7 +65,7 @@ struct NodeState {
     renew_time: Option<MicroTime>,
     health: Health,
     /// The reason of an event that is to be recorded.
-    event: Option<&'static str>,
+    event: Option<MembershipEvent>,
     /// The last check found it overdue: its conditions become Unknown.
     overdue: bool,
     /// Whether it was ready when it became overdue.
@@ -73,6 +73,13 @@ struct NodeState {
     /// Its Pods must be marked as not ready.
     mark_pods: bool,
     no_execute: NoExecuteTaint,
+}
+
+/// A node has joined or left the set that this controller knows.
+#[derive(Clone, Copy, Debug)]
+enum MembershipEvent {
+    Registered,
+    Removing,
 }
 
 impl Controller for NodeLifecycleController {
@@ -144,10 +151,16 @@ impl Controller for NodeLifecycleController {
             });
         };
 
-        if let Some(reason) = state.event.take() {
-            let what = if reason == "RegisteredNode" { "Registered Node" } else { "Removing Node" };
-            let way = if reason == "RegisteredNode" { "in" } else { "from" };
-            let text = format!("Node {0} event: {what} {0} {way} Controller", key.name);
+        if let Some(event) = state.event.take() {
+            let (reason, action) = match event {
+                MembershipEvent::Registered => {
+                    ("RegisteredNode", format!("Registered Node {} in", key.name))
+                }
+                MembershipEvent::Removing => {
+                    ("RemovingNode", format!("Removing Node {} from", key.name))
+                }
+            };
+            let text = format!("Node {} event: {action} Controller", key.name);
             recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, reason, text);
         }
 
@@ -159,15 +172,14 @@ impl Controller for NodeLifecycleController {
         // A kubelet that is gone cannot report it, so this controller writes the conditions in its
         // place. The taints follow from them in the next sync.
         if state.overdue
-            && let Some(with_unknown_conditions) = health::with_unknown_conditions(node, ctx.now)
+            && let Some(unknown) = health::with_unknown_conditions(node, ctx.now)
         {
             if ctx.trace.is_recording() {
                 let silence = ctx.now.since(state.health.probed_at);
                 ctx.record("give up", key.path(), format!("no sign of life for {silence}"));
             }
             state.was_ready = readiness(node) == Readiness::True;
-            let request =
-                ctx.request_with(Verb::Update, with_unknown_conditions).part(Subresource::Status);
+            let request = ctx.request_with(Verb::Update, unknown).part(Subresource::Status);
             return Plan::none().stage(vec![Call { request, tag: STATUS }]);
         }
 
@@ -242,7 +254,7 @@ impl NodeLifecycleController {
         let unsettled = std::mem::take(&mut self.unsettled);
         for name in unsettled.iter().filter(|name| caches.get::<Node>("", name).is_none()) {
             if let Some(state) = self.nodes.get_mut(name) {
-                state.event = Some("RemovingNode");
+                state.event = Some(MembershipEvent::Removing);
                 enqueue.add(node_key(name));
                 self.unsettled.insert(Arc::clone(name));
             }
@@ -270,7 +282,9 @@ impl NodeLifecycleController {
                 }
             }
             Disruption::Ends => {
-                self.nodes.values_mut().for_each(|state| state.health.probed_at = enqueue.now)
+                for state in self.nodes.values_mut() {
+                    state.health.probed_at = enqueue.now;
+                }
             }
         }
     }
@@ -307,7 +321,7 @@ impl NodeLifecycleController {
                 is_excluded: false,
                 renew_time: None,
                 health: health.clone(),
-                event: Some("RegisteredNode"),
+                event: Some(MembershipEvent::Registered),
                 overdue: false,
                 was_ready: false,
                 mark_pods: false,
@@ -363,10 +377,9 @@ impl NodeLifecycleController {
     }
 
     /// Plans the patch of the taints, if they must change.
-    fn taint(&mut self, node: &Node, plan: Plan, ctx: &mut Ctx<'_>) -> Plan {
+    fn taint(&mut self, node: &Node, mut plan: Plan, ctx: &mut Ctx<'_>) -> Plan {
         let name = node.metadata.name();
         let Some(state) = self.nodes.get_mut(name) else { return plan };
-        let mut plan = plan;
 
         // A NoExecute taint evicts all Pods of the node, so it is rate limited by zone. NoSchedule
         // taints are set at once.

@@ -54,7 +54,7 @@ pub fn has_no_execute(node: &Node, key: &str) -> bool {
 
 /// The taints that a node should have; `None` when it has them. New ones come last.
 #[must_use]
-pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
+pub fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
     // Taints of users and of other controllers stay as they are.
     let ours = |key: &str| {
@@ -63,7 +63,7 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
     };
     let stays = |taint: &&Taint| match taint.effect.as_str() {
         "NoSchedule" if ours(&taint.key) => no_schedule_keys.contains(&taint.key.as_str()),
-        "NoExecute" if [NOT_READY, UNREACHABLE].contains(&taint.key.as_str()) => match evict {
+        "NoExecute" if [NOT_READY, UNREACHABLE].contains(&taint.key.as_str()) => match no_execute {
             NoExecuteTaint::Unchanged => true,
             NoExecuteTaint::Set(key) => taint.key == key,
             NoExecuteTaint::Removed => false,
@@ -79,8 +79,10 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
             taints.push(Taint { key, effect, time_added: Some(time::time(now)), value: None });
         }
     };
-    no_schedule_keys.iter().for_each(|key| add(key, "NoSchedule"));
-    if let NoExecuteTaint::Set(key) = evict {
+    for key in &no_schedule_keys {
+        add(key, "NoSchedule");
+    }
+    if let NoExecuteTaint::Set(key) = no_execute {
         add(key, "NoExecute");
     }
 

@@ -172,16 +172,16 @@ pub fn handle_disruption(
         zones.entry(name.clone()).or_default();
     }
 
-    let all_were = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
+    let were_all_down = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
     let state = |name: &String| {
         counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not))
     };
-    let all_are = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
+    let are_all_down = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
 
-    if all_are && all_were {
+    if are_all_down && were_all_down {
         return Disruption::None;
     }
-    if all_are {
+    if are_all_down {
         for zone in zones.values_mut() {
             zone.state = ZoneState::FullDisruption;
             zone.set_interval(None, now);
@@ -191,11 +191,11 @@ pub fn handle_disruption(
 
     for (name, zone) in zones.iter_mut() {
         let size = counts.get(name).map_or(0, |(ready, not_ready)| ready + not_ready);
-        if all_were || zone.state != state(name) {
+        if were_all_down || zone.state != state(name) {
             zone.enter(state(name), size, now);
         }
     }
-    if all_were { Disruption::Ends } else { Disruption::None }
+    if were_all_down { Disruption::Ends } else { Disruption::None }
 }
 
 /// Region and zone of a node. Source: `component-helpers/node/topology`, `GetZoneKey`.

@@ -17,12 +17,13 @@ use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb,
     Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::SimTime;
 use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    ClaimedObjects, Orphans, claim_objects, controller_uid, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, ClaimedObjects, Orphans, claim_objects, claim_plan, controller_uid,
+    owner_check_verdict, patch_verdict,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
@@ -36,10 +37,8 @@ use status::Counts;
 const BURST: usize = 500;
 
 /// What a call is for. The write of the status has the tag 0.
-const CHECK: u64 = 1;
-const CLAIM: u64 = 2;
-const CREATE: u64 = 3;
-const DELETE: u64 = 4;
+const CREATE: u64 = 1;
+const DELETE: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaSetController {
@@ -99,7 +98,7 @@ impl Controller for ReplicaSetController {
 
         // Most syncs need only the counts. The Pods themselves are read when one must be picked.
         let mut counts = pod_counts.counts;
-        let mut ours = ClaimedObjects::default();
+        let mut claim = ClaimedObjects::default();
         if self.needs_pods(&rs, &selector, &pod_counts, caches) {
             let active =
                 caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.is_active());
@@ -107,31 +106,21 @@ impl Controller for ReplicaSetController {
                 .orphans
                 .in_namespace::<Pod>(&key.namespace, caches)
                 .filter(|pod| pod.is_active());
-            ours = claim_objects(&rs.metadata, &selector, active, orphans);
-            counts = Counts::of(&rs, &ours.claimed, counts.terminating, ctx.now);
+            claim = claim_objects(&rs.metadata, &selector, active, orphans);
+            counts = Counts::of(&rs, &claim.claimed, counts.terminating, ctx.now);
         }
 
-        let tagged = |tag| move |request| Call { request, tag };
-        let mut plan = Plan::none()
-            .stage(
-                ours.owner_check(self.flavor.kind(), &rs.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CHECK))
-                    .collect(),
-            )
-            .stage(
-                ours.patches(self.flavor.kind(), &rs.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CLAIM))
-                    .collect(),
-            );
+        let check = claim.owner_check(self.flavor.kind(), &rs.metadata, ctx);
+        let patches = claim.patches(self.flavor.kind(), &rs.metadata, ctx);
+        let mut plan = claim_plan(check, patches);
 
         let pods = PodControl::of(self.flavor.object(&rs));
         let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
         // While expectations are open, the cache lacks Pods that this controller has created or
         // deleted. Only the status is updated then.
         if self.expectations.satisfied(key, ctx.now) && !sync.rs.metadata.is_terminating() {
-            plan = manage(&mut self.expectations, &mut sync, key, &ours.claimed, plan, caches, ctx);
+            plan =
+                manage(&mut self.expectations, &mut sync, key, &claim.claimed, plan, caches, ctx);
         }
         self.syncs.insert(key.clone(), sync);
         plan
@@ -285,9 +274,7 @@ fn enqueue_owner(flavor: Flavor, old: &Pod, pod: &Pod, rs: &ReplicaSet, enqueue:
     let key = key_of(flavor, rs);
     let min_ready = rs.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
     if min_ready > 0 && !old.is_ready() && pod.is_ready() {
-        // One more second, since timestamps are cut to whole ones.
-        let delay = SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1);
-        enqueue.add_after(key.clone(), delay);
+        enqueue.add_after(key.clone(), status::availability_delay(min_ready));
     }
     enqueue.add(key);
 }
@@ -344,11 +331,11 @@ fn manage(
     }
     let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
-        let who = ranking.describe();
+        let victims = ranking.describe();
         ctx.record(
             "replicate",
             key.path(),
-            format!("{present} Pods, {wanted} wanted: deleting {who}"),
+            format!("{present} Pods, {wanted} wanted: deleting {victims}"),
         );
     }
     plan.stage(sync.pods.delete(&ranking.victims(), DELETE, expectations, ctx))

@@ -141,7 +141,9 @@ impl PodCounter {
         let entry = Entry::of(pod, self.spec.as_deref(), &self.selector);
         match self.entries.get_mut(pod.metadata.name()) {
             Some(known) => self.count.add(std::mem::replace(known, entry), -1),
-            None => _ = self.entries.insert(pod.metadata.shared_name(), entry),
+            None => {
+                self.entries.insert(pod.metadata.shared_name(), entry);
+            }
         }
         self.count.add(entry, 1);
     }

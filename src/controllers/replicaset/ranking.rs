@@ -12,7 +12,7 @@ use podlab_model::{Meta, Pod, PodPhase, time};
 const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// At most this many Pods are named in the trace.
-const TOLD_MAX: usize = 3;
+const NAMED_MAX: usize = 3;
 const INSERTION_SORT_MAX: usize = 20;
 
 /// Why one Pod is deleted before another, in the order of comparison. The trace shows the names of
@@ -89,8 +89,8 @@ impl<'a> Ranking<'a> {
             }
             None => rank.pod.metadata.name().to_owned(),
         };
-        let named = going.iter().take(TOLD_MAX).map(name).collect::<Vec<_>>().join(", ");
-        match going.len().saturating_sub(TOLD_MAX) {
+        let named = going.iter().take(NAMED_MAX).map(name).collect::<Vec<_>>().join(", ");
+        match going.len().saturating_sub(NAMED_MAX) {
             0 => named,
             rest => format!("{named} and {rest} more"),
         }

@@ -8,6 +8,8 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apps::{ReplicaSet, ReplicaSetCondition, ReplicaSetStatus};
 use podlab_model::{Meta, Pod, time};
 
+use crate::status_counts::{omit_zero, to_i32};
+
 /// The counts of a ReplicaSet's status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
@@ -37,6 +39,12 @@ pub fn until_available(pod: &Pod, min_ready: i32, now: SimTime) -> Option<SimDur
     Some((since + SimDuration::from_secs(u64::from(min_ready.unsigned_abs()))).since(now))
 }
 
+/// When to look again at a Pod that has just become ready. No event tells that it is available.
+pub(crate) fn availability_delay(min_ready: i32) -> SimDuration {
+    // One more second, since timestamps are cut to whole ones.
+    SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1)
+}
+
 impl Counts {
     #[must_use]
     pub fn of(rs: &ReplicaSet, active: &[Arc<Pod>], terminating: i32, now: SimTime) -> Self {
@@ -45,7 +53,7 @@ impl Counts {
             spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref()?.labels.as_ref());
         let min_ready = spec.and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
 
-        let mut counts = Self { active: number(active.len()), terminating, ..Self::default() };
+        let mut counts = Self { active: to_i32(active.len()), terminating, ..Self::default() };
         for pod in active {
             let carries = |(key, value): (&String, &String)| pod.metadata.label(key) == Some(value);
             counts.fully_labeled +=
@@ -60,10 +68,6 @@ impl Counts {
         }
         counts
     }
-}
-
-fn number(count: usize) -> i32 {
-    i32::try_from(count).unwrap_or(i32::MAX)
 }
 
 /// The status that `rs` should have; `failure` is the error of a creation or deletion.
@@ -89,7 +93,9 @@ pub fn status(
                 last_transition_time: Some(time::time(now)),
             });
         }
-        (None, Some(index)) => drop(conditions.remove(index)),
+        (None, Some(index)) => {
+            conditions.remove(index);
+        }
         _ => {}
     }
 
@@ -102,11 +108,6 @@ pub fn status(
         observed_generation: rs.metadata.generation.or(old.observed_generation),
         conditions: Some(conditions).filter(|conditions| !conditions.is_empty()),
     }
-}
-
-/// `None` for 0, as Go's `omitempty` leaves it out.
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }
 
 /// Whether two statuses are equal; a missing count is 0.

@@ -18,26 +18,25 @@ use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
     Subresource, Verb, Verdict,
 };
-use podlab_engine::SimDuration;
-use podlab_model::apps::{ControllerRevision, StatefulSet};
+use podlab_model::apps::StatefulSet;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, Resource, Selector};
 
 use super::controller_history::History;
 use super::controller_ref::{
-    Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, enqueue_adopters, owner_check_verdict,
+    patch_verdict,
 };
+use super::replicaset::status::availability_delay;
 pub use rollout_status::rollout_status;
 use state::{StatefulSetState, Step};
 
 const REVISION: u64 = 1;
-const CLAIM: u64 = 2;
+const CREATE_CLAIM: u64 = 2;
 const CREATE: u64 = 3;
 const DELETE: u64 = 4;
 const PRUNE: u64 = 5;
 const OWNER: u64 = 6;
-const CHECK: u64 = 7;
-const ADOPT: u64 = 8;
 
 #[derive(Clone, Debug, Default)]
 pub struct StatefulSetController {
@@ -69,40 +68,7 @@ impl Controller for StatefulSetController {
         match object.kind() {
             Kind::StatefulSet => enqueue.add(object.key()),
             Kind::PersistentVolumeClaim => {}
-            _ => {
-                let orphans = if object.kind() == Kind::Pod {
-                    &mut self.orphans
-                } else {
-                    &mut self.orphan_revisions
-                };
-                orphans.observe(delta);
-                if !delta.is_removal() {
-                    enqueue_adopters::<StatefulSet>(
-                        object,
-                        |set| Some(&set.spec.as_ref()?.selector),
-                        caches,
-                        enqueue,
-                    );
-                }
-                let owner =
-                    object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
-                let Some(owner) = owner else { return };
-                let key =
-                    ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
-                let set = caches.get::<StatefulSet>(&key.namespace, &key.name);
-                if let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) {
-                    let min_ready =
-                        set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
-                    if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
-                        // One more second, since timestamps are cut to whole ones.
-                        enqueue.add_after(
-                            key.clone(),
-                            SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1),
-                        );
-                    }
-                    enqueue.add(key);
-                }
-            }
+            _ => self.on_dependent(delta, caches, enqueue),
         }
     }
 
@@ -135,10 +101,7 @@ impl Controller for StatefulSetController {
         let check = check.or_else(|| revisions.owner_check(Kind::StatefulSet, &set.metadata, ctx));
         let mut patches = revisions.patches(Kind::StatefulSet, &set.metadata, ctx);
         patches.extend(pods.patches(Kind::StatefulSet, &set.metadata, ctx));
-        let tagged = |tag| move |request| Call { request, tag };
-        let plan = Plan::none()
-            .stage(check.into_iter().map(tagged(CHECK)).collect())
-            .stage(patches.into_iter().map(tagged(ADOPT)).collect());
+        let plan = claim_plan(check, patches);
 
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
@@ -175,7 +138,8 @@ impl Controller for StatefulSetController {
             }
         }
 
-        plan = plan.stage(prune(&sync, &history, ctx));
+        let is_live = |name: &str| sync.state.uses(name);
+        plan = plan.stage(history.prune(spec.revision_history_limit, is_live, PRUNE, ctx));
         self.syncs.insert(key.clone(), sync);
         plan
     }
@@ -193,8 +157,8 @@ impl Controller for StatefulSetController {
         };
         match call.tag {
             CHECK => owner_check_verdict(sync.set.metadata.uid(), outcome),
-            ADOPT => patch_verdict(outcome),
-            CLAIM => sync.on_claim(call, outcome, recorder, ctx),
+            CLAIM => patch_verdict(outcome),
+            CREATE_CLAIM => sync.on_claim(call, outcome, recorder, ctx),
             CREATE | DELETE => sync.on_pod(call, outcome, recorder, ctx),
             _ => Verdict::from_outcome(outcome, Verdict::Continue),
         }
@@ -225,6 +189,36 @@ impl Controller for StatefulSetController {
 
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
+    }
+}
+
+impl StatefulSetController {
+    /// A Pod or ControllerRevision has changed.
+    fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        let object = delta.object();
+        let orphans =
+            if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
+        orphans.observe(delta);
+        if !delta.is_removal() {
+            enqueue_adopters::<StatefulSet>(
+                object,
+                |set| Some(&set.spec.as_ref()?.selector),
+                caches,
+                enqueue,
+            );
+        }
+
+        let owner = object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
+        let Some(owner) = owner else { return };
+        let key = ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
+        let set = caches.get::<StatefulSet>(&key.namespace, &key.name);
+        let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) else { return };
+
+        let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
+        if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
+            enqueue.add_after(key.clone(), availability_delay(min_ready));
+        }
+        enqueue.add(key);
     }
 }
 
@@ -296,11 +290,10 @@ impl Sync {
         let is_pending =
             |pod: &Pod| pod.has_phase(PodPhase::Pending) && !pod.metadata.is_terminating();
         let waiting = self.state.pods.iter().filter(|(_, pod)| is_pending(pod));
-        let ordinals: Vec<i32> = waiting.map(|(ordinal, _)| *ordinal).collect();
-        let ordinals = ordinals
-            .into_iter()
+        let ordinals: Vec<i32> = waiting
+            .map(|(ordinal, _)| *ordinal)
             .filter(|ordinal| !self.state.is_surplus(*ordinal))
-            .collect::<Vec<_>>();
+            .collect();
         ordinals.into_iter().flat_map(|ordinal| self.missing_claims(ordinal, caches, ctx)).collect()
     }
 
@@ -312,7 +305,10 @@ impl Sync {
             let name = claim.metadata.name();
             if caches.get::<PersistentVolumeClaim>(namespace, name).is_none() {
                 self.claims.insert(name.into(), pod.clone());
-                calls.push(Call { request: ctx.request_with(Verb::Create, claim), tag: CLAIM });
+                calls.push(Call {
+                    request: ctx.request_with(Verb::Create, claim),
+                    tag: CREATE_CLAIM,
+                });
             }
         }
         calls
@@ -388,16 +384,4 @@ impl Sync {
             }
         }
     }
-}
-
-/// Deletes unused revisions beyond the limit.
-fn prune(sync: &Sync, history: &History, ctx: &Ctx<'_>) -> Vec<Call> {
-    let limit = sync.set.spec.as_ref().and_then(|spec| spec.revision_history_limit).unwrap_or(10);
-    let surplus =
-        history.surplus(usize::try_from(limit).unwrap_or(0), |name| sync.state.uses(name));
-    let call = |one: &Arc<ControllerRevision>| {
-        let request = ctx.deletion(Kind::ControllerRevision, &one.metadata);
-        Call { request, tag: PRUNE }
-    };
-    surplus.iter().map(call).collect()
 }

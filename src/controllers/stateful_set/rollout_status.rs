@@ -12,9 +12,8 @@ use super::state::is_healthy;
 
 #[must_use]
 pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus {
-    let (Some(spec), status) = (&set.spec, set.status.clone().unwrap_or_default()) else {
-        return RolloutStatus::Progressing;
-    };
+    let Some(spec) = &set.spec else { return RolloutStatus::Progressing };
+    let status = set.status.clone().unwrap_or_default();
     if status.observed_generation < set.metadata.generation {
         return RolloutStatus::NotObserved;
     }
@@ -23,8 +22,8 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     let mut pods: Vec<(i32, &Arc<Pod>)> =
         owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
     pods.sort_by_key(|(ordinal, _)| *ordinal);
-    if let Some((_, sick)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
-        return RolloutStatus::WaitsForPod(BlockingPod::of(sick));
+    if let Some((_, unhealthy)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
+        return RolloutStatus::WaitsForPod(BlockingPod::of(unhealthy));
     }
 
     let update = status.update_revision.as_deref().unwrap_or_default();

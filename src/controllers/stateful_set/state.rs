@@ -55,11 +55,12 @@ impl StatefulSetState {
             .as_ref()
             .and_then(|status| status.current_revision.as_deref())
             .unwrap_or_default();
-        let kept = history.named(named);
+        let revision = history.named(named);
         let template = || set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
-        let current_template =
-            kept.and_then(|kept| controller_history::template(kept)).unwrap_or_else(template);
-        let current = kept.map_or(update, |kept| kept.metadata.name()).to_owned();
+        let current_template = revision
+            .and_then(|revision| controller_history::template(revision))
+            .unwrap_or_else(template);
+        let current = revision.map_or(update, |revision| revision.metadata.name()).to_owned();
 
         Self {
             set: Arc::clone(set),
@@ -152,9 +153,8 @@ impl StatefulSetState {
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
         // Below the partition, even a Pod that is created anew gets the old revision.
-        let keeps =
-            if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
-        if keeps {
+        let keeps_old_revision = !self.is_on_delete() && i64::from(ordinal) < self.partition_end();
+        if keeps_old_revision {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
         let template = self.set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
@@ -239,23 +239,26 @@ impl StatefulSetState {
     /// Replaces Pods with an old revision, highest ordinal first.
     fn rolling_update(&self, steps: &mut Vec<Step>) {
         match self.max_unavailable() {
-            Some(most) => self.update_many(most, steps),
+            Some(max_unavailable) => self.update_many(max_unavailable, steps),
             None => self.update_next(steps),
         }
     }
 
     /// Source: `updateStatefulSetAfterInvariantEstablished`.
-    fn update_many(&self, most: usize, steps: &mut Vec<Step>) {
-        let is_away =
+    fn update_many(&self, max_unavailable: usize, steps: &mut Vec<Step>) {
+        let is_unavailable =
             |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
-        let away = self.ordinals().filter(is_away).count();
+        let unavailable = self.ordinals().filter(is_unavailable).count();
         let old = self
             .ordinals_from(self.partition_end())
             .rev()
             .filter_map(|ordinal| self.pods.get(&ordinal));
         let old = old
             .filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
-        steps.extend(old.take(most.saturating_sub(away)).map(|pod| Step::Delete(Arc::clone(pod))));
+        steps.extend(
+            old.take(max_unavailable.saturating_sub(unavailable))
+                .map(|pod| Step::Delete(Arc::clone(pod))),
+        );
     }
 
     fn update_next(&self, steps: &mut Vec<Step>) {

@@ -9,6 +9,7 @@ use podlab_model::{Meta, PodPhase};
 
 use super::identity;
 use super::state::{StatefulSetState, is_healthy};
+use crate::status_counts::omit_zero;
 
 #[must_use]
 pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus {
@@ -51,9 +52,4 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
     status.current_replicas = omit_zero(current);
     status.updated_replicas = omit_zero(updated);
     status
-}
-
-/// `None` for 0, as Go's `omitempty` leaves it out.
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }

@@ -131,8 +131,8 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
 
     // A claim that was made before the default class existed gets it now. An empty name, in
     // contrast, asks for no class.
-    let has_none = claim.spec.as_ref().is_none_or(|spec| spec.storage_class_name.is_none());
-    if has_none && let Some(class) = default_class(caches.all::<StorageClass>()) {
+    let has_no_class = claim.spec.as_ref().is_none_or(|spec| spec.storage_class_name.is_none());
+    if has_no_class && let Some(class) = default_class(caches.all::<StorageClass>()) {
         decision.steps = vec![Step::Class(class.metadata.name().to_owned())];
         return;
     }

@@ -78,9 +78,9 @@ fn access_modes(volume: &PersistentVolume) -> &[String] {
 }
 
 fn has_modes(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
-    let asked =
+    let requested_modes =
         claim.spec.as_ref().and_then(|spec| spec.access_modes.as_deref()).unwrap_or_default();
-    asked.iter().all(|mode| access_modes(volume).contains(mode))
+    requested_modes.iter().all(|mode| access_modes(volume).contains(mode))
 }
 
 fn attributes_class(name: Option<&String>) -> &str {
@@ -121,8 +121,8 @@ fn find_among<'a>(
     let usable: Vec<_> = volumes.iter().filter(usable).copied().collect();
 
     // A volume that is reserved for the claim wins, whatever its class and labels.
-    if let Some(meant) = usable.iter().find(|volume| is_bound_to(volume, claim)) {
-        return Some(meant);
+    if let Some(reserved) = usable.iter().find(|volume| is_bound_to(volume, claim)) {
+        return Some(reserved);
     }
 
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
@@ -166,10 +166,10 @@ pub fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Opt
 pub fn default_class<'a>(
     classes: impl Iterator<Item = &'a Arc<StorageClass>>,
 ) -> Option<&'a Arc<StorageClass>> {
-    let says_so = |class: &&Arc<StorageClass>| {
+    let is_default = |class: &&Arc<StorageClass>| {
         IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
     };
-    classes.filter(says_so).min_by_key(|class| {
+    classes.filter(is_default).min_by_key(|class| {
         (std::cmp::Reverse(class.metadata.created_at()), class.metadata.name().to_owned())
     })
 }

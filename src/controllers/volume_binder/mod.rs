@@ -115,7 +115,7 @@ impl Controller for VolumeBinder {
             recorder.event(ctx, &about, kind, reason, text);
         }
 
-        let asked = decision
+        let claim_to_check = decision
             .pair
             .volume
             .as_ref()
@@ -124,7 +124,7 @@ impl Controller for VolumeBinder {
         let pair = decision.pair;
         let steps = decision.steps.into();
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
-        match asked {
+        match claim_to_check {
             Some(claim) => {
                 let request =
                     ctx.request(Verb::Get, claim.kind, &claim.namespace).named(claim.name);

@@ -200,7 +200,7 @@ impl Calculation<'_> {
         groups: &Groups,
         ratio: Ratio,
         assumed: impl Fn(&str) -> i64,
-        again: impl Fn(&Samples) -> Result<Ratio, String>,
+        recompute: impl Fn(&Samples) -> Result<Ratio, String>,
     ) -> Result<i32, String> {
         let counts_unready = !groups.unready.is_empty() && ratio.is_above();
         if !counts_unready && groups.missing.is_empty() {
@@ -219,12 +219,13 @@ impl Calculation<'_> {
         }
 
         // The assumptions may only dampen the change. If they reverse it, the size stays.
-        let new = again(&samples)?;
-        let turns = ratio.is_below() && new.is_above() || ratio.is_above() && new.is_below();
+        let new = recompute(&samples)?;
+        let changes_direction =
+            ratio.is_below() && new.is_above() || ratio.is_above() && new.is_below();
         let replicas = new.times(samples.len());
         let contradicts =
             new.is_below() && replicas > self.current || new.is_above() && replicas < self.current;
-        Ok(if self.tolerances.include(new) || turns || contradicts {
+        Ok(if self.tolerances.include(new) || changes_direction || contradicts {
             self.current
         } else {
             replicas
@@ -258,7 +259,7 @@ impl Calculation<'_> {
         }
 
         let sidecars = pod.spec.init_containers.iter().flatten();
-        let sidecars = sidecars.filter(|one| one.restart_policy.as_deref() == Some("Always"));
+        let sidecars = sidecars.filter(|one| podlab_model::resources::is_sidecar(one));
         let mut containers = pod
             .spec
             .containers
