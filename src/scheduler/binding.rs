@@ -39,8 +39,8 @@ struct Binding {
 }
 
 impl Bindings {
-    pub(super) fn is_sent(&self, ticket: CallId) -> bool {
-        self.sent.contains_key(&ticket)
+    pub(super) fn is_sent(&self, call: CallId) -> bool {
+        self.sent.contains_key(&call)
     }
 }
 
@@ -70,8 +70,8 @@ impl Scheduler {
         self.write_nominated_node(&Arc::clone(pod), &binding.node, ctx);
         for object in binding.reservation.updates.clone() {
             let request = ctx.request_with(Verb::Update, object);
-            let ticket = ctx.send(request);
-            self.bindings.writes.insert(ticket, Arc::clone(&binding.queued.info.uid));
+            let call = ctx.send(request);
+            self.bindings.writes.insert(call, Arc::clone(&binding.queued.info.uid));
         }
 
         ctx.timer(VOLUME_TIMEOUT, Timer::new(TIMER_BINDING, binding.number));
@@ -93,11 +93,11 @@ impl Scheduler {
     /// Returns `false` if the outcome belongs to something else.
     pub(super) fn on_binding_outcome(
         &mut self,
-        ticket: CallId,
+        call: CallId,
         outcome: &Outcome,
         ctx: &mut Ctx<'_>,
     ) -> bool {
-        if let Some(uid) = self.bindings.writes.remove(&ticket) {
+        if let Some(uid) = self.bindings.writes.remove(&call) {
             if let Err(status) = outcome
                 && let Some(binding) = self.bindings.waiting.remove(&uid)
             {
@@ -110,7 +110,7 @@ impl Scheduler {
             return true;
         }
 
-        let Some(binding) = self.bindings.sent.remove(&ticket) else { return false };
+        let Some(binding) = self.bindings.sent.remove(&call) else { return false };
         ctx.cause = binding.queued.cause;
         match outcome {
             Ok(_) => {
@@ -159,8 +159,8 @@ impl Scheduler {
         let request = ctx.request(Verb::Create, Kind::Pod, pod.namespace()).named(pod.name());
         let request =
             request.part(Subresource::Binding).body(Body::Binding(Arc::clone(&binding.node)));
-        let ticket = ctx.send(request);
-        self.bindings.sent.insert(ticket, binding);
+        let call = ctx.send(request);
+        self.bindings.sent.insert(call, binding);
     }
 
     fn binding_failed(&mut self, binding: Binding, text: &str, ctx: &mut Ctx<'_>) {
@@ -193,7 +193,7 @@ impl Scheduler {
     }
 
     fn unreserve(&mut self, reservation: &VolumeReservation) {
-        let profile = std::sync::Arc::clone(self.algorithm.profiles.first());
+        let profile = Arc::clone(self.algorithm.profiles.first());
         for (_, plugin) in profile.plugins() {
             if let Some(point) = plugin.as_reserve() {
                 point.unreserve(reservation, &mut self.cache.snapshot.volumes);

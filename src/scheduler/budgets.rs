@@ -59,21 +59,21 @@ impl Budgets {
     #[must_use]
     pub fn split(&self, pods: &[Arc<PodInfo>]) -> (Vec<Arc<PodInfo>>, Vec<Arc<PodInfo>>) {
         let mut left: Vec<i32> = self.by_name.values().map(|budget| budget.allowed).collect();
-        let mut breaks = |pod: &Arc<PodInfo>| {
+        let mut violates = |pod: &Arc<PodInfo>| {
             let labels = pod.pod.metadata.label_map();
             let mut is_violated = false;
             for (((namespace, _), budget), left) in self.by_name.iter().zip(&mut left) {
-                let is_meant = !labels.is_empty()
+                let is_selected = !labels.is_empty()
                     && **namespace == *pod.namespace()
                     && !budget.selector.is_empty()
                     && budget.selector.matches(labels);
-                if is_meant && !budget.disrupted.iter().any(|name| name == pod.name()) {
+                if is_selected && !budget.disrupted.iter().any(|name| name == pod.name()) {
                     *left -= 1;
                     is_violated |= *left < 0;
                 }
             }
             is_violated
         };
-        pods.iter().cloned().partition(|pod| breaks(pod))
+        pods.iter().cloned().partition(|pod| violates(pod))
     }
 }

@@ -146,8 +146,8 @@ impl Scheduler {
     }
 
     fn is_responsible_for(&self, pod: &Pod) -> bool {
-        let asked_for = pod.spec.scheduler_name.as_deref().unwrap_or("default-scheduler");
-        self.algorithm.profiles.named(asked_for).is_some()
+        let name = pod.spec.scheduler_name.as_deref().unwrap_or("default-scheduler");
+        self.algorithm.profiles.named(name).is_some()
     }
 
     fn on_node(&mut self, delta: &Delta, ctx: &mut Ctx<'_>) {

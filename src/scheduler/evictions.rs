@@ -66,22 +66,22 @@ impl Scheduler {
             if victim.pod.metadata.is_terminating() {
                 continue;
             }
-            let ticket = ctx.send(disruption_request(&victim, ctx));
+            let call = ctx.send(disruption_request(&victim, ctx));
             let preemptor = Arc::clone(&pod.uid);
             let node = Arc::clone(&candidate.node);
             let eviction = Eviction { victim, preemptor, node, step: Step::Mark, cause: ctx.cause };
-            self.evictions.0.insert(ticket, eviction);
+            self.evictions.0.insert(call, eviction);
         }
     }
 
     /// The victim was marked or deleted.
     pub(super) fn on_eviction_outcome(
         &mut self,
-        ticket: CallId,
+        call: CallId,
         outcome: &Outcome,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(mut eviction) = self.evictions.0.remove(&ticket) else { return };
+        let Some(mut eviction) = self.evictions.0.remove(&call) else { return };
         // The victim may be gone, or the request failed. The next scheduling attempt decides again.
         if outcome.is_err() {
             return;
@@ -98,8 +98,8 @@ impl Scheduler {
                 let request =
                     ctx.request(Verb::Delete, Kind::Pod, victim.namespace()).named(victim.name());
                 eviction.step = Step::Delete;
-                let ticket = ctx.send(request.body(Body::Delete(options)));
-                self.evictions.0.insert(ticket, eviction);
+                let call = ctx.send(request.body(Body::Delete(options)));
+                self.evictions.0.insert(call, eviction);
             }
             Step::Delete => {
                 let note =

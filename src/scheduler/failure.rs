@@ -161,15 +161,17 @@ impl Scheduler {
         ctx: &mut Ctx<'_>,
     ) {
         let mut status = json!({});
-        let held = pod.pod.condition("PodScheduled");
+        let current = pod.pod.condition("PodScheduled");
         let same = |text: &Option<String>, wanted: &str| text.as_deref() == Some(wanted);
-        let is_written = held.is_some_and(|held| {
-            held.status == "False" && same(&held.reason, reason) && same(&held.message, message)
+        let is_written = current.is_some_and(|current| {
+            current.status == "False"
+                && same(&current.reason, reason)
+                && same(&current.message, message)
         });
         if !is_written {
-            let since = held
-                .filter(|held| held.status == "False")
-                .and_then(|held| held.last_transition_time.clone());
+            let since = current
+                .filter(|current| current.status == "False")
+                .and_then(|current| current.last_transition_time.clone());
             status["conditions"] = json!([{
                 "type": "PodScheduled", "status": "False", "reason": reason, "message": message,
                 "lastProbeTime": null, "lastTransitionTime": since.unwrap_or_else(|| time::time(ctx.now)),

@@ -37,8 +37,8 @@ impl Scheduler {
     }
 
     /// Returns `false` if the outcome belongs to something else.
-    pub(super) fn on_node_metrics(&mut self, ticket: CallId, outcome: &Outcome) -> bool {
-        if self.metrics_call != Some(ticket) {
+    pub(super) fn on_node_metrics(&mut self, call: CallId, outcome: &Outcome) -> bool {
+        if self.metrics_call != Some(call) {
             return false;
         }
         self.metrics_call = None;

@@ -45,8 +45,12 @@ impl Workloads {
     pub fn remove(&mut self, object: &Object) {
         let name: Name = (object.namespace().into(), object.name().into());
         match object.kind() {
-            Kind::Service => drop(self.services.remove(&name)),
-            kind => drop(self.owners.remove(&(kind, name))),
+            Kind::Service => {
+                self.services.remove(&name);
+            }
+            kind => {
+                self.owners.remove(&(kind, name));
+            }
         }
         self.epoch += 1;
     }

@@ -24,7 +24,7 @@ pub(super) struct Harness {
     objects: BTreeMap<ObjectKey, Object>,
     watches: BTreeMap<Kind, CallId>,
     agenda: Agenda<Step>,
-    desk: EffectBuffer,
+    effects: EffectBuffer,
     trace: Trace,
     random: Stream,
     identity: Identity,
@@ -53,7 +53,7 @@ impl Harness {
             objects: BTreeMap::new(),
             watches: BTreeMap::new(),
             agenda: Agenda::new(),
-            desk: EffectBuffer::default(),
+            effects: EffectBuffer::default(),
             trace: Trace::new(Recording::On),
             random: Seed(1).stream("kube-scheduler"),
             identity,
@@ -105,7 +105,7 @@ impl Harness {
             random: &mut self.random,
             trace: &mut self.trace,
             identity: &self.identity,
-            desk: &mut self.desk,
+            desk: &mut self.effects,
         };
 
         match incoming {
@@ -113,13 +113,13 @@ impl Harness {
             Some(incoming) => self.scheduler.handle(incoming, &mut ctx),
         }
 
-        for (_, effect) in self.desk.take() {
+        for (_, effect) in self.effects.take() {
             match effect {
-                Effect::Request(ticket, request) => {
-                    let outcome = self.respond(ticket, &request);
+                Effect::Request(call, request) => {
+                    let outcome = self.respond(call, &request);
                     self.agenda.push(
                         self.now + ROUND_TRIP,
-                        Step::Deliver(Incoming::Response { ticket, outcome }),
+                        Step::Deliver(Incoming::Response { ticket: call, outcome }),
                     );
                 }
                 Effect::Tell(request) => {
@@ -136,17 +136,18 @@ impl Harness {
     }
 
     fn notify_watch(&mut self, kind: WatchEventKind, object: Object) {
-        let Some(&ticket) = self.watches.get(&object.kind()) else { return };
+        let Some(&call) = self.watches.get(&object.kind()) else { return };
         let events =
             vec![WatchEvent { kind, object, revision: self.revision, cause: CauseId::NONE }];
-        self.agenda.push(self.now + ROUND_TRIP, Step::Deliver(Incoming::Watch { ticket, events }));
+        self.agenda
+            .push(self.now + ROUND_TRIP, Step::Deliver(Incoming::Watch { ticket: call, events }));
     }
 
     fn log_line(&mut self, text: String) {
         self.log.push(format!("{} {text}", self.now));
     }
 
-    fn respond(&mut self, ticket: CallId, request: &Request) -> Outcome {
+    fn respond(&mut self, call: CallId, request: &Request) -> Outcome {
         let key = request.key();
         let payload = match (request.verb, request.kind, request.subresource) {
             (Verb::List, kind, _) => {
@@ -155,7 +156,7 @@ impl Harness {
                 Payload::List(List { items, revision: self.revision, ..List::default() })
             }
             (Verb::Watch, kind, _) => {
-                self.watches.insert(kind, ticket);
+                self.watches.insert(kind, call);
                 let since = request.options.resource_version.unwrap_or(0);
                 let missed =
                     |object: &&Object| object.kind() == kind && object.meta().revision() > since;

@@ -285,7 +285,7 @@ impl Scheduler {
 
         let informer = match &incoming {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => None,
-            Incoming::Response { ticket, .. } if self.bindings.is_sent(*ticket) => None,
+            Incoming::Response { ticket: call, .. } if self.bindings.is_sent(*call) => None,
             _ => self.informers.informer_for(&incoming),
         };
         if let Some(informer) = informer {
@@ -298,11 +298,12 @@ impl Scheduler {
 
         match incoming {
             Incoming::Timer(timer) => self.on_timer(timer, ctx),
-            Incoming::Response { ticket, outcome } if self.on_node_metrics(ticket, &outcome) => {}
-            Incoming::Response { ticket, outcome }
-                if !self.on_binding_outcome(ticket, &outcome, ctx) =>
-            {
-                self.on_eviction_outcome(ticket, &outcome, ctx);
+            Incoming::Response { ticket: call, outcome } => {
+                let is_handled = self.on_node_metrics(call, &outcome)
+                    || self.on_binding_outcome(call, &outcome, ctx);
+                if !is_handled {
+                    self.on_eviction_outcome(call, &outcome, ctx);
+                }
             }
             _ => {}
         }

@@ -118,10 +118,10 @@ pub(super) fn with_args(
 }
 
 fn read<T: DeserializeOwned>(plugin: &str, args: &Value) -> Result<T, ConfigurationError> {
-    serde_json::from_value(args.clone()).map_err(|error| wrong(plugin, error.to_string()))
+    serde_json::from_value(args.clone()).map_err(|error| invalid_args(plugin, error.to_string()))
 }
 
-fn wrong(plugin: &str, reason: String) -> ConfigurationError {
+fn invalid_args(plugin: &str, reason: String) -> ConfigurationError {
     ConfigurationError::Args { plugin: plugin.to_owned(), reason }
 }
 
@@ -138,7 +138,7 @@ fn fit(args: FitArgs, name: &str) -> Result<NodeResourcesFit, ConfigurationError
             "MostAllocated" => Strategy::MostAllocated,
             "RequestedToCapacityRatio" => Strategy::RequestedToCapacityRatio(points.collect()),
             other => {
-                return Err(wrong(
+                return Err(invalid_args(
                     name,
                     format!("scoringStrategy.type: Unsupported value: {other:?}"),
                 ));

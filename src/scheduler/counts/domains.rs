@@ -38,10 +38,9 @@ impl Domains {
 
         let len = numbers.len();
         let is_one_each = by_node.iter().filter(|number| **number != u32::MAX).count() == len;
-        by_node
-            .iter_mut()
-            .filter(|number| **number == u32::MAX)
-            .for_each(|number| *number = len as u32);
+        for number in by_node.iter_mut().filter(|number| **number == u32::MAX) {
+            *number = len as u32;
+        }
         Self { by_node, len, is_one_each }
     }
 

@@ -212,9 +212,9 @@ impl Tallies {
                 counter.weights_of(pod, &mut self.entries)
             };
             self.add_tallies(snapshot, topologies, counter);
-            weights
-                .iter()
-                .for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
+            for (entry, weight) in &weights {
+                self.tallies[*entry].add(node_index, sign * weight);
+            }
             return;
         }
 
@@ -227,9 +227,9 @@ impl Tallies {
         }
         let Some(weights) = &self.known[number] else { return };
         if !weights.is_empty() && !counter.is_excluded(pod) {
-            weights
-                .iter()
-                .for_each(|(entry, weight)| self.tallies[*entry].add(node_index, sign * weight));
+            for (entry, weight) in weights {
+                self.tallies[*entry].add(node_index, sign * weight);
+            }
         }
     }
 

@@ -97,12 +97,16 @@ impl CycleCache {
         if self.classes.len() > MAX_CLASSES {
             let oldest =
                 self.classes.iter().min_by_key(|(_, (used, _))| *used).map(|(number, _)| *number);
-            oldest.and_then(|number| self.classes.remove(&number));
+            if let Some(number) = oldest {
+                self.classes.remove(&number);
+            }
         }
         if self.kinds.len() > MAX_KINDS {
             let oldest =
                 self.kinds.iter().min_by_key(|(_, kind)| kind.used).map(|(number, _)| *number);
-            oldest.and_then(|number| self.kinds.remove(&number));
+            if let Some(number) = oldest {
+                self.kinds.remove(&number);
+            }
         }
     }
 }

@@ -66,13 +66,10 @@ impl EquivalenceClass {
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score().filter(|point| point.is_local()) else { continue };
             if point.pre_score(&mut state, pod, snapshot, &[]) {
-                match point.is_absolute() {
-                    true => absolute_scorers.push((index, weight)),
-                    false => relative.push(RelativeScores {
-                        plugin: index,
-                        raw: Vec::new(),
-                        is_zero: true,
-                    }),
+                if point.is_absolute() {
+                    absolute_scorers.push((index, weight));
+                } else {
+                    relative.push(RelativeScores { plugin: index, raw: Vec::new(), is_zero: true });
                 }
             }
         }
@@ -121,9 +118,13 @@ impl EquivalenceClass {
                 self.order_epoch = snapshot.order_epoch();
                 self.verdicts = vec![FEASIBLE; nodes];
                 self.absolute_scores = vec![0; nodes];
-                self.relative.iter_mut().for_each(|one| one.raw = vec![0; nodes]);
+                for scores in &mut self.relative {
+                    scores.raw = vec![0; nodes];
+                }
                 self.dry_runs.forget_all();
-                (0..nodes).for_each(|node_index| self.evaluate_node(profile, snapshot, node_index));
+                for node_index in 0..nodes {
+                    self.evaluate_node(profile, snapshot, node_index);
+                }
             }
         }
 
@@ -136,14 +137,14 @@ impl EquivalenceClass {
         self.dry_runs.forget(node_index);
 
         let skipped = self.state.skip_filter.union(self.non_local);
-        let answer =
+        let result =
             profile.filter_except_with_nominated(skipped, &self.state, pod, node, snapshot);
-        self.verdicts[node_index] = match answer {
+        self.verdicts[node_index] = match result {
             Ok(()) => FEASIBLE,
-            Err(answer) => {
-                let known = self.patterns.iter().position(|one| *one == answer);
+            Err(result) => {
+                let known = self.patterns.iter().position(|one| *one == result);
                 let number = known.unwrap_or_else(|| {
-                    self.patterns.push(answer);
+                    self.patterns.push(result);
                     self.patterns.len() - 1
                 });
                 u16::try_from(number).unwrap_or(FEASIBLE - 1)

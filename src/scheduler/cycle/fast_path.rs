@@ -25,7 +25,7 @@ struct NonLocalAnswers {
     /// Masks, each with its plugin and the code of its first answer.
     masks: Vec<(usize, Mask, usize)>,
     /// Filter plugins that must be run for each node.
-    asked: PluginSet,
+    per_node: PluginSet,
     state: CycleState,
 }
 
@@ -96,7 +96,7 @@ impl Algorithm {
             [] => {
                 let error = FitError { nodes: snapshot.len(), diagnosis };
                 let mut state = non_local.state;
-                state.is_partial = !non_local.masks.is_empty() || !non_local.asked.is_empty();
+                state.is_partial = !non_local.masks.is_empty() || !non_local.per_node.is_empty();
                 Err(Unplaced::Unfit(Box::new(error), state))
             }
             [only] => Ok(placement(snapshot, only, diagnosis, feasible)),
@@ -129,7 +129,7 @@ impl Algorithm {
         feasible.reserve(wanted);
         let mut search = Search { feasible, codes: None, examined: 0, start, answers: Vec::new() };
 
-        if non_local.masks.is_empty() && non_local.asked.is_empty() {
+        if non_local.masks.is_empty() && non_local.per_node.is_empty() {
             let (before, after) = class.verdicts.split_at(start);
             search.collect(after, start, wanted);
             search.collect(before, 0, wanted);
@@ -205,11 +205,11 @@ impl NonLocalAnswers {
         node_index: usize,
         answers: &mut Vec<(usize, Rejection)>,
     ) -> u16 {
-        if !self.asked.is_empty() {
+        if !self.per_node.is_empty() {
             let masked: usize = self.masks.iter().map(|(_, mask, _)| mask.answers.len()).sum();
             let node = context.snapshot.at(node_index);
             if let Err(answer) =
-                profile.filter_except(self.asked.complement(), &self.state, context.pod, node)
+                profile.filter_except(self.per_node.complement(), &self.state, context.pod, node)
             {
                 let number =
                     answers.iter().position(|known| *known == answer).unwrap_or_else(|| {
@@ -244,11 +244,11 @@ fn non_local(
     });
 
     let mut state = class.state.clone();
-    let mut asked = PluginSet::default();
+    let mut per_node = PluginSet::default();
     // All plugins that must run for each node look only at volumes.
     if context.pod.demand.has_volumes {
         match profile.pre_filter_of(others, &mut state, context.pod, context.snapshot) {
-            PreFilterResult::All => asked = others.intersection(state.skip_filter.complement()),
+            PreFilterResult::All => per_node = others.intersection(state.skip_filter.complement()),
             PreFilterResult::Only(..) | PreFilterResult::Rejected(..) => return None,
         }
     }
@@ -265,17 +265,20 @@ fn non_local(
 
     // A node is reported with the first plugin that rejects it. This path runs local plugins, then
     // those for each node, then masks, which must be their order in the profile.
-    let is_plain = masks.is_empty() && asked.is_empty();
+    let is_plain = masks.is_empty() && per_node.is_empty();
     let first_non_local =
-        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(asked.first()).min();
+        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(per_node.first()).min();
     let is_ordered =
         class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
-            && asked.last().zip(masks.first()).is_none_or(|(asked, (plugin, ..))| asked < *plugin);
+            && per_node
+                .last()
+                .zip(masks.first())
+                .is_none_or(|(per_node, (plugin, ..))| per_node < *plugin);
 
     // The counts behind the masks do not include nominated Pods.
     let has_nominations =
         !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
-    (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, asked, state })
+    (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, per_node, state })
 }
 
 /// Vectors that are reused for the next cycle. They have one entry per node, and new allocations
@@ -296,7 +299,8 @@ impl Clone for Buffers {
 impl Buffers {
     pub(super) fn reuse(&mut self, mut feasible: Vec<usize>, totals: Vec<i64>) {
         feasible.clear();
-        (self.feasible, self.totals) = (feasible, totals);
+        self.feasible = feasible;
+        self.totals = totals;
     }
 
     /// The weighted total score of each feasible node.
@@ -341,7 +345,9 @@ impl Buffers {
             }
 
             point.normalize(state, raw);
-            totals.iter_mut().zip(&*raw).for_each(|(total, score)| *total += weight * score);
+            for (total, score) in totals.iter_mut().zip(&*raw) {
+                *total += weight * score;
+            }
         }
         totals
     }
@@ -382,8 +388,8 @@ fn diagnosis(
         .iter()
         .flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
-    let asked = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
-    let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(asked).collect();
+    let per_node = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
+    let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(per_node).collect();
 
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];

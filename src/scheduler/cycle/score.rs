@@ -49,15 +49,16 @@ pub(super) fn best(feasible: &[usize], totals: &[i64], random: &mut Stream) -> u
     let mut ties = 0;
     for total in totals {
         if *total > best {
-            (best, ties) = (*total, 0);
+            best = *total;
+            ties = 0;
         }
         ties += usize::from(*total == best);
     }
 
     // Always taking the first of equal nodes would send a run of Pods to the same one.
-    let lot = if ties > 1 { random.below(ties as u64) as usize } else { 0 };
+    let pick = if ties > 1 { random.below(ties as u64) as usize } else { 0 };
     let mut winners = feasible.iter().zip(totals).filter(|(_, total)| **total == best);
-    winners.nth(lot).map_or(feasible[0], |(node_index, _)| *node_index)
+    winners.nth(pick).map_or(feasible[0], |(node_index, _)| *node_index)
 }
 
 fn score(

@@ -11,6 +11,7 @@ pub mod term;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use podlab_engine::fnv;
 use podlab_model::core::{Container, PodSpec, Volume};
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
 use podlab_model::{LazyMeta, Meta, Pod, Resources};
@@ -196,12 +197,8 @@ impl Demands {
 
 /// A fast FNV-1a hash of namespace, labels and the requests of the first container.
 fn hash_of(pod: &Pod) -> u64 {
-    let fold = |hash: u64, text: &str| {
-        text.bytes()
-            .chain([0])
-            .fold(hash, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
-    };
-    let mut hash = fold(0xcbf2_9ce4_8422_2325, pod.metadata.namespace());
+    let fold = |hash: u64, text: &str| fnv::mix_64a(fnv::extend_64a(hash, text.as_bytes()), 0);
+    let mut hash = fold(fnv::BASIS_64, pod.metadata.namespace());
     for (key, value) in pod.metadata.label_map() {
         hash = fold(fold(hash, key), value);
     }

@@ -41,11 +41,7 @@ impl<'a> FitCheck<'a> {
 
     /// Whether the unchanged Pod fits on a node.
     pub(super) fn fits(&self, node: &NodeInfo) -> bool {
-        self.pre_filter_state.allows(node)
-            && self
-                .profile
-                .filter_with_nominated(&self.pre_filter_state.state, self.pod, node, self.snapshot)
-                .is_ok()
+        self.fits_changed_pod(self.pod, node)
     }
 
     /// Whether the Pod fits on a node if another Pod is removed.

@@ -60,10 +60,8 @@ pub enum Counterfactual {
         /// Whether it is an anti-affinity term.
         is_anti: bool,
         key: String,
-        /// Without its host ports.
         nodes: Vec<Arc<str>>,
     },
-    /// The ports.
     /// Without its host ports.
     WithoutHostPorts { ports: Vec<i32>, nodes: Vec<Arc<str>> },
     /// If another Pod is deleted.

@@ -32,7 +32,7 @@ impl FitCheck<'_> {
     /// reduced.
     pub(super) fn with_smaller_requests(&self) -> Option<Counterfactual> {
         let offers = self.snapshot.nodes().filter_map(|node| self.with_smaller_requests_on(node));
-        let (_, node, amounts) = offers.min_by_key(|(given_up, ..)| *given_up)?;
+        let (_, node, amounts) = offers.min_by_key(|(reduction, ..)| *reduction)?;
         let shown = amounts.into_iter().map(|(name, amount)| {
             let text = amount_text(&name, amount);
             (name, text)
@@ -44,21 +44,21 @@ impl FitCheck<'_> {
     fn with_smaller_requests_on(&self, node: &Arc<NodeInfo>) -> Option<Offer> {
         let mut smaller = (**self.pod).clone();
         let mut amounts = Vec::new();
-        let mut given_up = 0;
+        let mut reduction = 0;
         let demand = Arc::make_mut(&mut smaller.demand);
         for shortage in shortages(self.pod, node) {
             if shortage.free <= 0 {
                 return None;
             }
             let wanted = self.pod.demand.requests.amount(shortage.resource);
-            given_up +=
+            reduction +=
                 (i128::from(wanted - shortage.free) * 1_000 / i128::from(wanted.max(1))) as i64;
             demand.requests.set(shortage.resource, shortage.free);
             amounts.push((shortage.resource.to_owned(), shortage.free));
         }
 
         (!amounts.is_empty() && self.fits_changed_pod(&smaller, node))
-            .then(|| (given_up, Arc::clone(&node.name), amounts))
+            .then(|| (reduction, Arc::clone(&node.name), amounts))
     }
 
     /// Each set of taints that is the only reason why a node is not feasible.

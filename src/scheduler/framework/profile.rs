@@ -143,14 +143,14 @@ impl Profile {
     /// The same, but only with the plugins in `plugins`.
     pub fn pre_filter_of(
         &self,
-        asked: PluginSet,
+        plugins: PluginSet,
         state: &mut CycleState,
         pod: &PodInfo,
         snapshot: &Snapshot,
     ) -> PreFilterResult {
         let mut only: Option<BTreeSet<Arc<str>>> = None;
         let mut by = Vec::new();
-        for (index, plugin) in self.plugins().filter(|(index, _)| asked.contains(*index)) {
+        for (index, plugin) in self.plugins().filter(|(index, _)| plugins.contains(*index)) {
             let Some(point) = plugin.as_pre_filter() else { continue };
             match point.pre_filter(state, pod, snapshot) {
                 PreFilterOutcome::Run => {}
@@ -214,9 +214,9 @@ impl Profile {
     #[must_use]
     pub fn plugins_where(&self, holds: impl Fn(&dyn Plugin) -> bool) -> PluginSet {
         let mut set = PluginSet::default();
-        self.plugins()
-            .filter(|(_, plugin)| holds(*plugin))
-            .for_each(|(index, _)| set.insert(index));
+        for (index, _) in self.plugins().filter(|(_, plugin)| holds(*plugin)) {
+            set.insert(index);
+        }
         set
     }
 

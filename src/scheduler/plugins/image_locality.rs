@@ -50,8 +50,8 @@ impl Score for ImageLocality {
     ) -> bool {
         let known = |name: String| {
             let image = snapshot.images.get(&name)?;
-            let counts = scaled(image, snapshot.len());
-            Some((name, counts))
+            let scaled_size = scaled(image, snapshot.len());
+            Some((name, scaled_size))
         };
 
         state.write(Wanted {
@@ -65,7 +65,10 @@ impl Score for ImageLocality {
         let Some(wanted) = state.read::<Wanted>() else { return 0 };
         let is_here = |name: &str| node.images.iter().any(|(held, _)| &**held == name);
         let here = wanted.images.iter().filter(|(name, _)| is_here(name));
-        share(here.map(|(_, counts)| *counts).fold(0, i64::wrapping_add), wanted.containers)
+        share(
+            here.map(|(_, scaled_size)| *scaled_size).fold(0, i64::wrapping_add),
+            wanted.containers,
+        )
     }
 
     fn is_absolute(&self) -> bool {
@@ -88,7 +91,7 @@ impl Bulk for ImageLocality {
             .collect();
 
         let containers = containers(context.pod);
-        let all = wanted.iter().map(|(_, counts)| *counts).fold(0, i64::wrapping_add);
+        let all = wanted.iter().map(|(_, scaled_size)| *scaled_size).fold(0, i64::wrapping_add);
         let highest = share(all, containers);
         if highest == 0 {
             return;
@@ -98,7 +101,7 @@ impl Bulk for ImageLocality {
         for (total, node_index) in totals.iter_mut().zip(feasible) {
             let slot = snapshot.slot_at(*node_index);
             let here = wanted.iter().filter(|(image, _)| image.is_on(slot));
-            let score = match here.map(|(_, counts)| *counts).fold(0, i64::wrapping_add) {
+            let score = match here.map(|(_, scaled_size)| *scaled_size).fold(0, i64::wrapping_add) {
                 0 => 0,
                 sum if sum == all => highest,
                 sum => share(sum, containers),
@@ -115,8 +118,8 @@ fn scaled(image: &Image, nodes: usize) -> i64 {
 }
 
 fn share(sum: i64, containers: i64) -> i64 {
-    let most = MAX_PER_CONTAINER * containers;
-    100 * (sum.clamp(MIN, most.max(MIN)) - MIN) / (most - MIN).max(1)
+    let max = MAX_PER_CONTAINER * containers;
+    100 * (sum.clamp(MIN, max.max(MIN)) - MIN) / (max - MIN).max(1)
 }
 
 fn containers(pod: &PodInfo) -> i64 {

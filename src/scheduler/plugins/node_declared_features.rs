@@ -76,12 +76,12 @@ pub fn declared(node: &NodeInfo) -> &[String] {
 
 fn restarts_all(pod: &PodInfo) -> bool {
     let spec = &pod.pod.spec;
-    let does = |container: &Container| {
+    let has_rule = |container: &Container| {
         container
             .restart_policy_rules
             .iter()
             .flatten()
             .any(|rule| rule.action == "RestartAllContainers")
     };
-    spec.containers.iter().chain(spec.init_containers.iter().flatten()).any(does)
+    spec.containers.iter().chain(spec.init_containers.iter().flatten()).any(has_rule)
 }

@@ -54,8 +54,9 @@ impl Filter for NodeResourcesFit {
         }
 
         // Preemption cannot help if the request exceeds what the empty node has.
-        let hopeless = short.iter().any(|shortage| shortage.is_beyond_node);
-        let code = if hopeless { Code::UnschedulableAndUnresolvable } else { Code::Unschedulable };
+        let is_unresolvable = short.iter().any(|shortage| shortage.is_beyond_node);
+        let code =
+            if is_unresolvable { Code::UnschedulableAndUnresolvable } else { Code::Unschedulable };
         Err(Rejection { code, reasons: short.iter().map(Shortage::reason).collect() })
     }
 

@@ -10,9 +10,17 @@ use podlab_engine::SimTime;
 use super::Candidate;
 use super::dry_run::started_at;
 
-/// In this order: the number of violated budgets, the highest priority of the victims, the sum of
-/// their priorities, their number, and the start time of the most important one.
-pub(super) type Cost = (usize, i32, i64, usize, Reverse<SimTime>);
+/// The fields are compared in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Cost {
+    /// The number of victims that violate a budget.
+    pub(super) violations: usize,
+    highest_priority: i32,
+    priority_sum: i64,
+    victims: usize,
+    /// The start of the most important victim: the later, the less work is lost.
+    started_at: Reverse<SimTime>,
+}
 
 pub(super) fn cost(candidate: &Candidate) -> Cost {
     let victims = &candidate.victims;
@@ -22,7 +30,13 @@ pub(super) fn cost(candidate: &Candidate) -> Cost {
     let top = victims.iter().filter(|victim| victim.priority() == highest);
     let earliest = top.map(|victim| started_at(victim)).min().unwrap_or(SimTime::MAX);
 
-    (candidate.violations, highest, sum, victims.len(), Reverse(earliest))
+    Cost {
+        violations: candidate.violations,
+        highest_priority: highest,
+        priority_sum: sum,
+        victims: victims.len(),
+        started_at: Reverse(earliest),
+    }
 }
 
 /// Why one node was preferred to another, in the order of comparison.
@@ -53,16 +67,16 @@ pub struct AlternativeNode {
 }
 
 impl AlternativeNode {
-    pub(super) fn of(candidate: &Candidate, chosen: Cost, other_cost: Cost) -> Self {
-        let measure = if chosen.0 != other_cost.0 {
+    pub(super) fn of(candidate: &Candidate, chosen: Cost, other: Cost) -> Self {
+        let measure = if chosen.violations != other.violations {
             PreemptionCriterion::Budgets
-        } else if chosen.1 != other_cost.1 {
+        } else if chosen.highest_priority != other.highest_priority {
             PreemptionCriterion::HighestPriority
-        } else if chosen.2 != other_cost.2 && chosen.3 == other_cost.3 {
+        } else if chosen.priority_sum != other.priority_sum && chosen.victims == other.victims {
             PreemptionCriterion::SumOfPriorities
-        } else if chosen.3 != other_cost.3 {
+        } else if chosen.victims != other.victims {
             PreemptionCriterion::Pods
-        } else if chosen.4 != other_cost.4 {
+        } else if chosen.started_at != other.started_at {
             PreemptionCriterion::RunningTime
         } else {
             PreemptionCriterion::Order

@@ -76,7 +76,7 @@ pub fn preempt(
     for node_index in after.iter().chain(before).copied() {
         if let Some(cost) = tried.cost_at(context, &mut state, node_index) {
             found += 1;
-            has_no_violation |= cost.0 == 0;
+            has_no_violation |= cost.violations == 0;
             if best.is_none_or(|(least, _)| cost < least) {
                 best = Some((cost, node_index));
             }
@@ -127,14 +127,14 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
     // While its victims are still terminating, a Pod must not evict more for the same room.
     let nominated = context.snapshot.node(pod.nominated_node())?;
     let index = context.snapshot.index_of(&nominated.name)?;
-    let is_hopeless = context
+    let is_unresolvable = context
         .diagnosis
         .rejection(index)
         .is_some_and(|pattern| pattern.rejection.code == Code::UnschedulableAndUnresolvable);
     let leaves = |other: &Arc<PodInfo>| {
         other.priority() < pod.priority() && is_leaving_for_another(&other.pod)
     };
-    (!is_hopeless && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
+    (!is_unresolvable && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::pod_info::PodInfo;
 
 /// The number of changes that are kept, in addition to two per node.
-const KEPT: usize = 4_096;
+const MIN_LENGTH: usize = 4_096;
 
 #[derive(Clone, Debug)]
 pub enum Change {
@@ -64,7 +64,7 @@ impl Changes {
 
     pub(super) fn push(&mut self, slot: usize, change: Change, nodes: usize) {
         self.last.push_back((slot, change));
-        if self.last.len() > KEPT + 2 * nodes {
+        if self.last.len() > MIN_LENGTH + 2 * nodes {
             self.last.pop_front();
             self.first += 1;
         }

@@ -39,38 +39,25 @@ fn entries<'a>(terms: impl Iterator<Item = &'a Term>, entries: &mut Entries) -> 
 impl Counter for AffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
         let affinity = &self.0.demand.terms.affinity;
-        match affinity.iter().all(|term| term.matches(&other.pod, self.1)) {
-            true => entries(affinity.iter(), all),
-            false => Weights::new(),
+        if affinity.iter().all(|term| term.matches(&other.pod, self.1)) {
+            entries(affinity.iter(), all)
+        } else {
+            Weights::new()
         }
     }
 }
 
 impl Counter for AntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        entries(
-            self.0
-                .demand
-                .terms
-                .anti_affinity
-                .iter()
-                .filter(|term| term.matches(&other.pod, self.1)),
-            all,
-        )
+        let terms = self.0.demand.terms.anti_affinity.iter();
+        entries(terms.filter(|term| term.matches(&other.pod, self.1)), all)
     }
 }
 
 impl Counter for ExistingAntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        entries(
-            other
-                .demand
-                .terms
-                .anti_affinity
-                .iter()
-                .filter(|term| term.matches(&self.0.pod, self.1)),
-            all,
-        )
+        let terms = other.demand.terms.anti_affinity.iter();
+        entries(terms.filter(|term| term.matches(&self.0.pod, self.1)), all)
     }
 }
 
@@ -163,7 +150,9 @@ impl Bulk for InterPodAffinity {
         }
 
         normalize(&mut raw);
-        totals.iter_mut().zip(&raw).for_each(|(total, score)| *total += weight * score);
+        for (total, score) in totals.iter_mut().zip(&raw) {
+            *total += weight * score;
+        }
     }
 }
 

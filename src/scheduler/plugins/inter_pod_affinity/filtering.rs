@@ -33,8 +33,8 @@ impl PreFilter for InterPodAffinity {
         snapshot: &Snapshot,
     ) -> PreFilterOutcome {
         let terms = &pod.demand.terms;
-        let asks = !terms.affinity.is_empty() || !terms.anti_affinity.is_empty();
-        if !asks && !snapshot.has_anti_affinity() {
+        let has_terms = !terms.affinity.is_empty() || !terms.anti_affinity.is_empty();
+        if !has_terms && !snapshot.has_anti_affinity() {
             return PreFilterOutcome::Skip;
         }
 
@@ -43,13 +43,13 @@ impl PreFilter for InterPodAffinity {
             for other in node
                 .pods
                 .iter()
-                .filter(|other| asks || !other.demand.terms.anti_affinity.is_empty())
+                .filter(|other| has_terms || !other.demand.terms.anti_affinity.is_empty())
             {
                 counted.count(pod, other, node, 1);
             }
         }
 
-        if !asks && counted.existing.is_empty() {
+        if !has_terms && counted.existing.is_empty() {
             return PreFilterOutcome::Skip;
         }
         state.write(counted);
@@ -81,7 +81,7 @@ impl Filter for InterPodAffinity {
         }
 
         let is_violated = |term: &Term| {
-            domain(&term.key, node).is_some_and(|domain| held(&counted.anti_affinity, &domain))
+            domain(&term.key, node).is_some_and(|domain| has_pods(&counted.anti_affinity, &domain))
         };
         if pod.demand.terms.anti_affinity.iter().any(is_violated) {
             return Err(Rejection::unschedulable(REASON_ANTI_AFFINITY));
@@ -90,7 +90,7 @@ impl Filter for InterPodAffinity {
         // Anti-affinity is symmetric: the terms of the Pods that are there count too.
         let mut labels = node.labels().iter();
         if !counted.existing.is_empty()
-            && labels.any(|(key, value)| held(&counted.existing, &(key.clone(), value.clone())))
+            && labels.any(|(key, value)| has_pods(&counted.existing, &(key.clone(), value.clone())))
         {
             return Err(Rejection::unschedulable(REASON_EXISTING));
         }
@@ -105,10 +105,9 @@ impl Counted {
         if !terms.affinity.is_empty()
             && terms.affinity.iter().all(|term| term.matches(&other.pod, namespaces))
         {
-            terms
-                .affinity
-                .iter()
-                .for_each(|term| raise(&mut self.affinity, &term.key, node, change));
+            for term in &terms.affinity {
+                raise(&mut self.affinity, &term.key, node, change);
+            }
         }
 
         for term in terms.anti_affinity.iter().filter(|term| term.matches(&other.pod, namespaces)) {
@@ -131,13 +130,13 @@ impl Counted {
         let affinity = &pod.demand.terms.affinity;
         let domains: Option<Vec<_>> = affinity.iter().map(|term| domain(&term.key, node)).collect();
         let Some(domains) = domains else { return false };
-        domains.iter().all(|domain| held(&self.affinity, domain))
+        domains.iter().all(|domain| has_pods(&self.affinity, domain))
             || (self.affinity.is_empty()
                 && affinity.iter().all(|term| term.matches(&pod.pod, &self.namespaces)))
     }
 }
 
-fn held(domains: &Domains, domain: &(String, String)) -> bool {
+fn has_pods(domains: &Domains, domain: &(String, String)) -> bool {
     domains.get(domain).is_some_and(|count| *count > 0)
 }
 

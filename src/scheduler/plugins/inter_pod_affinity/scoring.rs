@@ -31,7 +31,7 @@ impl InterPodAffinity {
         let all = preferences
             .chain(required.filter(|(_, weight, _)| *weight > 0))
             .chain(others_preferences);
-        all.filter(|(term, _, meant)| term.matches(&meant.pod, namespaces))
+        all.filter(|(term, _, target)| term.matches(&target.pod, namespaces))
             .map(|(term, weight, _)| (term, weight))
             .collect()
     }
@@ -87,14 +87,11 @@ impl Score for InterPodAffinity {
 
 /// The lowest score becomes 0 and the highest 100. If all are equal, they become 0.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let least = scores.iter().copied().min().unwrap_or(0);
-    let most = scores.iter().copied().max().unwrap_or(0);
+    let min = scores.iter().copied().min().unwrap_or(0);
+    let max = scores.iter().copied().max().unwrap_or(0);
     for score in scores {
-        let share = if most > least {
-            100.0 * ((*score - least) as f64 / (most - least) as f64)
-        } else {
-            0.0
-        };
+        let share =
+            if max > min { 100.0 * ((*score - min) as f64 / (max - min) as f64) } else { 0.0 };
         *score = share as i64;
     }
 }

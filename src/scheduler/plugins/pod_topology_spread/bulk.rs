@@ -52,13 +52,13 @@ struct Spread<'a> {
 
 impl Counter for Spread<'_> {
     fn weights_of(&self, other: &PodInfo, _: &mut Entries) -> Weights {
-        let is_meant = |one: &Constraint| {
+        let is_selected = |one: &Constraint| {
             !one.selector.is_empty()
                 && other.namespace() == self.pod.namespace()
                 && one.selector.matches(other.pod.metadata.label_map())
         };
-        let meant = self.constraints.iter().enumerate().filter(|(_, one)| is_meant(one));
-        meant.map(|(entry, _)| (entry, 1)).collect()
+        let selected = self.constraints.iter().enumerate().filter(|(_, one)| is_selected(one));
+        selected.map(|(entry, _)| (entry, 1)).collect()
     }
 
     fn is_excluded(&self, other: &PodInfo) -> bool {
@@ -161,10 +161,9 @@ impl Bulk for PodTopologySpread {
             let requires_all = self.requires_all_labels(context.pod);
             if !score_by_host(&counts, requires_all, feasible, weight, totals) {
                 buffers.score(&counts, requires_all, context, feasible);
-                totals
-                    .iter_mut()
-                    .zip(&buffers.raw)
-                    .for_each(|(total, score)| *total += weight * score);
+                for (total, score) in totals.iter_mut().zip(&buffers.raw) {
+                    *total += weight * score;
+                }
             }
         }
         *context.cache.of::<SoftCounts>() = SoftCounts(counts, buffers);
@@ -217,7 +216,9 @@ fn score_by_host(
     normalize(&mut scores, |_| false);
 
     let mut table = [[0_i32; CASES_MAX]; CASES_MAX];
-    cases().zip(scores).for_each(|((zone, held), score)| table[zone][held] = score as i32);
+    for ((zone, held), score) in cases().zip(scores) {
+        table[zone][held] = score as i32;
+    }
     for (total, (zone, held)) in
         totals.iter_mut().zip(feasible.iter().map(|node_index| case_of(*node_index)))
     {

@@ -77,9 +77,9 @@ impl Filter for PodTopologySpread {
             // With fewer domains than `minDomains` the minimum counts as 0, so Pods stay pending
             // until another domain appears.
             let too_few = domains.len() < constraint.min_domains;
-            let least = if too_few { 0 } else { domains.values().copied().min().unwrap_or(0) };
-            let held = domains.get(domain).copied().unwrap_or(0);
-            if held + i64::from(constraint.counts_itself) - least > constraint.max_skew {
+            let min = if too_few { 0 } else { domains.values().copied().min().unwrap_or(0) };
+            let count = domains.get(domain).copied().unwrap_or(0);
+            if count + i64::from(constraint.counts_itself) - min > constraint.max_skew {
                 return Err(Rejection::unschedulable(REASON));
             }
         }

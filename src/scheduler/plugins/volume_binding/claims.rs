@@ -6,6 +6,7 @@ use crate::framework::Rejection;
 use crate::pod_info::PodInfo;
 use crate::volumes::Volumes;
 use podlab_model::Meta;
+use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::storage::StorageClass;
 
@@ -45,7 +46,7 @@ impl ClaimSet {
         let mut set = Self::default();
         let mut has_unbound = false;
         for volume in pod.pod.spec.volumes.iter().flatten() {
-            let Some(name) = name_of(pod, volume) else { continue };
+            let Some(name) = name_for(&pod.pod, volume) else { continue };
             let claim = usable(pod, volume, &name, volumes)?;
             if is_bound(claim) {
                 set.bound.push(Bound { volume: volumes.volume(volume_name(claim)).cloned() });
@@ -71,7 +72,7 @@ impl ClaimSet {
 }
 
 pub(super) fn names(pod: &PodInfo) -> impl Iterator<Item = String> {
-    pod.pod.spec.volumes.iter().flatten().filter_map(|volume| name_of(pod, volume))
+    pod.pod.spec.volumes.iter().flatten().filter_map(|volume| name_for(&pod.pod, volume))
 }
 
 /// Whether both the claim and the volume refer to each other.
@@ -81,14 +82,6 @@ pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
 
 fn volume_name(claim: &PersistentVolumeClaim) -> &str {
     claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default()
-}
-
-fn name_of(pod: &PodInfo, volume: &Volume) -> Option<String> {
-    match (&volume.persistent_volume_claim, &volume.ephemeral) {
-        (Some(source), _) => Some(source.claim_name.clone()),
-        (None, Some(_)) => Some(format!("{}-{}", pod.name(), volume.name)),
-        _ => None,
-    }
 }
 
 fn usable<'a>(

@@ -100,9 +100,10 @@ impl Filter for VolumeBinding {
             reasons.push(REASON_NO_SUCH_VOLUME.into());
         }
 
-        match reasons.is_empty() {
-            true => Ok(()),
-            false => Err(Rejection { reasons, ..Rejection::unresolvable("") }),
+        if reasons.is_empty() {
+            Ok(())
+        } else {
+            Err(Rejection { reasons, ..Rejection::unresolvable("") })
         }
     }
 }
