@@ -11,7 +11,7 @@ use super::service_table::ServiceName;
 
 /// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
 /// `LabelServiceName`.
-const SERVICE_NAME: &str = "kubernetes.io/service-name";
+pub(crate) const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
 /// One address behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]

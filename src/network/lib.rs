@@ -16,6 +16,7 @@
 //! [`balancer`] are the optional load-balancer and ingress controllers.
 
 pub mod balancer;
+mod compat;
 pub mod dns;
 pub mod endpoint;
 pub mod load;
@@ -43,7 +44,4 @@ pub use proxy::{BlockReason, Choice, ConnectionSource, Mode, ProxySpec, Route};
 pub use removed_endpoints::RemovedEndpoint;
 pub use verdict::{Denial, Direction, Flow};
 
-#[deprecated(note = "renamed to `LoadSource`")]
-pub type LoadStand = LoadSource;
-#[deprecated(note = "renamed to `ConnectionSource`")]
-pub type Asker<'a> = ConnectionSource<'a>;
+pub use compat::*;

@@ -196,21 +196,16 @@ impl Network {
         }
     }
 
-    #[deprecated(note = "renamed to `apply_delta`")]
-    pub fn learn(&mut self, delta: &Delta, now: SimTime) {
-        self.apply_delta(delta, now);
-    }
-
     fn on_node(&mut self, delta: &Delta, node: &Node) {
         let name: Arc<str> = node.metadata.name().into();
         // The old entries go first, since the addresses or the zone may have changed.
         if let Some(old) = delta.old.as_ref().and_then(Node::of) {
-            internal_ips(old).for_each(|ip| {
+            for ip in internal_ips(old) {
                 self.node_by_ip.remove(&ip);
-            });
-            pod_ranges(old).for_each(|range| {
+            }
+            for range in pod_ranges(old) {
                 self.node_by_range.remove(&range);
-            });
+            }
             self.zones.remove(&name);
         }
 

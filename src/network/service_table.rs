@@ -154,7 +154,7 @@ impl ServiceTable {
 fn node_lag(node: &str, at: SimTime, lag: SimDuration) -> SimDuration {
     let mut hash = at.as_micros() ^ 0x9e37_79b9_7f4a_7c15;
     for byte in node.bytes() {
-        hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+        hash = podlab_engine::fnv::mix_64a(hash, u64::from(byte));
         hash ^= hash >> 29;
     }
     SimDuration::from_micros(hash % (lag.as_micros() + 1))

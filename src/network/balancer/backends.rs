@@ -2,16 +2,12 @@
 
 use std::net::SocketAddr;
 
-use crate::endpoint::Endpoint;
+use crate::endpoint::{Endpoint, SERVICE_NAME};
 use podlab_client::Informer;
 use podlab_model::core::{Service, ServicePort};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, Resource};
-
-/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
-/// `LabelServiceName`.
-const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
 #[derive(Clone, Debug)]
 pub(super) struct Backends {

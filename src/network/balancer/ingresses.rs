@@ -72,7 +72,9 @@ impl Ingresses {
     }
 
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.informers_mut().into_iter().for_each(|informer| informer.start(ctx));
+        for informer in self.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     /// Passes a message to its informer; returns whether all informers have synced.

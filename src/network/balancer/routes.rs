@@ -65,8 +65,17 @@ pub(super) struct Router {
     pub(super) invalid_backends: Arc<Vec<bool>>,
 }
 
-/// Match precedence; greater is more specific.
-type Rank = (u8, usize, u8, usize, u8, usize, usize);
+/// Match precedence; greater is more specific. The fields are compared in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Rank {
+    host_kind: u8,
+    host_length: usize,
+    path_kind: u8,
+    path_length: usize,
+    has_method: bool,
+    headers: usize,
+    query_params: usize,
+}
 
 impl Router {
     /// `None` if the request does not match.
@@ -80,10 +89,10 @@ impl Router {
             .hosts
             .iter()
             .filter_map(|name| Some((hosts::rank(Some(name), host, true)?, name.len())));
-        let (host, length) = if self.hosts.is_empty() { (1, 0) } else { named.max()? };
+        let (host_kind, host_length) = if self.hosts.is_empty() { (1, 0) } else { named.max()? };
 
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
-        let (kind, depth) = path_rank(self.matcher.path.as_ref(), path)?;
+        let (path_kind, path_length) = path_rank(self.matcher.path.as_ref(), path)?;
 
         let method = self.matcher.method.as_deref();
         let parameter = |name: &str| {
@@ -97,16 +106,15 @@ impl Router {
                 parameter(&one.name).is_some_and(|(_, value)| pattern_matches(one, value))
             });
 
-        let counts = (self.matcher.headers.len(), self.matcher.query_params.len());
-        is_match.then_some((
-            host,
-            length,
-            kind,
-            depth,
-            u8::from(method.is_some()),
-            counts.0,
-            counts.1,
-        ))
+        is_match.then_some(Rank {
+            host_kind,
+            host_length,
+            path_kind,
+            path_length,
+            has_method: method.is_some(),
+            headers: self.matcher.headers.len(),
+            query_params: self.matcher.query_params.len(),
+        })
     }
 
     /// Picks a backend by weight; the flag is true if it is valid.

@@ -29,6 +29,15 @@ const CONTROLLER: &str = "traefik.io/gateway-controller";
 /// The watched resources, in the order of `gateway_informers`.
 const KINDS: [&str; 4] = ["gatewayclasses", "gateways", "httproutes", "referencegrants"];
 
+/// An index into `KINDS`.
+#[derive(Clone, Copy)]
+enum GatewayKind {
+    GatewayClass,
+    Gateway,
+    HttpRoute,
+    ReferenceGrant,
+}
+
 /// The controller, and its proxy.
 #[derive(Clone, Debug)]
 pub struct Traefik {
@@ -125,12 +134,14 @@ impl Traefik {
         let informers =
             found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
         self.gateway_informers = informers.collect();
-        self.gateway_informers.iter_mut().for_each(|informer| informer.start(ctx));
+        for informer in &mut self.gateway_informers {
+            informer.start(ctx);
+        }
     }
 
-    /// The objects of `KINDS[kind]`, oldest first.
-    fn list(&self, kind: usize) -> Vec<Arc<CustomObject>> {
-        let mut all: Vec<_> = self.gateway_informers[kind]
+    /// The objects of a kind, oldest first, which is how the Gateway API settles conflicts.
+    fn list(&self, kind: GatewayKind) -> Vec<Arc<CustomObject>> {
+        let mut all: Vec<_> = self.gateway_informers[kind as usize]
             .store()
             .iter()
             .filter_map(CustomObject::of)
@@ -155,7 +166,8 @@ impl Traefik {
             return;
         }
 
-        let classes: Vec<_> = self.list(0).into_iter().filter(is_managed_class).collect();
+        let classes: Vec<_> =
+            self.list(GatewayKind::GatewayClass).into_iter().filter(is_managed_class).collect();
         for class in &classes {
             let condition =
                 Condition::new("Accepted", true, "Handled", "Handled by Traefik controller");
@@ -165,7 +177,7 @@ impl Traefik {
         }
 
         let grants: Vec<_> = self
-            .list(3)
+            .list(GatewayKind::ReferenceGrant)
             .iter()
             .map(|one| (one.metadata.namespace().to_owned(), spec(&Object::from(Arc::clone(one)))))
             .collect();
@@ -177,7 +189,7 @@ impl Traefik {
         };
 
         let mut gateways = Vec::new();
-        for object in self.list(1) {
+        for object in self.list(GatewayKind::Gateway) {
             let gateway_spec: GatewaySpec = spec(&Object::from(Arc::clone(&object)));
             if classes.iter().any(|class| class.metadata.name() == gateway_spec.gateway_class_name)
             {
@@ -187,7 +199,7 @@ impl Traefik {
         }
 
         let mut routers = Vec::new();
-        for route in self.list(2) {
+        for route in self.list(GatewayKind::HttpRoute) {
             self.load_route(&route, &mut gateways, &context, &mut routers, ctx);
         }
 
@@ -436,10 +448,14 @@ fn without_timestamps(mut value: Value) -> Value {
     match &mut value {
         Value::Object(fields) => {
             fields.remove("lastTransitionTime");
-            fields.values_mut().for_each(|value| *value = without_timestamps(value.take()));
+            for value in fields.values_mut() {
+                *value = without_timestamps(value.take());
+            }
         }
         Value::Array(all) => {
-            all.iter_mut().for_each(|value| *value = without_timestamps(value.take()))
+            for value in all {
+                *value = without_timestamps(value.take());
+            }
         }
         _ => {}
     }
@@ -448,7 +464,9 @@ fn without_timestamps(mut value: Value) -> Value {
 
 impl Component for Traefik {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.informers_mut().for_each(|informer| informer.start(ctx));
+        for informer in self.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {

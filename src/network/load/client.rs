@@ -200,7 +200,9 @@ impl Load {
     #[must_use]
     pub fn since(&self, since: SimTime) -> LoadStats {
         let mut sum = LoadStats::default();
-        self.seconds.range(since.as_secs()..).for_each(|(_, stats)| sum.add(stats));
+        for (_, stats) in self.seconds.range(since.as_secs()..) {
+            sum.add(stats);
+        }
         sum
     }
 
@@ -213,11 +215,6 @@ impl Load {
     #[must_use]
     pub fn throttled(&self) -> u64 {
         self.throttled
-    }
-
-    #[deprecated(note = "renamed to `throttled`")]
-    pub fn held(&self) -> u64 {
-        self.throttled()
     }
 
     /// The number of retries.

@@ -79,7 +79,9 @@ impl RuleSet {
             let rule = Rule::jump(target)
                 .matching("conntrack --ctstate NEW", "ctstate NEW")
                 .comment(comment);
-            chains.iter().for_each(|chain| self.filter.append(chain, rule.clone()));
+            for chain in chains {
+                self.filter.append(chain, rule.clone());
+            }
         }
         for chain in ["PREROUTING", "OUTPUT"] {
             self.nat.append(chain, Rule::jump(SERVICES).comment(PORTALS));
@@ -105,8 +107,8 @@ impl RuleSet {
 
     fn add_refusals(&mut self, port: &ProgrammedPort) {
         let is_rejected = port.endpoints.is_empty();
-        // Without any endpoint the client is told at once. With endpoints only on other nodes the
-        // packet is dropped, so that a retry may reach one of those.
+        // Without any endpoint the client is told at once. With the policy Local and endpoints only
+        // on other nodes, the packet is dropped.
         let (target, reason) = if is_rejected {
             ("REJECT", "has no endpoints")
         } else {
