@@ -161,7 +161,9 @@ impl VolumePlugins for VolumeBackend {
     fn tear_down(&mut self, mounted: &MountedVolume, machine: &mut Machine) {
         match &mounted.cleanup {
             VolumeCleanup::Nothing => {}
-            VolumeCleanup::Pod(handle) => drop(machine.detach_volume(handle)),
+            VolumeCleanup::Pod(handle) => {
+                machine.detach_volume(handle);
+            }
             VolumeCleanup::Disk(handle, user) => self.disks.disconnect(handle, user, machine),
         }
     }

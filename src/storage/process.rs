@@ -54,7 +54,10 @@ impl ControllerProcess {
     /// Handles a message, or starts the process if there is none.
     pub fn call(&mut self, incoming: Option<Incoming>, disks: &mut Disks, ctx: &mut Ctx<'_>) {
         let Some(incoming) = incoming else {
-            return self.caches.informers_mut().for_each(|informer| informer.start(ctx));
+            for informer in self.caches.informers_mut() {
+                informer.start(ctx);
+            }
+            return;
         };
 
         self.handle(incoming, ctx);
@@ -89,8 +92,8 @@ impl ControllerProcess {
         }
 
         match incoming {
-            Incoming::Response { ticket, outcome } if self.runner.expects(ticket) => {
-                self.runner.on_outcome(ticket, &outcome, ctx);
+            Incoming::Response { ticket: call, outcome } if self.runner.expects(call) => {
+                self.runner.on_outcome(call, &outcome, ctx);
             }
             Incoming::Timer(timer) if self.runner.expects_timer(timer) => {
                 self.runner.on_timer(timer, &self.caches, ctx)

@@ -158,9 +158,10 @@ impl Attachment {
         object.metadata.name.clone_from(&self.object_name);
         object.spec.attacher = driver.into();
         object.spec.node_name = self.node.to_string();
-        match desired.volume.is_inline {
-            true => object.spec.source.inline_volume_spec = Some(desired.volume.spec.clone()),
-            false => object.spec.source.persistent_volume_name = Some(desired.volume.name.clone()),
+        if desired.volume.is_inline {
+            object.spec.source.inline_volume_spec = Some(desired.volume.spec.clone());
+        } else {
+            object.spec.source.persistent_volume_name = Some(desired.volume.name.clone());
         }
         object
     }

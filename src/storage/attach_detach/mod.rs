@@ -67,16 +67,18 @@ impl Controller for AttachDetach {
             Object::Pod(_) | Object::Node(_) => return,
             Object::VolumeAttachment(attachment) => &attachment.spec.node_name,
             _ => {
-                return caches
-                    .all::<Pod>()
-                    .filter(|pod| desired::may_need_disks(pod))
-                    .for_each(|pod| add(pod.node_name()));
+                for pod in caches.all::<Pod>().filter(|pod| desired::may_need_disks(pod)) {
+                    add(pod.node_name());
+                }
+                return;
             }
         };
 
         // The change may have freed a disk that another node waits for.
         add(changed);
-        self.waiting.keys().for_each(|node| add(node));
+        for node in self.waiting.keys() {
+            add(node);
+        }
     }
 
     fn reconcile(
@@ -110,9 +112,10 @@ impl Controller for AttachDetach {
         }
 
         // The kubelet must stop mounting a disk before the driver detaches it.
-        let mut plan = match node.is_some_and(|node| listed_volumes(node) != attached) {
-            true => Plan::call(patch_status(key, &json!({"volumesAttached": attached}), ctx)),
-            false => Plan::none(),
+        let mut plan = if node.is_some_and(|node| listed_volumes(node) != attached) {
+            Plan::call(patch_status(key, &json!({"volumesAttached": attached}), ctx))
+        } else {
+            Plan::none()
         };
 
         let timers = next.iter().filter_map(|next| next.wake_at).map(|at| at.since(ctx.now));
@@ -149,9 +152,9 @@ impl AttachDetach {
         }
 
         for node in caches.all::<Node>() {
-            listed_volumes(node)
-                .iter()
-                .for_each(|volume| add(node.metadata.name(), &volume.name, State::Attached));
+            for volume in listed_volumes(node) {
+                add(node.metadata.name(), &volume.name, State::Attached);
+            }
         }
     }
 

@@ -69,8 +69,7 @@ fn write(payload: Payload, now: SimTime) -> Directory {
         };
         let meta = Meta { modified: now, ..Meta::root(mode) };
         let file = File { content: Content::Bytes(bytes, 0), meta };
-        let parts: Vec<&str> =
-            path.split('/').filter(|copy_sub_path| !copy_sub_path.is_empty()).collect();
+        let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         // A path below another file cannot be made; the API refuses such volumes.
         version.put(&parts, Node::File(file)).unwrap_or_default();
     }
@@ -128,7 +127,9 @@ pub fn is_same(one: &Directory, two: &Directory) -> bool {
 
     let all = |root| {
         let mut files = BTreeMap::new();
-        current_version(root).into_iter().for_each(|version| flatten("", version, &mut files));
+        if let Some(version) = current_version(root) {
+            flatten("", version, &mut files);
+        }
         files
     };
     all(one) == all(two)

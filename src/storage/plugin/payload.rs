@@ -205,7 +205,9 @@ fn select(
     payload: &mut PayloadBuilder<'_>,
 ) -> Result<(), PayloadError> {
     if selection.items.is_empty() {
-        data.iter().for_each(|(key, bytes)| payload.insert(key, bytes, mode_bits(selection.mode)));
+        for (key, bytes) in data {
+            payload.insert(key, bytes, mode_bits(selection.mode));
+        }
         return Ok(());
     }
 

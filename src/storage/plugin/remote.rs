@@ -118,9 +118,10 @@ fn missing_export(
     disks: &Disks,
 ) -> String {
     let NFSVolumeSource { server, path, .. } = source;
-    let output = match disks.has_name_starting_with(&format!("{server}:/")) {
-        true => format!("access denied by server while mounting {server}:{path}"),
-        false => "Connection timed out".to_owned(),
+    let output = if disks.has_name_starting_with(&format!("{server}:/")) {
+        format!("access denied by server while mounting {server}:{path}")
+    } else {
+        "Connection timed out".to_owned()
     };
     let target = format!(
         "/var/lib/kubelet/pods/{}/volumes/kubernetes.io~nfs/{name}",
@@ -134,11 +135,12 @@ fn missing_export(
 fn missing_lun(disk: &DiskId, disks: &Disks) -> String {
     let portal = disk.name.split('/').next().unwrap_or_default();
     let host = portal.rsplit_once(':').map_or(portal, |(host, _)| host);
-    let last = match disks.has_name_starting_with(&format!("{portal}/")) {
-        true => "Could not attach disk: Timeout after 10s".to_owned(),
-        false => format!(
+    let last = if disks.has_name_starting_with(&format!("{portal}/")) {
+        "Could not attach disk: Timeout after 10s".to_owned()
+    } else {
+        format!(
             "iscsi: failed to sendtargets to portal {portal} output: iscsiadm: Connection to Discovery Address {host} failed"
-        ),
+        )
     };
     format!("failed to get any path for iscsi disk, last err seen:\n{last}")
 }

@@ -124,9 +124,13 @@ impl Controller for Sidecars {
                     .all::<VolumeAttachment>()
                     .filter(|one| one.spec.attacher == self.driver.name());
                 let on_node = own.filter(|one| one.spec.node_name == object.name());
-                on_node.for_each(|one| {
-                    enqueue.add(ObjectKey::new(Kind::VolumeAttachment, "", one.metadata.name()))
-                });
+                for attachment in on_node {
+                    enqueue.add(ObjectKey::new(
+                        Kind::VolumeAttachment,
+                        "",
+                        attachment.metadata.name(),
+                    ));
+                }
             }
             Object::Custom(_) if object.kind().name() == snapshot::CONTENT => {
                 enqueue.add(object.key())
@@ -136,7 +140,9 @@ impl Controller for Sidecars {
                 let unbound = caches
                     .all::<PersistentVolumeClaim>()
                     .filter(|claim| !provisioner::is_bound(claim));
-                unbound.for_each(|claim| enqueue.add(Object::from(claim.clone()).key()));
+                for claim in unbound {
+                    enqueue.add(Object::from(claim.clone()).key());
+                }
             }
             _ => {}
         }
