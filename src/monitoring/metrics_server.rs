@@ -166,7 +166,9 @@ pub fn unavailable(verb: &str, kind: Kind) -> Box<Status> {
 
 impl Component for MetricsServer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.caches.informers_mut().for_each(|informer| informer.start(ctx));
+        for informer in self.caches.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {

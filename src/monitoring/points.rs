@@ -67,7 +67,8 @@ impl Points {
                 previous.pods.insert(pod.clone(), found);
             }
         }
-        (self.last, self.previous) = (new, previous);
+        self.last = new;
+        self.previous = previous;
     }
 
     /// Whether any node or Pod has two points.
