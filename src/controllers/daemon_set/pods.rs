@@ -25,7 +25,8 @@ const TOLERATED: [(&str, &str); 6] = [
 ];
 const NETWORK: (&str, &str) = ("node.kubernetes.io/network-unavailable", "NoSchedule");
 
-/// The tolerations of `spec` and those of every DaemonSet Pod.
+/// The tolerations of `spec` and those of every DaemonSet Pod. Source:
+/// `AddOrUpdateTolerationInPodSpec`.
 #[must_use]
 pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
     let mut all = spec.tolerations.clone().unwrap_or_default();
@@ -37,8 +38,14 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
             effect: Some(effect.into()),
             ..Toleration::default()
         };
-        if !all.contains(&toleration) {
-            all.push(toleration);
+        // One of the template with a time limit is replaced, or it would evict the Pod from a lost
+        // node.
+        let is_same = |own: &&mut Toleration| {
+            Toleration { toleration_seconds: None, ..(**own).clone() } == toleration
+        };
+        match all.iter_mut().find(is_same) {
+            Some(own) => *own = toleration,
+            None => all.push(toleration),
         }
     }
     all
@@ -93,4 +100,25 @@ pub fn target_node(pod: &Pod) -> Option<&str> {
     let fields = terms.iter().flat_map(|term| term.match_fields.iter().flatten());
     let named = fields.filter(|field| field.key == "metadata.name");
     named.flat_map(|field| field.values.iter().flatten()).next().map(String::as_str)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_template_cannot_limit_how_long_a_lost_node_is_tolerated() {
+        let for_a_minute = Toleration {
+            key: Some("node.kubernetes.io/unreachable".into()),
+            operator: Some("Exists".into()),
+            effect: Some("NoExecute".into()),
+            toleration_seconds: Some(60),
+            value: None,
+        };
+        let spec = PodSpec { tolerations: Some(vec![for_a_minute.clone()]), ..PodSpec::default() };
+
+        let all = tolerations(&spec);
+        assert_eq!(all.len(), TOLERATED.len());
+        assert_eq!(all[0], Toleration { toleration_seconds: None, ..for_a_minute });
+    }
 }
