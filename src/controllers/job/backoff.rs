@@ -41,7 +41,17 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
         let ended = status.state.as_ref()?.terminated.as_ref()?;
         Some(time::sim_time(ended.finished_at.as_ref()?.0))
     });
-    let deleted = pod.metadata.common().deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
+
+    // The deletion timestamp is the end of the grace period. Source:
+    // `getFinishTimeFromDeletionTimestamp`.
+    let meta = pod.metadata.common();
+    let grace = SimDuration::from_secs(
+        meta.deletion_grace_period_seconds.unwrap_or(0).max(0).unsigned_abs(),
+    );
+    let deleted = meta.deletion_timestamp.as_ref().map(|at| {
+        SimTime::from_micros(time::sim_time(at.0).as_micros().saturating_sub(grace.as_micros()))
+    });
+
     let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
     ends.max().or(deleted).or_else(|| condition.map(|at| time::sim_time(at.0)))
 }
@@ -74,5 +84,13 @@ mod tests {
         let after_success = [ended("Failed", 100), ended("Succeeded", 120), ended("Failed", 140)];
         assert_eq!(next_try(&after_success), Some(SimTime::from_secs(150)));
         assert_eq!(next_try(&[ended("Failed", 100), ended("Succeeded", 120)]), None);
+    }
+
+    #[test]
+    fn the_wait_after_a_deletion_does_not_include_the_grace_period() {
+        let mut pod = Pod::default();
+        pod.metadata.deletion_timestamp = Some(time::time(SimTime::from_secs(130)));
+        pod.metadata.deletion_grace_period_seconds = Some(30);
+        assert_eq!(next_try(&[Arc::new(pod)]), Some(SimTime::from_secs(110)));
     }
 }
