@@ -10,6 +10,7 @@ use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Payload, Plan, Recorder, Request, Verb,
     Verdict,
 };
+use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
@@ -51,15 +52,13 @@ impl Controller for ClaimProtection {
             {
                 enqueue.add(delta.object().key());
             }
-            Object::Pod(pod) if delta.is_removal() || pod.is_terminal() => {
+            Object::Pod(pod)
+                if delta.is_removal() || pod.is_terminal() || releases_ephemeral_claims(pod) =>
+            {
+                let namespace = pod.metadata.namespace();
                 for name in claims_of(pod) {
-                    if caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), name).is_some()
-                    {
-                        enqueue.add(ObjectKey::new(
-                            Kind::PersistentVolumeClaim,
-                            pod.metadata.namespace(),
-                            name,
-                        ));
+                    if caches.get::<PersistentVolumeClaim>(namespace, &name).is_some() {
+                        enqueue.add(ObjectKey::new(Kind::PersistentVolumeClaim, namespace, name));
                     }
                 }
             }
@@ -86,9 +85,10 @@ impl Controller for ClaimProtection {
             );
         }
 
-        if caches.list::<Pod>(&key.namespace).any(|pod| uses(pod, &key.name)) {
+        if caches.list::<Pod>(&key.namespace).any(|pod| uses(pod, claim)) {
             return Plan::none();
         }
+
         // The cache may not have the newest Pods.
         self.pending.insert(key.clone(), Arc::clone(claim));
         let request = ctx.request(Verb::List, Kind::Pod, &key.namespace);
@@ -104,13 +104,10 @@ impl Controller for ClaimProtection {
         _: &mut Ctx<'_>,
     ) -> Verdict {
         if call.tag == LIST
+            && let Some(claim) = self.pending.get(key)
             && let Ok(response) = outcome
             && let Payload::List(list) = &response.payload
-            && list
-                .items
-                .iter()
-                .filter_map(|item| item.get::<Pod>())
-                .any(|pod| uses(pod, &key.name))
+            && list.items.iter().filter_map(|item| item.get::<Pod>()).any(|pod| uses(pod, claim))
         {
             self.pending.remove(key);
         }
@@ -206,15 +203,78 @@ fn verdict(outcome: &Outcome) -> Verdict {
     Verdict::from_outcome(outcome, Verdict::Continue)
 }
 
-fn claims_of(pod: &Pod) -> impl Iterator<Item = &str> {
-    let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
-    volumes
-        .iter()
-        .filter_map(|volume| Some(volume.persistent_volume_claim.as_ref()?.claim_name.as_str()))
+/// The claims that a Pod names, and those of its ephemeral volumes.
+fn claims_of(pod: &Pod) -> impl Iterator<Item = String> {
+    pod.spec.volumes.iter().flatten().filter_map(|volume| name_for(pod, volume))
 }
 
 /// Only a Pod that is bound to a node uses a claim. The kubelet does not start a Pod whose claim is
-/// being deleted.
-fn uses(pod: &Pod, claim: &str) -> bool {
-    !pod.node_name().is_empty() && claims_of(pod).any(|name| name == claim)
+/// being deleted. Source: `podUsesPVCForDeletion`.
+fn uses(pod: &Pod, claim: &PersistentVolumeClaim) -> bool {
+    if pod.node_name().is_empty() {
+        return false;
+    }
+
+    // A Pod that is shut down lets go of its ephemeral claims. In a foreground deletion it waits
+    // for them, and they would wait for it.
+    let is_owner = claim.metadata.controller().is_some_and(|owner| owner.uid == pod.metadata.uid());
+    let keeps_ephemeral = is_owner && !is_shut_down(pod);
+
+    let mut volumes = pod.spec.volumes.iter().flatten();
+    volumes.any(|volume| {
+        name_for(pod, volume).is_some_and(|name| name == claim.metadata.name())
+            && (volume.ephemeral.is_none() || keeps_ephemeral)
+    })
+}
+
+/// Whether the kubelet is done with the Pod, or its deletion was forced. Source: `podIsShutDown`.
+fn is_shut_down(pod: &Pod) -> bool {
+    pod.metadata.is_terminating() && pod.metadata.common().deletion_grace_period_seconds == Some(0)
+}
+
+fn releases_ephemeral_claims(pod: &Pod) -> bool {
+    is_shut_down(pod) && pod.spec.volumes.iter().flatten().any(|volume| volume.ephemeral.is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn pod_with_ephemeral_volume() -> Pod {
+        let pod = serde_json::json!({
+            "metadata": {"name": "web", "uid": "1"},
+            "spec": {"nodeName": "a-1", "containers": [], "volumes": [{"name": "scratch", "ephemeral": {}}]},
+        });
+        podlab_model::from_value(pod).unwrap()
+    }
+
+    fn claim_of(pod: &Pod) -> PersistentVolumeClaim {
+        let mut claim = PersistentVolumeClaim::default();
+        claim.metadata.name = Some("web-scratch".into());
+        claim.metadata.owner_references =
+            Some(vec![podlab_model::meta::controller_reference(Kind::Pod, &pod.metadata)]);
+        claim
+    }
+
+    #[test]
+    fn a_pod_keeps_the_claim_of_its_ephemeral_volume_until_it_is_shut_down() {
+        let mut pod = pod_with_ephemeral_volume();
+        let claim = claim_of(&pod);
+        assert!(uses(&pod, &claim));
+
+        pod.metadata.deletion_timestamp =
+            Some(podlab_model::time::time(podlab_engine::SimTime::ZERO));
+        pod.metadata.deletion_grace_period_seconds = Some(30);
+        assert!(uses(&pod, &claim));
+        pod.metadata.deletion_grace_period_seconds = Some(0);
+        assert!(!uses(&pod, &claim));
+    }
+
+    #[test]
+    fn a_claim_that_only_has_the_name_of_an_ephemeral_volume_is_not_kept() {
+        let pod = pod_with_ephemeral_volume();
+        let mut claim = claim_of(&pod);
+        claim.metadata.owner_references = None;
+        assert!(!uses(&pod, &claim));
+    }
 }
