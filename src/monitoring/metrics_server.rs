@@ -20,6 +20,9 @@ use super::points::{Batch, Points};
 const SCRAPE_TIMER: u16 = 1;
 /// `--metric-resolution` when it is not given. Source: `cmd/metrics-server/app/options`.
 const DEFAULT_RESOLUTION: SimDuration = SimDuration::from_secs(60);
+/// A shorter one is raised to this, whereas the real server refuses to start. Source: `Validate` of
+/// the same options.
+const MIN_RESOLUTION: SimDuration = SimDuration::from_secs(10);
 
 #[derive(Clone, Debug)]
 pub struct MetricsServer {
@@ -39,7 +42,10 @@ impl MetricsServer {
             |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
         Self {
             caches: Caches::of([Kind::Node, Kind::Pod]),
-            resolution: resolution.and_then(SimDuration::parse).unwrap_or(DEFAULT_RESOLUTION),
+            resolution: resolution
+                .and_then(SimDuration::parse)
+                .unwrap_or(DEFAULT_RESOLUTION)
+                .max(MIN_RESOLUTION),
             skips_tls_verify: arguments.clone().any(is_insecure_flag),
             is_due: false,
             points: Points::default(),
@@ -187,5 +193,17 @@ impl Component for MetricsServer {
             self.is_due = true;
             ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scrapes_are_at_least_ten_seconds_apart() {
+        let resolution = |flag| MetricsServer::new([flag].into_iter()).resolution.as_secs();
+        assert_eq!(resolution("--metric-resolution=15s"), 15);
+        assert_eq!(resolution("--metric-resolution=0s"), 10);
     }
 }
