@@ -12,8 +12,9 @@ use super::rewrite::Rewrite;
 /// Default cache TTLs in seconds. Source: `plugin/cache`, `maxTTL` and `maxNTTL`.
 const CACHE_SUCCESS: u64 = 3_600;
 const CACHE_DENIAL: u64 = 1_800;
-/// Source: `plugin/reload`, `defaultInterval`.
+/// Source: `plugin/reload`, `defaultInterval` and `minInterval`.
 const RELOAD_SECONDS: u64 = 30;
+const MIN_RELOAD_SECONDS: u64 = 2;
 /// Plugins that are accepted without a warning and need no further modelling.
 const NO_OP_PLUGINS: &[&str] = &[
     "errors",
@@ -104,10 +105,7 @@ impl Chain {
                     chain.kubernetes = Some(Kubernetes::from_directive(directive, &block.zones))
                 }
                 "forward" => chain.forwards.push(Forward::from_directive(directive, resolv)?),
-                "reload" => {
-                    let interval = directive.args.first().and_then(|arg| parse_seconds(arg));
-                    chain.reload = Some(SimDuration::from_secs(interval.unwrap_or(RELOAD_SECONDS)));
-                }
+                "reload" => chain.reload = Some(reload_interval(directive)?),
                 name if NO_OP_PLUGINS.contains(&name) => {}
                 name => chain.ignored.push(name.to_owned()),
             }
@@ -223,6 +221,16 @@ impl Forward {
     }
 }
 
+fn reload_interval(directive: &Directive) -> Result<SimDuration, CorefileError> {
+    let seconds =
+        directive.args.first().and_then(|arg| parse_seconds(arg)).unwrap_or(RELOAD_SECONDS);
+    if seconds < MIN_RELOAD_SECONDS {
+        let message = format!("interval value must be greater or equal to {MIN_RELOAD_SECONDS}s");
+        return Err(CorefileError::of_plugin("reload", &message));
+    }
+    Ok(SimDuration::from_secs(seconds))
+}
+
 /// `30` or `30s`, `5m`.
 fn parse_seconds(arg: &str) -> Option<u64> {
     podlab_machine::image::spec::parse_duration(arg).map(SimDuration::as_secs)
@@ -236,5 +244,21 @@ mod tests {
             ["30", "1h", "1m30s", "cluster.local"].map(super::parse_seconds),
             [Some(30), Some(3_600), Some(90), None]
         );
+    }
+
+    #[test]
+    fn a_reload_interval_below_two_seconds_is_an_error() {
+        let reload = |interval: &str| {
+            let blocks =
+                crate::dns::corefile::parse(&format!(". {{\nreload {interval}\n}}")).unwrap();
+            super::Chain::from_block(&blocks[0], &[])
+                .map(|chain| chain.reload)
+                .map_err(|error| error.to_string())
+        };
+        assert_eq!(reload("2s"), Ok(Some(super::SimDuration::from_secs(2))));
+        for interval in ["0s", "500ms", "1s"] {
+            let error = "plugin/reload: interval value must be greater or equal to 2s";
+            assert_eq!(reload(interval), Err(error.to_owned()));
+        }
     }
 }

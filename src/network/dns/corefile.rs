@@ -88,19 +88,30 @@ pub struct Directive {
 /// A Corefile error, worded like CoreDNS's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorefileError {
-    line: usize,
+    /// `None` if a plugin rejects a value that was parsed.
+    line: Option<usize>,
     message: String,
 }
 
 impl fmt::Display for CorefileError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "/etc/coredns/Corefile:{} - Error during parsing: {}", self.line, self.message)
+        let message = &self.message;
+        match self.line {
+            Some(line) => {
+                write!(out, "/etc/coredns/Corefile:{line} - Error during parsing: {message}")
+            }
+            None => out.write_str(message),
+        }
     }
 }
 
 impl CorefileError {
     pub(super) fn at(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into() }
+        Self { line: Some(line), message: message.into() }
+    }
+
+    pub(super) fn of_plugin(plugin: &str, message: &str) -> Self {
+        Self { line: None, message: format!("plugin/{plugin}: {message}") }
     }
 }
 
