@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use sha2::{Digest, Sha512};
 
+use super::resolve::chain_for;
 use crate::endpoint::SliceIndex;
 use crate::service_table::{ServiceTable, Version, name_of};
 use podlab_client::{Component, Ctx, Incoming, Informer, Timer};
@@ -189,13 +190,7 @@ impl CoreDns {
         self.usage.count(query, reply);
 
         let chains = Arc::clone(&self.chains);
-        let chain = chains
-            .iter()
-            .filter(|chain| chain.zones.iter().any(|zone| is_in_zone(&query.name, zone)));
-        let Some(chain) = chain.max_by_key(|chain| chain.zones.iter().map(String::len).max())
-        else {
-            return;
-        };
+        let Some(chain) = chain_for(&chains, &query.name) else { return };
 
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
@@ -342,4 +337,20 @@ fn parse_chains(text: &str, resolv: &[IpAddr]) -> Result<Vec<Chain>, CorefileErr
 /// Hashes the raw text, whereas CoreDNS hashes the parsed tokens.
 fn digest(text: &str) -> String {
     Sha512::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_query_is_logged_by_the_block_that_answers_it() {
+        let mut server = CoreDns::default();
+        server.load("corp {\nlog\n}\n. a.long.other.zone {\n}", &[]).unwrap();
+
+        let query = Query { name: "db.corp".into(), record: RecordType::A, from: None };
+        let reply = Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
+        server.record_query(&query, &reply, None, SimTime::ZERO);
+        assert_eq!(server.take_log_lines().len(), 1);
+    }
 }

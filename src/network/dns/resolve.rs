@@ -1,6 +1,7 @@
 //! CoreDNS query handling: runs the plugin chain of the server block with the longest matching
 //! zone.
 
+use std::cmp::Reverse;
 use std::net::IpAddr;
 
 use podlab_engine::{SimDuration, SimTime};
@@ -19,6 +20,15 @@ const FORWARD_TRIES: usize = 2;
 /// Limits recursion through CNAMEs and `autopath`.
 const DEPTH_MAX: usize = 8;
 
+/// The first of the server blocks with the longest zone that contains the name.
+pub(super) fn chain_for<'a>(chains: &'a [Chain], name: &str) -> Option<&'a Chain> {
+    let longest_zone = |chain: &Chain| {
+        chain.zones.iter().filter(|zone| is_in_zone(name, zone)).map(String::len).max()
+    };
+    let matching = chains.iter().filter_map(|chain| Some((longest_zone(chain)?, chain)));
+    matching.min_by_key(|(length, _)| Reverse(*length)).map(|(_, chain)| chain)
+}
+
 impl CoreDns {
     /// Resolves a query without side effects; [`record_query`](Self::record_query) updates the
     /// cache, counters and log.
@@ -33,15 +43,12 @@ impl CoreDns {
         upstream: &mut dyn NameServers,
         depth: usize,
     ) -> Reply {
-        let zone_of = |chain: &Chain| {
-            chain.zones.iter().filter(|zone| is_in_zone(&query.name, zone)).map(String::len).max()
-        };
-        let best = self.chains.iter().filter_map(|chain| Some((zone_of(chain)?, chain)));
-        let best = best.reduce(|best, one| if one.0 > best.0 { one } else { best });
-
         // REFUSED, which resolvers take as a failure too.
         let failure = Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
-        let Some((_, chain)) = best.filter(|_| depth <= DEPTH_MAX) else { return failure };
+        let Some(chain) = chain_for(&self.chains, &query.name).filter(|_| depth <= DEPTH_MAX)
+        else {
+            return failure;
+        };
 
         if let Some((outcome, expires_at)) = self.cache.get(&(query.name.clone(), query.record))
             && *expires_at > now
