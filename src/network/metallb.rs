@@ -7,8 +7,10 @@
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use ipnet::Ipv4Net;
 use podlab_client::{Component, Ctx, EventType, Incoming, Informer, Recorder, Subresource, Verb};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{LoadBalancerIngress, Service};
@@ -18,6 +20,8 @@ const POOL_CRD: &str = "ipaddresspools.metallb.io";
 /// The current and the legacy annotation.
 const REQUESTED_IP_ANNOTATIONS: [&str; 2] =
     ["metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs"];
+
+type AddressRange = RangeInclusive<Ipv4Addr>;
 
 #[derive(Clone, Debug)]
 pub struct MetalLb {
@@ -60,8 +64,8 @@ impl MetalLb {
         }
     }
 
-    /// The addresses of all `autoAssign` pools, ordered by pool name.
-    fn addresses(&self) -> Vec<Ipv4Addr> {
+    /// The ranges of all `autoAssign` pools, ordered by pool name.
+    fn ranges(&self) -> Vec<AddressRange> {
         let Some(pools) = &self.pools else { return Vec::new() };
         let mut all = Vec::new();
         for pool in pools.store().iter() {
@@ -70,7 +74,7 @@ impl MetalLb {
                 continue;
             }
             let ranges = spec["addresses"].as_array().cloned().unwrap_or_default();
-            all.extend(ranges.iter().filter_map(|range| range.as_str()).flat_map(expand_range));
+            all.extend(ranges.iter().filter_map(|range| range.as_str()).filter_map(parse_range));
         }
         all
     }
@@ -97,16 +101,16 @@ impl MetalLb {
             }
         }
 
-        let addresses = self.addresses();
+        let ranges = self.ranges();
         for service in services {
-            self.reconcile_service(&service, &addresses, ctx);
+            self.reconcile_service(&service, &ranges, ctx);
         }
     }
 
     fn reconcile_service(
         &mut self,
         service: &Arc<Service>,
-        addresses: &[Ipv4Addr],
+        ranges: &[AddressRange],
         ctx: &mut Ctx<'_>,
     ) {
         let key = key_of(service);
@@ -122,18 +126,15 @@ impl MetalLb {
         }
 
         let requested = requested_ip(service);
-        let is_free = |ip: &&Ipv4Addr| !self.assigned.values().any(|assigned| assigned == *ip);
-        let found = addresses
-            .iter()
-            .filter(is_free)
-            .find(|ip| requested.as_ref().is_none_or(|requested| *requested == ip.to_string()));
+        let is_free = |ip: &Ipv4Addr| !self.assigned.values().any(|assigned| assigned == ip);
+        let found = find_address(ranges, requested.as_deref(), is_free);
 
         let object = Object::from(Arc::clone(service));
         match found {
             Some(ip) => {
-                self.assigned.insert(key.clone(), *ip);
+                self.assigned.insert(key.clone(), ip);
                 self.last_failures.remove(&key);
-                self.update_status(service, Some(*ip), ctx);
+                self.update_status(service, Some(ip), ctx);
                 self.recorder.event(
                     ctx,
                     &object,
@@ -205,20 +206,29 @@ fn requested_ip(service: &Service) -> Option<String> {
     annotated.or_else(|| service.spec.as_ref().and_then(|spec| spec.load_balancer_ip.clone()))
 }
 
+/// The requested address, or else the first free one. A pool can have millions of addresses, so
+/// they are never listed.
+fn find_address(
+    ranges: &[AddressRange],
+    requested: Option<&str>,
+    is_free: impl Fn(&Ipv4Addr) -> bool,
+) -> Option<Ipv4Addr> {
+    match requested {
+        Some(text) => {
+            let ip = text.parse().ok()?;
+            (ranges.iter().any(|range| range.contains(&ip)) && is_free(&ip)).then_some(ip)
+        }
+        None => ranges.iter().cloned().flatten().find(is_free),
+    }
+}
+
 /// `192.168.10.240-192.168.10.250` or `192.168.10.0/24`.
-fn expand_range(range: &str) -> Vec<Ipv4Addr> {
-    let ends = match range.split_once('-') {
-        Some((first, last)) => first.trim().parse().ok().zip(last.trim().parse().ok()),
-        None => range.split_once('/').and_then(|(base, bits)| {
-            let (base, bits): (Ipv4Addr, u32) =
-                (base.parse().ok()?, bits.parse().ok().filter(|bits| (16..=32).contains(bits))?);
-            let size = 1_u32.checked_shl(32 - bits)?;
-            let first = u32::from(base) & !(size - 1);
-            Some((Ipv4Addr::from(first), Ipv4Addr::from(first + (size - 1))))
-        }),
-    };
-    let Some((first, last)) = ends else { return Vec::new() };
-    (u32::from(first)..=u32::from(last)).map(Ipv4Addr::from).collect()
+fn parse_range(text: &str) -> Option<AddressRange> {
+    if let Some((first, last)) = text.split_once('-') {
+        return Some(first.trim().parse().ok()?..=last.trim().parse().ok()?);
+    }
+    let network: Ipv4Net = text.parse().ok()?;
+    Some(network.network()..=network.broadcast())
 }
 
 impl Component for MetalLb {
@@ -237,5 +247,30 @@ impl Component for MetalLb {
         informer.handle(incoming, ctx);
         self.watch_pools_if_defined(ctx);
         self.reconcile(ctx);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn find(range: &str, requested: Option<&str>, taken: &str) -> Option<String> {
+        let ranges = [parse_range(range)?];
+        find_address(&ranges, requested, |ip| ip.to_string() != taken).map(|ip| ip.to_string())
+    }
+
+    #[test]
+    fn a_pool_may_have_any_size() {
+        assert_eq!(find("10.0.0.0/8", None, "10.0.0.0").as_deref(), Some("10.0.0.1"));
+        let all = "0.0.0.0-255.255.255.255";
+        assert_eq!(find(all, Some("250.0.0.1"), "").as_deref(), Some("250.0.0.1"));
+    }
+
+    #[test]
+    fn a_requested_address_must_be_free_and_in_a_pool() {
+        let pool = "192.168.10.240 - 192.168.10.250";
+        assert_eq!(find(pool, Some("192.168.10.250"), "").as_deref(), Some("192.168.10.250"));
+        assert_eq!(find(pool, Some("192.168.10.250"), "192.168.10.250"), None);
+        assert_eq!(find(pool, Some("192.168.10.251"), ""), None);
     }
 }
