@@ -183,6 +183,8 @@ fn wanted(
     let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
         let ports: Vec<_> = subset.ports.iter().flatten().map(port).collect();
+
+        // Ready addresses come first, so the limit cuts those that are not ready.
         let ready = subset.addresses.iter().flatten().map(|address| (address, true));
         let unready = subset.not_ready_addresses.iter().flatten().map(|address| (address, false));
         let mut remaining = MAX_PER_SUBSET;
@@ -268,6 +270,7 @@ fn plan(
 
     let mut plan = Plan::none();
     for slice in create {
+        // The address type of a slice is immutable, so only one of the same type can be reused.
         match spare.iter().position(|old| old.address_type == slice.address_type) {
             Some(index) => update.push(renamed(slice, spare.remove(index))),
             None if endpoints.metadata.is_terminating() => {}
@@ -291,6 +294,8 @@ fn slice(
     labels.insert(SERVICE_NAME.into(), endpoints.metadata.name().to_owned());
     labels.insert(MANAGED_BY.into(), MANAGER.into());
     let mut annotations = endpoints.metadata.annotations.clone().unwrap_or_default();
+
+    // These two describe writes of the Endpoints, not of the slice.
     annotations.remove(trigger::ANNOTATION);
     annotations.remove(APPLIED);
 

@@ -148,6 +148,7 @@ impl Controller for NodeIpamController {
             return Plan::none();
         }
 
+        // The range is reserved before the patch is sent, so parallel syncs get different ones.
         let Some(index) = self.cidrs.allocate_next() else {
             let text = format!("Node {} status is now: CIDRNotAvailable", key.name);
             recorder.event(

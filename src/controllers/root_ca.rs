@@ -86,6 +86,7 @@ impl Controller for RootCaPublisher {
             {
                 Plan::none()
             }
+            // Every Pod mounts this ConfigMap with its token, so an edit is undone.
             Some(map) => {
                 let mut map = (**map).clone();
                 map.data = Some(data);

@@ -76,6 +76,9 @@ impl<T: Default> SelectedPods<T> {
             self.0.entry(Arc::clone(&owner.namespace)).or_default();
         let selection = by_owner.entry(Arc::clone(&owner.name)).or_default();
         let matches = |pod: &&Arc<Pod>| selector.matches(pod.metadata.label_map());
+
+        // A new selector needs one pass over the namespace. The Pods of the old one are read too,
+        // to drop them.
         if selection.selector.as_ref() != Some(selector) {
             selection.selector = Some(selector.clone());
             let names = caches

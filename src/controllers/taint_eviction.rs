@@ -96,6 +96,8 @@ impl Controller for TaintEvictionController {
 
         let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
         let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
+
+        // Of a Pod only its node and its tolerations matter.
         let same_tolerations = |old: &Pod| {
             Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations
         };

@@ -165,6 +165,7 @@ impl Controller for CronJobController {
             {
                 Verdict::Continue
             }
+            // The schedule time is not recorded, so the retry attempts the same Job.
             (CREATE, Err(status)) => {
                 let text = format!("Error creating job: {status}");
                 recorder.event(ctx, &object, EventType::Warning, "FailedCreate", text);
@@ -254,6 +255,8 @@ impl Sync {
             let known =
                 active.iter().position(|one| one.uid.as_deref() == Some(job.metadata.uid()));
             match (known, is_finished(job)) {
+                // It is not adopted into the list: that would hide a Job that somebody made by
+                // hand.
                 (None, false) => {
                     let name = job.metadata.name();
                     let text =
@@ -273,6 +276,8 @@ impl Sync {
             self.record_success(job);
         }
 
+        // A Job that was deleted while it ran would stay active for ever, and block a policy of
+        // Forbid.
         let is_listed = |gone: &ObjectReference| {
             self.status.active.iter().flatten().any(|one| one.uid == gone.uid)
         };
@@ -357,6 +362,7 @@ impl Sync {
 
         let is_busy = self.status.active.as_ref().is_some_and(|active| !active.is_empty());
         match spec.concurrency_policy.as_deref() {
+            // The time is not used up: the Job may still start once the active one has ended.
             Some("Forbid") if is_busy => {
                 let text = "Not starting job because prior execution is running and concurrency policy is Forbid";
                 self.event(EventType::Normal, "JobAlreadyActive", text, recorder, ctx);
@@ -391,6 +397,7 @@ fn missing(status: &CronJobStatus, namespace: &str, caches: &Caches) -> Vec<Obje
 }
 
 fn delete(job: &Arc<Job>, ctx: &Ctx<'_>) -> Call {
+    // A Job's default is to orphan its Pods.
     let options =
         DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
     let request =

@@ -14,6 +14,8 @@ use podlab_model::{Meta, Pod};
 pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
     let Some(spec) = &set.spec else { return RolloutStatus::Progressing };
     let status = set.status.clone().unwrap_or_default();
+
+    // The counts of an older generation say nothing about this rollout.
     if status.observed_generation < set.metadata.generation {
         return RolloutStatus::NotObserved;
     }

@@ -68,6 +68,7 @@ impl DaemonSetState {
         caches: &Caches,
         now: SimTime,
     ) -> Self {
+        // Nodes without a Pod are entered too: they are where Pods may be missing.
         let mut by_node: BTreeMap<&str, Vec<Arc<Pod>>> =
             caches.all::<Node>().map(|node| (node.metadata.name(), Vec::new())).collect();
         for pod in daemons {

@@ -16,6 +16,8 @@ use super::{bounds, decision, status};
 #[must_use]
 pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutStatus {
     let status = deployment.status.clone().unwrap_or_default();
+
+    // The counts of an older generation say nothing about this rollout.
     if status.observed_generation < deployment.metadata.generation {
         return RolloutStatus::NotObserved;
     }

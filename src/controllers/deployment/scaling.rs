@@ -24,6 +24,7 @@ pub fn plan(view: &View) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
     let active: Vec<&Arc<ReplicaSet>> = view.active().collect();
     match active[..] {
+        // Scaled up from zero: the new ReplicaSet gets the Pods, or else the youngest old one.
         [] => {
             view.new.as_ref().or(view.old.last()).map(|rs| to_size(rs, wanted)).unwrap_or_default()
         }

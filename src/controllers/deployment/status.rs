@@ -44,6 +44,7 @@ pub fn counted(view: &View) -> DeploymentStatus {
         conditions: before.and_then(|before| before.conditions.clone()),
     };
 
+    // Available follows the same floor as the rollout, so a healthy rollout stays available.
     let enough = available >= bounds::min_available(deployment);
     let (status_text, why, message) = if enough {
         ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")

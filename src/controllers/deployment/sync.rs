@@ -156,6 +156,8 @@ impl Sync {
 
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));
+
+            // The revision and the condition are written before any further step.
             if let Some(deployment) = revision::after_creation(&self.view, rs) {
                 self.steps.push_front(Step::Write(Arc::new(deployment)));
             }

@@ -82,6 +82,7 @@ impl Controller for EndpointSliceController {
             Kind::Pod => on_pod(delta, caches, enqueue),
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
             Kind::Node => {
+                // Of a node only its existence and its zone show in endpoints.
                 let [old, new] = [&delta.old, &delta.new]
                     .map(|side| side.as_ref().map(|node| node.meta().label(endpoint::ZONE)));
                 self.node_changes += u64::from(old != new);
@@ -153,6 +154,8 @@ impl Controller for EndpointSliceController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         match outcome {
+            // The tracker learns of each write, so that its watch event is not taken for somebody
+            // else's.
             Ok(response) => {
                 let written = response.object().and_then(EndpointSlice::of);
                 match (call.request.verb, written, &call.request.body) {
@@ -353,6 +356,8 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
     for slice in changes.update {
         plan = plan.then(ctx.request_with(Verb::Update, stamped(slice)));
     }
+
+    // Deletions come last, so that an endpoint that moves is never in no slice.
     for slice in changes.delete {
         let options =
             DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };

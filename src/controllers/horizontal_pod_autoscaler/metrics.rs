@@ -134,6 +134,8 @@ impl Evaluation<'_> {
             return Ok((proposal, status));
         }
 
+        // Utilization is relative to the requests, so a container without one makes the metric
+        // fail.
         let Some(percent) = target.average_utilization else {
             return Err("invalid resource metric source: neither an average utilization target nor an average value (usage) target \
                         was set"

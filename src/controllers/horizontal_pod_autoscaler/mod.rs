@@ -131,6 +131,8 @@ impl Controller for HorizontalPodAutoscalerController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // No failure is retried: it becomes an Event or a condition, and the next period tries
+        // again.
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match (call.tag, outcome) {
             (GET, Ok(response)) => {

@@ -165,6 +165,7 @@ impl ScaleHistory {
     ) -> (i32, (&'static str, &'static str)) {
         let current = bounds.current;
         if desired > current {
+            // A rate limit can only hold the size where it is, never move it the other way.
             let rate_limit = self.scale_limit(current, up, true, now).max(current);
             let (max, why) = if bounds.max > rate_limit {
                 (rate_limit, UP_LIMIT)

@@ -20,6 +20,8 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
         .filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded))))
         .collect();
     ends.sort_unstable();
+
+    // A success resets the back-off.
     let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();
     let last = ends.last().filter(|_| failures > 0)?.0;
     Some(last + wait(i32::try_from(failures).unwrap_or(i32::MAX)))

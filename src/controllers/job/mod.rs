@@ -91,6 +91,8 @@ impl Controller for JobController {
         }
 
         let Some(job) = caches.get::<Job>(&key.namespace, &key.name) else { return Plan::none() };
+
+        // A finished Job is never touched again.
         if conditions::is_finished(job)
             || job.metadata.is_terminating()
             || is_managed_elsewhere(job)
@@ -113,6 +115,9 @@ impl Controller for JobController {
             claim_plan(check, pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx));
 
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
+
+        // Open expectations only stop creations and deletions. Finished Pods are counted all the
+        // same.
         let may_manage = self.expectations.satisfied(key, ctx.now);
         let (sync, plan) = Sync::begin(job, counts, plan, may_manage, &mut self.expectations, ctx);
         sync.report_surplus(recorder, ctx);
@@ -148,6 +153,8 @@ impl Controller for JobController {
             }
             STATUS => match outcome {
                 Ok(response) => {
+                    // A sync can write the status twice, and the second write needs the new
+                    // resource version.
                     if let Some(job) = response.object().and_then(Job::of) {
                         sync.on_job_updated(job);
                     }

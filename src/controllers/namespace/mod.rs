@@ -220,6 +220,8 @@ impl Sync {
             *self.remaining.finalizers.entry(finalizer.clone()).or_default() += 1;
         }
 
+        // An object may stay for its grace period or for a finalizer. Any other one that is left is
+        // an error.
         let estimate = if kind == Kind::Pod { self.grace } else { 0 };
         if estimate > 0 {
             self.remaining.estimate = self.remaining.estimate.max(estimate);

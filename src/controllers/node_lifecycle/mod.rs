@@ -281,6 +281,7 @@ impl NodeLifecycleController {
                     self.untaint(node, enqueue);
                 }
             }
+            // The other nodes get a full grace period to report that they are back too.
             Disruption::Ends => {
                 for state in self.nodes.values_mut() {
                     state.health.probed_at = enqueue.now;
@@ -310,7 +311,12 @@ impl NodeLifecycleController {
     fn check_node(&mut self, node: &Arc<Node>, caches: &Caches, enqueue: &mut Enqueue) -> bool {
         let now = enqueue.now;
         let name: Arc<str> = node.metadata.name().into();
+
+        // The Lease is the cheap heartbeat. The status of the node is written far less often, and
+        // counts too.
         let lease = caches.get::<Lease>(LEASES, &name).map(|lease| &**lease);
+
+        // A node that was registered again under the same name starts afresh.
         let before = self.nodes.get(&name).filter(|state| state.reference.uid == node.metadata.uid);
         let health = Health::observed(before.map(|state| &state.health), node, lease, now);
         let is_new = before.is_none();

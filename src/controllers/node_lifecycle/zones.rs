@@ -167,6 +167,7 @@ pub fn handle_disruption(
     counts: &BTreeMap<String, (usize, usize)>,
     now: SimTime,
 ) -> Disruption {
+    // A zone without nodes must not count as one that is still up.
     zones.retain(|name, _| counts.contains_key(name));
     for name in counts.keys() {
         zones.entry(name.clone()).or_default();

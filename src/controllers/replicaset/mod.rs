@@ -221,6 +221,7 @@ impl ReplicaSetController {
             (_, Some(pod)) if pod.metadata.is_terminating() => {
                 self.on_pod_gone(pod, caches, enqueue)
             }
+            // A new Pod fulfils an expectation of its owner, or may be adopted if it has none.
             (None, Some(pod)) => match owner_of(pod) {
                 Some(key) => {
                     self.expectations.creation_observed(&key);

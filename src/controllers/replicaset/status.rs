@@ -82,6 +82,7 @@ pub fn status(
     let mut conditions = old.conditions.clone().unwrap_or_default();
     let failed = conditions.iter().position(|condition| condition.type_ == "ReplicaFailure");
     match (failure, failed) {
+        // The Deployment copies this condition, which is how a quota error reaches its status.
         (Some(message), None) => {
             let wanted = rs.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
             let reason = if counts.active < wanted { "FailedCreate" } else { "FailedDelete" };

@@ -243,6 +243,7 @@ impl Sync {
                     return Plan { failed: true, ..plan };
                 }
 
+                // The claims are created first. Those that exist are reused, with their data.
                 let claims = self.missing_claims(*ordinal, caches, ctx);
                 let pod = self.state.pod(*ordinal);
                 let call = Call { request: ctx.request_with(Verb::Create, pod), tag: CREATE };

@@ -50,6 +50,8 @@ impl StatefulSetState {
         now: SimTime,
     ) -> Self {
         let pods = pods.filter_map(|pod| Some((identity::ordinal(set, &pod)?, pod))).collect();
+
+        // Only the status remembers which revision was current before the update began.
         let named = set
             .status
             .as_ref()

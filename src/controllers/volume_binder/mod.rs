@@ -115,6 +115,8 @@ impl Controller for VolumeBinder {
             recorder.event(ctx, &about, kind, reason, text);
         }
 
+        // Releasing a volume can delete its data, so a claim that the cache lacks is read from the
+        // API server first.
         let claim_to_check = decision
             .pair
             .volume
@@ -154,6 +156,9 @@ impl Controller for VolumeBinder {
                 if !matches!(step, Some(Step::DeleteVolume)) {
                     sync.pair.replace(object);
                 }
+
+                // The Event goes with the change of the phase, so a periodic resync does not repeat
+                // it.
                 if let Some(Step::VolumePhase(_, Some(event)) | Step::ClaimPhase(_, Some(event))) =
                     step
                 {

@@ -247,6 +247,7 @@ impl Calculation<'_> {
             Quantity::try_from(requests?.get(resource)?).ok().map(Quantity::milli_value)
         };
 
+        // Requests of the Pod as a whole replace the sum over its containers.
         let own = pod
             .spec
             .resources
