@@ -163,6 +163,8 @@ impl Scheduler {
         let event = match (old, new) {
             (old, Some(new)) => {
                 let node = new.node.clone().expect("set above");
+
+                // A heartbeat must neither invalidate cached results nor wake unschedulable Pods.
                 if old.as_ref().is_some_and(|old| !is_relevant_change(old, &new)) {
                     self.cache.snapshot.renew_node(node);
                     return;

@@ -163,6 +163,8 @@ impl Scheduler {
         let mut status = json!({});
         let current = pod.pod.condition("PodScheduled");
         let same = |text: &Option<String>, wanted: &str| text.as_deref() == Some(wanted);
+
+        // The same failure again is not written: a pending Pod is tried many times.
         let is_written = current.is_some_and(|current| {
             current.status == "False"
                 && same(&current.reason, reason)

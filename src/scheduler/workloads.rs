@@ -75,6 +75,9 @@ impl Workloads {
 
         let mut requirements: Vec<Requirement> =
             merged.iter().filter_map(|(key, value)| equals(key, value)).collect();
+
+        // The owner's selector narrows it further, so each ReplicaSet of a Deployment spreads on
+        // its own.
         let owner = pod.metadata.controller().and_then(|owner| {
             let kind = match (&*owner.api_version, &*owner.kind) {
                 ("v1", "ReplicationController") => Kind::ReplicationController,

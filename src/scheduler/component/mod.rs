@@ -247,6 +247,8 @@ impl Scheduler {
         ctx.cause = podlab_engine::CauseId::NONE;
         self.have_informers_synced = self.have_informers_synced || self.informers.have_synced();
 
+        // One cycle at a time, and none before the caches are complete: a node would look emptier
+        // than it is.
         if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
             let duration = if ctx.is_fast_start() {

@@ -150,6 +150,8 @@ impl EquivalenceClass {
                 u16::try_from(number).unwrap_or(FEASIBLE - 1)
             }
         };
+
+        // Only feasible nodes are ever scored.
         if self.verdicts[node_index] != FEASIBLE {
             return;
         }

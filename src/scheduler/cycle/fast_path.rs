@@ -50,6 +50,7 @@ impl Algorithm {
         snapshot: &Snapshot,
         random: &mut Stream,
     ) -> Option<Result<Placement, Unplaced>> {
+        // A nominated Pod tries its node first, which the class knows nothing of.
         let is_nominated =
             !pod.nominated_node().is_empty() || snapshot.nomination_of(&pod.uid).is_some();
         if pod.demand.number == 0 || is_nominated {
@@ -135,6 +136,8 @@ impl Algorithm {
             search.collect(before, 0, wanted);
         } else {
             let node_indexes = (start..nodes).chain(0..start);
+
+            // The cached verdicts stay those of the local plugins; the others are added to a copy.
             let mut codes = class.verdicts.clone();
             for node_index in node_indexes {
                 search.examined += 1;

@@ -71,6 +71,9 @@ impl Algorithm {
             nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
 
         let reason = format!("node(s) didn't satisfy plugin(s) [{}]", by.join(" "));
+
+        // The nodes that were not selected count as rejected, so that the message adds up to all
+        // nodes.
         let mut pattern = None;
         for node_index in
             (0..snapshot.len()).filter(|node_index| !node_indexes.contains(node_index))

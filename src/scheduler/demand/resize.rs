@@ -26,6 +26,7 @@ pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
         return None;
     }
 
+    // Until the kubelet has shrunk a container, the old amount is still in use.
     let is_infeasible = pod.condition("PodResizePending").is_some_and(|condition| {
         condition.status == "True" && condition.reason.as_deref() == Some("Infeasible")
     });

@@ -103,6 +103,7 @@ impl Scheduler {
 /// What would make `pod` schedulable.
 #[must_use]
 pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Vec<Counterfactual> {
+    // A copy, so that asking leaves the scheduler as it is.
     let mut snapshot = snapshot.clone();
     snapshot.refresh();
 

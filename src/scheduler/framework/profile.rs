@@ -158,6 +158,7 @@ impl Profile {
                 PreFilterOutcome::Reject(rejection) => {
                     return PreFilterResult::Rejected(index, rejection);
                 }
+                // A node must be allowed by every plugin that names nodes.
                 PreFilterOutcome::Nodes(nodes) => {
                     let common =
                         only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);

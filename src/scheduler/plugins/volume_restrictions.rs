@@ -68,6 +68,7 @@ impl PreFilter for VolumeRestrictions {
 
         let mut restricted = Restricted { claims, in_use: 0 };
         if !restricted.claims.is_empty() {
+            // The limit holds for the whole cluster, so the Pods of all nodes count.
             let others = snapshot.nodes().flat_map(|node| &node.pods);
             restricted.in_use = others.map(|other| restricted.shared_with(pod, other)).sum();
         }

@@ -81,6 +81,7 @@ impl SchedulingQueue {
         let event = ClusterEvent::UnscheduledPodUpdated(Arc::clone(&pod.info), Arc::clone(&info));
         let old = std::mem::replace(&mut pod.info, info);
         let may_help = match pod.subqueue {
+            // PreEnqueue runs again, and gates the Pod again if a gate is left.
             Subqueue::Gated => true,
             Subqueue::Unschedulable => {
                 is_changed(&old, &pod.info) && may_help(profiles, &event, &pod)

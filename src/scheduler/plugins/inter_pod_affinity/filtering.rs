@@ -33,6 +33,9 @@ impl PreFilter for InterPodAffinity {
         snapshot: &Snapshot,
     ) -> PreFilterOutcome {
         let terms = &pod.demand.terms;
+
+        // A Pod without terms only has to respect the anti-affinity of others, which saves reading
+        // most Pods.
         let has_terms = !terms.affinity.is_empty() || !terms.anti_affinity.is_empty();
         if !has_terms && !snapshot.has_anti_affinity() {
             return PreFilterOutcome::Skip;

@@ -78,6 +78,7 @@ impl Enqueue for InterPodAffinity {
             terms.iter().any(|term| term.may_match(&other.pod, &nowhere))
         };
         match event {
+            // A new Pod can only satisfy an affinity, and a deleted one only lift an anti-affinity.
             ClusterEvent::PodAssigned(other) => any_matches(&terms.affinity, other).into(),
             ClusterEvent::PodDeleted(other) => (any_matches(&terms.anti_affinity, other)
                 || any_matches(&other.demand.terms.anti_affinity, pod))
