@@ -121,6 +121,8 @@ impl MetalLb {
             }
             return;
         }
+
+        // Simplified: a Service keeps the address that it has, even if the pools have changed.
         if current_ip.is_some() || self.assigned.contains_key(&key) {
             return;
         }

@@ -130,6 +130,8 @@ impl Policies {
             {
                 self.remove_peer(ip, pod.metadata.uid());
             }
+
+            // The old address was removed above, as the Pod may have lost it or terminated.
             match pod_network_ip(pod) {
                 Some(ip) if delta.is_removal() => self.remove_peer(ip, pod.metadata.uid()),
                 Some(ip) => {

@@ -79,6 +79,8 @@ impl IngressNginx {
     fn check_certificates(&mut self, ingress: &Ingress) {
         let namespace = ingress.metadata.namespace();
         for tls in ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten()) {
+            // Problems with a certificate show only in this log: the Ingress gets no Event or
+            // condition.
             let secret = tls.secret_name.as_deref().unwrap_or_default();
             let key = format!("{namespace}/{secret}");
             let certificate = match self.watched.certificate(namespace, secret) {

@@ -95,6 +95,8 @@ impl Ingresses {
             controller == Some(self.controller)
         };
         let is_managed = |ingress: &&Arc<Ingress>| {
+            // An Ingress without a class is nobody's. Admission fills in the default class, if
+            // there is one.
             let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
             named
                 .or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))

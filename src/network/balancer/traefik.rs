@@ -295,6 +295,8 @@ impl Traefik {
                 format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
             Some(Condition::new("ResolvedRefs", false, reason, message))
         };
+
+        // The grant is checked first, so the status does not tell what exists in another namespace.
         if !context.permits("HTTPRoute", route_namespace, (kind, namespace, name)) {
             return unresolved("RefNotPermitted", "missing ReferenceGrant".to_owned());
         }
@@ -380,6 +382,7 @@ impl ManagedGateway {
             Condition::new("ResolvedRefs", true, "ResolvedRefs", NO_ERROR_MESSAGE)
         };
 
+        // One valid listener is enough for the Gateway to be accepted.
         let conditions = if self.listeners.iter().all(is_invalid) {
             [
                 resolved_refs,

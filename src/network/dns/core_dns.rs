@@ -296,6 +296,7 @@ impl Component for CoreDns {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         match incoming {
+            // The API has not answered in time. External names can be served without it.
             Incoming::Timer(STARTUP) => return self.start_serving(),
             Incoming::Timer(RELOAD) => {
                 self.is_reload_due = true;

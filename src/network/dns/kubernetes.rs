@@ -134,6 +134,7 @@ impl Kubernetes {
         };
 
         match found {
+            // With `fallthrough`, a name that is unknown here is left to the next plugin.
             None if self.falls_through.iter().any(|zone| is_in_zone(name, zone)) => None,
             found => {
                 Some(found.map_or_else(|| DnsOutcome::NoSuchName(Vec::new()), DnsOutcome::Records))
@@ -165,6 +166,7 @@ impl<'a> Lookup<'a> {
         }
 
         match labels.as_slice() {
+            // A name that only has names below it exists, with no records.
             [_, "svc"] => self.table.iter().any(|(name, _)| *name.0 == *namespace).then(Vec::new),
             [service, _, "svc"] => self.service(namespace, service),
             [port, protocol, service, _, "svc"] if port.starts_with('_') => {
