@@ -44,6 +44,8 @@ impl VolumeSpec {
 
         let name =
             csi.as_ref().map(|csi| format!("{}-{}", csi.driver, disk_name(&csi.volume_handle)));
+
+        // An inline volume has no access modes, so they follow from what the disk can do.
         let access_modes = csi.as_ref().map(|csi| {
             let is_shared = csi.driver == GCE_PD_DRIVER && csi.read_only == Some(true);
             vec![if is_shared { "ReadOnlyMany" } else { "ReadWriteOnce" }.to_owned()]

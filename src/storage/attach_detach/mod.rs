@@ -171,6 +171,8 @@ impl AttachDetach {
         let reported = self.waiting.remove(&node.name).unwrap_or_default();
         let mut granted = Vec::new();
         for (device, desired) in new {
+            // ReadWriteOnce is a limit on nodes, not on Pods. It holds until the detach is
+            // complete.
             let holder = self
                 .actual
                 .iter()

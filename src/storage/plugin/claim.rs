@@ -52,6 +52,8 @@ pub(crate) fn resolve(
     let claim_error = |text: &str| {
         VolumeError::Process(format!("error processing PVC {namespace}/{name}: {text}"))
     };
+
+    // `Unknown` means that the kubelet has not fetched the object yet, which is no error.
     let claim = match objects.lookup(Kind::PersistentVolumeClaim, namespace, name) {
         Lookup::Unknown => return Err(VolumeError::Wait),
         Lookup::Missing => {

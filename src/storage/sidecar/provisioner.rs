@@ -241,6 +241,8 @@ pub(super) fn delete_released(scope: &mut Scope<'_, '_>) -> Option<Plan> {
     }
 
     let disk = VolumeSpec::persistent(volume).disk()?;
+
+    // A disk cannot be deleted while it is attached; the retry succeeds after the detach.
     if let Some(attachment) = scope.disks.attachments_of(&disk).next() {
         let message = format!(
             "persistentvolume {} is still attached to node {}",
