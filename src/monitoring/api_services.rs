@@ -134,6 +134,7 @@ impl ApiServices {
             );
         }
 
+        // Slices have the target port, so they are matched by the port's name.
         let port_name = port.name.as_deref().unwrap_or_default();
         let serves = |slice: &&Arc<EndpointSlice>| {
             let named = slice

@@ -79,6 +79,8 @@ impl MetricsServer {
     /// # Errors
     /// 404 without metrics of that name, 400 for a selector that cannot be read.
     pub fn serve(&self, request: &Request, now: SimTime) -> Result<Payload, Box<Status>> {
+        // Objects come from the informers and only their usage from the scrapes, so a deleted Pod
+        // vanishes at once.
         let is_node = request.kind == metrics::node_metrics();
         if request.verb == Verb::Get {
             let namespace = &*request.namespace;
