@@ -255,8 +255,8 @@ impl Sync {
             let known =
                 active.iter().position(|one| one.uid.as_deref() == Some(job.metadata.uid()));
             match (known, is_finished(job)) {
-                // It is not adopted into the list: that would hide a Job that somebody made by
-                // hand.
+                // The controller crashed between creating it and writing the status, or somebody
+                // made it by hand.
                 (None, false) => {
                     let name = job.metadata.name();
                     let text =
