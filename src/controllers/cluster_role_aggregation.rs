@@ -21,6 +21,7 @@ impl Controller for ClusterRoleAggregation {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        // Any role may be a part of any aggregate, so all aggregates are synced.
         if delta.object().kind() != Kind::ClusterRole {
             return;
         }
@@ -38,10 +39,12 @@ impl Controller for ClusterRoleAggregation {
     ) -> Plan {
         let Some(role) = caches.get::<ClusterRole>("", &key.name) else { return Plan::none() };
         let Some(aggregation) = &role.aggregation_rule else { return Plan::none() };
-        let rules = gathered(role, aggregation, caches);
+
+        let rules = aggregated_rules(role, aggregation, caches);
         if rules == role.rules.as_deref().unwrap_or_default() {
             return Plan::none();
         }
+
         let mut changed = ClusterRole::clone(role);
         changed.rules = Some(rules);
         Plan::call(ctx.request_with(Verb::Update, changed))
@@ -58,7 +61,11 @@ fn roles(caches: &Caches) -> impl Iterator<Item = &ClusterRole> {
 }
 
 /// The rules of all selected roles, in the order of their names, without duplicates.
-fn gathered(own: &ClusterRole, aggregation: &AggregationRule, caches: &Caches) -> Vec<PolicyRule> {
+fn aggregated_rules(
+    own: &ClusterRole,
+    aggregation: &AggregationRule,
+    caches: &Caches,
+) -> Vec<PolicyRule> {
     let mut rules: Vec<PolicyRule> = Vec::new();
     for selector in aggregation.cluster_role_selectors.iter().flatten() {
         let Ok(selector) = Selector::from_typed(Some(selector)) else { continue };

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_client::{Caches, Ctx, Request, Verb};
+use podlab_client::{Caches, Call, Ctx, Request, Verb};
 use podlab_model::apps::ControllerRevision;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::meta::controller_reference;
@@ -23,6 +23,8 @@ use super::deployment::hash;
 pub const REVISION_LABEL: &str = "controller-revision-hash";
 /// The label of a StatefulSet's ControllerRevision. Source: `history.ControllerRevisionHashLabel`.
 const HASH_LABEL: &str = "controller.kubernetes.io/hash";
+/// The default of `revisionHistoryLimit`.
+const DEFAULT_LIMIT: i32 = 10;
 
 /// The ControllerRevisions of one owner, oldest first.
 #[derive(Clone, Debug, Default)]
@@ -55,6 +57,7 @@ impl History {
         let mut claim = claim_objects(owner, selector, owned, orphans);
         // Revisions that the selector no longer matches are kept: no other owner could use them.
         claim.claimed.append(&mut claim.release);
+
         let mut all = claim.claimed.clone();
         all.sort_by_cached_key(|one| {
             (one.revision, one.metadata.created_at(), one.metadata.name().to_owned())
@@ -79,6 +82,9 @@ impl History {
     ) -> TemplateRevision {
         let data = data(template);
         let next = self.all.last().map_or(0, |last| last.revision).wrapping_add(1);
+
+        // Equal data, not an equal hash, identifies a revision: the hash changes with each
+        // collision.
         let known =
             self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
         match known {
@@ -107,6 +113,22 @@ impl History {
             self.all.iter().filter(|one| !is_live(one.metadata.name())).cloned().collect();
         let count = unused.len().saturating_sub(limit);
         unused.into_iter().take(count).collect()
+    }
+
+    /// The calls that delete the unused revisions beyond `revisionHistoryLimit`, each with `tag`.
+    pub(crate) fn prune(
+        &self,
+        limit: Option<i32>,
+        is_live: impl Fn(&str) -> bool,
+        tag: u64,
+        ctx: &Ctx<'_>,
+    ) -> Vec<Call> {
+        let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT)).unwrap_or(0);
+        let delete = |revision: &Arc<ControllerRevision>| Call {
+            request: ctx.deletion(Kind::ControllerRevision, &revision.metadata),
+            tag,
+        };
+        self.surplus(limit, is_live).iter().map(delete).collect()
     }
 }
 
@@ -152,9 +174,11 @@ fn revision(
         Kind::DaemonSet => (REVISION_LABEL, hash::hash(template, collisions)),
         _ => (HASH_LABEL, hash_of_data(&data, collisions)),
     };
+
     let mut labels =
         template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
     labels.insert(label.into(), hash.clone());
+
     ControllerRevision {
         metadata: ObjectMeta {
             name: Some(format!("{}-{hash}", owner.name())),
@@ -181,12 +205,16 @@ fn hash_of_data(data: &Value, collisions: Option<i32>) -> String {
 /// The data of a revision: a strategic merge patch that restores the template, as Go writes it.
 fn data(template: &PodTemplateSpec) -> Value {
     let mut template = serde_json::to_value(template).expect("a template is valid JSON");
+
+    // Go's `omitempty` does not omit an empty struct.
     for list in ["containers", "initContainers"] {
         let containers = template["spec"].get_mut(list).and_then(Value::as_array_mut);
         for container in containers.into_iter().flatten().filter_map(Value::as_object_mut) {
             container.entry("resources").or_insert_with(|| json!({}));
         }
     }
+
+    // Without this directive the patch would merge into the newer template and not replace it.
     template["$patch"] = json!("replace");
     json!({"spec": {"template": template}})
 }
@@ -194,7 +222,7 @@ fn data(template: &PodTemplateSpec) -> Value {
 /// The Pod template in a revision.
 #[must_use]
 pub fn template(revision: &ControllerRevision) -> Option<PodTemplateSpec> {
-    let mut kept = revision.data.as_ref()?.0.get("spec")?.get("template")?.clone();
-    kept.as_object_mut()?.remove("$patch");
-    podlab_model::from_value(kept).ok()
+    let mut template = revision.data.as_ref()?.0.get("spec")?.get("template")?.clone();
+    template.as_object_mut()?.remove("$patch");
+    podlab_model::from_value(template).ok()
 }

@@ -9,11 +9,17 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_client::{
-    Body, Caches, Ctx, Delta, Enqueue, Outcome, PatchType, Reason, Request, Verb, Verdict,
+    Body, Caches, Call, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason, Request, Verb,
+    Verdict,
 };
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
+
+/// The tag of the call that reads the owner. A controller numbers its own calls below this.
+pub(crate) const CHECK: u64 = 0x100;
+/// The tag of the patches that adopt and release.
+pub(crate) const CLAIM: u64 = 0x101;
 
 #[must_use]
 pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
@@ -78,6 +84,8 @@ pub fn claim_objects<'a, R: Resource>(
             claim.release.push(Arc::clone(object));
         }
     }
+
+    // An owner that is being deleted adopts nothing: the orphan would be deleted with it.
     if owner.is_terminating() {
         return claim;
     }
@@ -128,6 +136,15 @@ impl<R: Resource> ClaimedObjects<R> {
     }
 }
 
+/// The first stages of a sync: [`ClaimedObjects::owner_check`], then the patches. Their calls have
+/// the tags [`CHECK`] and [`CLAIM`].
+pub(crate) fn claim_plan(check: Option<Request>, patches: Vec<Request>) -> Plan {
+    let tagged = |tag| move |request| Call { request, tag };
+    Plan::none()
+        .stage(check.into_iter().map(tagged(CHECK)).collect())
+        .stage(patches.into_iter().map(tagged(CLAIM)).collect())
+}
+
 fn patch<R: Resource>(
     ctx: &Ctx<'_>,
     object: &R,
@@ -156,8 +173,10 @@ pub fn enqueue_adopters<O: Resource>(
     if meta.controller().is_some() || meta.label_map().is_empty() {
         return;
     }
+
     for owner in caches.list::<O>(meta.namespace()) {
         let selector = Selector::from_typed(selector_of(owner)).unwrap_or(Selector::nothing());
+        // An empty selector would match every orphan, so it adopts none.
         if !selector.is_empty() && selector.matches(meta.label_map()) {
             enqueue.add(ObjectKey::new(O::KIND, meta.namespace(), owner.meta().name()));
         }

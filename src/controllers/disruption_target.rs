@@ -18,8 +18,9 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
     if current.is_some_and(same) {
         return None;
     }
-    let kept = current.filter(|condition| condition.status == "True");
-    let since = kept.and_then(|condition| condition.last_transition_time.clone());
+
+    let already_true = current.filter(|condition| condition.status == "True");
+    let since = already_true.and_then(|condition| condition.last_transition_time.clone());
     let condition = PodCondition {
         type_: "DisruptionTarget".to_owned(),
         status: "True".to_owned(),
@@ -29,6 +30,7 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
         observed_generation: pod.metadata.common().generation,
         ..PodCondition::default()
     };
+
     let mut pod = pod.clone();
     let conditions = pod.status_mut().conditions.get_or_insert_default();
     match conditions.iter_mut().find(|old| old.type_ == condition.type_) {

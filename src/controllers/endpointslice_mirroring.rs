@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Reason, Recorder, Verb, Verdict,
+    Reason, Recorder, Request, Verb, Verdict,
 };
 use podlab_engine::SimDuration;
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
@@ -41,6 +41,11 @@ const BACKOFF: (SimDuration, SimDuration) =
 
 /// Address family and ports.
 type SliceKey = (&'static str, PortKey);
+
+struct SliceContent {
+    ports: Vec<EndpointPort>,
+    members: Vec<Endpoint>,
+}
 
 #[derive(Clone, Debug, Default)]
 pub struct EndpointSliceMirroringController {
@@ -88,18 +93,21 @@ impl Controller for EndpointSliceMirroringController {
         };
         let existing: Vec<_> =
             caches.list::<EndpointSlice>(&key.namespace).filter(of_service).cloned().collect();
+
         let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name);
         let service = caches.get::<Service>(&key.namespace, &key.name);
-        let is_by_hand = |service: &&Arc<Service>| {
+        // A Service with a selector gets its slices from the EndpointSlice controller.
+        let has_no_selector = |service: &&Arc<Service>| {
             service.spec.as_ref().is_none_or(|spec| spec.selector.is_none())
         };
         let endpoints = endpoints.filter(|endpoints| is_mirrored(&endpoints.metadata));
-        let (Some(endpoints), Some(_)) = (endpoints, service.filter(is_by_hand)) else {
+        let (Some(endpoints), Some(_)) = (endpoints, service.filter(has_no_selector)) else {
             self.tracker.forget(key);
             return existing
                 .iter()
-                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx).request));
+                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx)));
         };
+
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
@@ -169,12 +177,14 @@ fn wanted(
     endpoints: &Arc<Endpoints>,
     recorder: &mut Recorder,
     ctx: &mut Ctx<'_>,
-) -> BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> {
-    let mut wanted: BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)> = BTreeMap::new();
+) -> BTreeMap<SliceKey, SliceContent> {
+    let mut wanted: BTreeMap<SliceKey, SliceContent> = BTreeMap::new();
     let mut invalid = 0;
     let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
         let ports: Vec<_> = subset.ports.iter().flatten().map(port).collect();
+
+        // Ready addresses come first, so the limit cuts those that are not ready.
         let ready = subset.addresses.iter().flatten().map(|address| (address, true));
         let unready = subset.not_ready_addresses.iter().flatten().map(|address| (address, false));
         let mut remaining = MAX_PER_SUBSET;
@@ -185,14 +195,15 @@ fn wanted(
                 (_, Ok(ip)) => {
                     remaining -= 1;
                     let family = if ip.is_ipv4() { "IPv4" } else { "IPv6" };
-                    let entry = wanted
-                        .entry((family, port_key(&ports)))
-                        .or_insert_with(|| (ports.clone(), Vec::new()));
-                    entry.1.push(endpoint(address, ip, ready));
+                    let entry = wanted.entry((family, port_key(&ports))).or_insert_with(|| {
+                        SliceContent { ports: ports.clone(), members: Vec::new() }
+                    });
+                    entry.members.push(endpoint(address, ip, ready));
                 }
             }
         }
     }
+
     let object = Object::from(Arc::clone(endpoints));
     if invalid > 0 {
         let text =
@@ -237,13 +248,13 @@ fn endpoint(address: &EndpointAddress, ip: IpAddr, ready: bool) -> Endpoint {
 fn plan(
     endpoints: &Endpoints,
     existing: &[Arc<EndpointSlice>],
-    wanted: BTreeMap<SliceKey, (Vec<EndpointPort>, Vec<Endpoint>)>,
+    wanted: BTreeMap<SliceKey, SliceContent>,
     ctx: &Ctx<'_>,
 ) -> Plan {
     let mut spare: Vec<&Arc<EndpointSlice>> = existing.iter().collect();
     let mut create = Vec::new();
     let mut update = Vec::new();
-    for ((family, key), (ports, members)) in wanted {
+    for ((family, key), SliceContent { ports, members }) in wanted {
         let fits = |slice: &&Arc<EndpointSlice>| {
             slice.address_type == family
                 && port_key(slice.ports.as_deref().unwrap_or_default()) == key
@@ -256,18 +267,21 @@ fn plan(
             None => create.push(slice),
         }
     }
+
     let mut plan = Plan::none();
     for slice in create {
+        // The address type of a slice is immutable, so only one of the same type can be reused.
         match spare.iter().position(|old| old.address_type == slice.address_type) {
             Some(index) => update.push(renamed(slice, spare.remove(index))),
             None if endpoints.metadata.is_terminating() => {}
             None => plan = plan.then(ctx.request_with(Verb::Create, slice)),
         }
     }
+
     for slice in update {
         plan = plan.then(ctx.request_with(Verb::Update, slice));
     }
-    spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx).request))
+    spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx)))
 }
 
 fn slice(
@@ -280,8 +294,11 @@ fn slice(
     labels.insert(SERVICE_NAME.into(), endpoints.metadata.name().to_owned());
     labels.insert(MANAGED_BY.into(), MANAGER.into());
     let mut annotations = endpoints.metadata.annotations.clone().unwrap_or_default();
+
+    // These two describe writes of the Endpoints, not of the slice.
     annotations.remove(trigger::ANNOTATION);
     annotations.remove(APPLIED);
+
     EndpointSlice {
         metadata: ObjectMeta {
             generate_name: Some(format!("{}-", endpoints.metadata.name())),
@@ -301,14 +318,13 @@ fn slice(
 }
 
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
-    let none = BTreeMap::new();
     let sorted = |slice: &EndpointSlice| {
         let mut all = slice.endpoints.clone().unwrap_or_default();
         all.sort_by(|one, two| one.addresses.cmp(&two.addresses));
         all
     };
     let annotations =
-        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_else(|| none.clone());
+        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_default();
     old.metadata.labels == new.metadata.labels
         && annotations(old) == annotations(new)
         && old.metadata.owners().first().map(|owner| &owner.uid)
@@ -323,9 +339,9 @@ fn renamed(mut slice: EndpointSlice, old: &EndpointSlice) -> EndpointSlice {
     slice
 }
 
-fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Call {
+fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Request {
     let options =
         DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
-    Call { request: request.named(slice.metadata.name()).body(Body::Delete(options)), tag: 0 }
+    request.named(slice.metadata.name()).body(Body::Delete(options))
 }

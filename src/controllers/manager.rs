@@ -20,7 +20,7 @@ use super::rest_mapper::preferred_kind;
 /// The name of the lease and the event source.
 const NAME: &str = "kube-controller-manager";
 /// Informers of custom kinds are numbered from here, above those of built-in kinds.
-const DECLARED: u16 = 0x1000;
+const FIRST_CUSTOM_INFORMER: u16 = 0x1000;
 
 /// An instance of kube-controller-manager.
 #[derive(Clone)]
@@ -49,12 +49,14 @@ impl ControllerManager {
             controllers.iter().flat_map(|one| one.watches()).copied().collect();
         kinds.sort_unstable();
         kinds.dedup();
+
         let wants = |kind: &Kind| {
             (0..controllers.len())
                 .filter(|one| controllers[*one].watches().contains(kind))
                 .collect()
         };
         let listeners = kinds.iter().map(|kind| (*kind, wants(kind))).collect();
+
         let runners = (0..)
             .zip(controllers)
             .map(|(number, one)| Runner::new(number, one).with_account())
@@ -66,7 +68,7 @@ impl ControllerManager {
             busy: BTreeSet::new(),
             have_caches_synced: false,
             elector: None,
-            next_informer: DECLARED,
+            next_informer: FIRST_CUSTOM_INFORMER,
         }
     }
 
@@ -95,6 +97,8 @@ impl ControllerManager {
         let election = self.elector.as_mut().map(|elector| elector.handle(incoming, ctx));
         match election {
             Some(Election::Won) => self.lead(ctx),
+            // Another instance may lead already, and exiting is the only sure way to stop all
+            // controllers.
             Some(Election::Lost) => ctx.exit("leaderelection lost"),
             _ => {}
         }
@@ -105,6 +109,7 @@ impl ControllerManager {
         for runner in &mut self.runners {
             runner.start(ctx);
         }
+
         let known: Vec<Delta> = self
             .caches
             .stores()
@@ -126,6 +131,7 @@ impl ControllerManager {
                 }
                 continue;
             }
+
             for (number, runner) in self.runners.iter_mut().enumerate() {
                 runner.on_delta(delta, &self.caches, ctx.now);
                 self.busy.insert(number);
@@ -135,6 +141,8 @@ impl ControllerManager {
 
     /// Lets controllers reconcile, once all caches are filled.
     fn work(&mut self, ctx: &mut Ctx<'_>) {
+        // With a cache that is still filling, a controller would take objects for missing and
+        // create them again.
         self.have_caches_synced = self.have_caches_synced || self.caches.have_synced();
         if self.leads() && self.have_caches_synced {
             self.busy.retain(|number| {
@@ -150,7 +158,7 @@ impl ControllerManager {
     fn on_informer(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let Some(informer) = self.caches.informer_for(&incoming) else { return };
         let deltas = informer.handle(incoming, ctx);
-        self.watch_declared(&deltas, ctx);
+        self.watch_custom_kinds(&deltas, ctx);
         if self.leads() {
             self.distribute(&deltas, ctx);
             self.work(ctx);
@@ -159,7 +167,7 @@ impl ControllerManager {
 
     /// Starts and stops the informers of custom kinds, if a controller wants them. Source:
     /// `(*GarbageCollector).Sync`, which finds new kinds by discovery every 30 seconds.
-    fn watch_declared(&mut self, deltas: &[Delta], ctx: &mut Ctx<'_>) {
+    fn watch_custom_kinds(&mut self, deltas: &[Delta], ctx: &mut Ctx<'_>) {
         for delta in deltas {
             let Some(definition) = CustomResourceDefinition::of(delta.object()) else { continue };
             if !self.runners.iter().any(|runner| runner.controller().watches_custom()) {
@@ -179,15 +187,15 @@ impl ControllerManager {
         }
     }
 
-    fn on_response(&mut self, ticket: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
+    fn on_response(&mut self, call: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let Some((number, runner)) =
-            self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(ticket))
+            self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(call))
         else {
             self.on_informer(incoming, ctx);
             return;
         };
         if let Incoming::Response { outcome, .. } = incoming {
-            runner.on_outcome(ticket, &outcome, ctx);
+            runner.on_outcome(call, &outcome, ctx);
             runner.work(&self.caches, ctx);
             self.busy.insert(number);
         }
@@ -220,6 +228,7 @@ impl Component for ControllerManager {
             self.on_election(incoming, ctx);
             return;
         }
+
         match incoming {
             Incoming::Response { ticket, .. } => self.on_response(ticket, incoming, ctx),
             Incoming::Timer(timer) => self.on_timer(timer, ctx),

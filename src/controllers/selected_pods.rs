@@ -44,6 +44,7 @@ impl<T: Default> SelectedPods<T> {
         let Some(Namespace { by_owner, owners }) = self.0.get_mut(object.namespace()) else {
             return;
         };
+
         for owner in owners.get(object.name()).into_iter().flatten() {
             by_owner
                 .get_mut(owner)
@@ -51,6 +52,8 @@ impl<T: Default> SelectedPods<T> {
                 .dirty
                 .insert(object.name().into());
         }
+
+        // With new labels, the Pod may enter other selections.
         let [old, new] =
             [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
         let Some(labels) = new.filter(|_| old != new) else { return };
@@ -73,6 +76,9 @@ impl<T: Default> SelectedPods<T> {
             self.0.entry(Arc::clone(&owner.namespace)).or_default();
         let selection = by_owner.entry(Arc::clone(&owner.name)).or_default();
         let matches = |pod: &&Arc<Pod>| selector.matches(pod.metadata.label_map());
+
+        // A new selector needs one pass over the namespace. The Pods of the old one are read too,
+        // to drop them.
         if selection.selector.as_ref() != Some(selector) {
             selection.selector = Some(selector.clone());
             let names = caches
@@ -81,6 +87,7 @@ impl<T: Default> SelectedPods<T> {
                 .map(|pod| pod.metadata.name().into());
             selection.dirty = names.chain(selection.pods.keys().cloned()).collect();
         }
+
         let mut changes = Vec::new();
         for name in std::mem::take(&mut selection.dirty) {
             let new = caches.get::<Pod>(&owner.namespace, &name).filter(matches).cloned();

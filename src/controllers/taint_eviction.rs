@@ -13,6 +13,7 @@ use podlab_client::{
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::core::{Node, ObjectReference, Taint, Toleration};
 use podlab_model::node::NodeExt;
+use podlab_model::toleration::tolerates;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::disruption_target::with_disruption_target;
@@ -59,22 +60,7 @@ pub fn toleration_time<'a>(
     })
 }
 
-/// Source: `core/v1/toleration.go`, `ToleratesTaint`.
-fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
-    let fits = |own: &Option<String>, of_taint: &str| {
-        own.as_deref().is_none_or(|own| own.is_empty() || own == of_taint)
-    };
-    let value = |one: &Option<String>| one.clone().unwrap_or_default();
-    fits(&toleration.effect, &taint.effect)
-        && fits(&toleration.key, &taint.key)
-        && match toleration.operator.as_deref() {
-            Some("Exists") => true,
-            None | Some("" | "Equal") => value(&toleration.value) == value(&taint.value),
-            Some(_) => false,
-        }
-}
-
-fn evicting(node: &Node) -> impl Iterator<Item = &Taint> {
+fn no_execute_taints(node: &Node) -> impl Iterator<Item = &Taint> {
     node.taints().iter().filter(|taint| taint.effect == "NoExecute")
 }
 
@@ -96,7 +82,7 @@ impl Controller for TaintEvictionController {
         let new = delta.new.as_ref();
         if delta.object().kind() == Kind::Node {
             let taints = |node: Option<&Arc<Node>>| {
-                node.map(|node| evicting(node).cloned().collect::<Vec<_>>())
+                node.map(|node| no_execute_taints(node).cloned().collect::<Vec<_>>())
             };
             let old = taints(old.and_then(|old| old.get()));
             let new = taints(new.and_then(|new| new.get()));
@@ -107,8 +93,11 @@ impl Controller for TaintEvictionController {
             }
             return;
         }
+
         let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
         let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
+
+        // Of a Pod only its node and its tolerations matter.
         let same_tolerations = |old: &Pod| {
             Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations
         };
@@ -118,8 +107,9 @@ impl Controller for TaintEvictionController {
         let tainted = || {
             caches
                 .get::<Node>("", pod.node_name())
-                .is_some_and(|node| evicting(node).next().is_some())
+                .is_some_and(|node| no_execute_taints(node).next().is_some())
         };
+
         if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
             enqueue.add(key_of(pod));
         }
@@ -135,23 +125,31 @@ impl Controller for TaintEvictionController {
         let pod = caches.get::<Pod>(&key.namespace, &key.name);
         let node = pod.and_then(|pod| caches.get::<Node>("", pod.node_name()));
         let toleration_time = pod.zip(node).map_or(TolerationTime::Forever, |(pod, node)| {
-            toleration_time(evicting(node), pod.spec.tolerations.as_deref().unwrap_or_default())
+            toleration_time(
+                no_execute_taints(node),
+                pod.spec.tolerations.as_deref().unwrap_or_default(),
+            )
         });
+
         let Some((pod, TolerationTime::For(span))) = pod.map(|pod| (pod, toleration_time)) else {
             self.cancel(key, recorder, ctx);
             return Plan::none();
         };
+
+        // The time counts from when this controller saw the taint, not from its `timeAdded`. A new
+        // leader therefore starts it again.
         let due = match self.scheduled.get(key).copied() {
             Some(None) => return Plan::none(),
-            Some(Some(set)) if set.at <= ctx.now => set.at,
+            Some(Some(scheduled)) if scheduled.at <= ctx.now => scheduled.at,
             // A scheduled eviction keeps its time unless the toleration has become shorter.
-            Some(Some(set)) if set.since + span >= set.at => set.at,
-            Some(Some(set)) => {
+            Some(Some(scheduled)) if scheduled.since + span >= scheduled.at => scheduled.at,
+            Some(Some(scheduled)) => {
                 self.cancel(key, recorder, ctx);
-                self.schedule(key, set.since, set.since + span)
+                self.schedule(key, scheduled.since, scheduled.since + span)
             }
             None => self.schedule(key, ctx.now, ctx.now + span),
         };
+
         if due > ctx.now {
             return Plan::after(due.since(ctx.now));
         }
@@ -189,7 +187,7 @@ impl Controller for TaintEvictionController {
 impl TaintEvictionController {
     /// The scheduled evictions with their times.
     pub fn pending(&self) -> impl Iterator<Item = (&ObjectKey, SimTime)> {
-        self.scheduled.iter().filter_map(|(key, set)| Some((key, set.as_ref()?.at)))
+        self.scheduled.iter().filter_map(|(key, scheduled)| Some((key, scheduled.as_ref()?.at)))
     }
 
     fn schedule(&mut self, key: &ObjectKey, since: SimTime, at: SimTime) -> SimTime {
@@ -226,12 +224,15 @@ fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx
     if ctx.trace.is_recording() {
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }
+
     let mut plan = Plan::none();
     let message = "Taint manager: deleting due to NoExecute taint";
     if let Some(pod) = with_disruption_target(pod, "DeletionByTaintManager", message, ctx.now) {
         let request = ctx.request(Verb::Patch, Kind::Pod, &key.namespace).named(key.name.clone());
         plan = plan.then(request.part(Subresource::Status).body(Body::StatusOf(pod.into())));
     }
+
+    // A plain deletion and not an eviction: disruption budgets do not apply.
     let options =
         DeleteOptions { uid: Some(pod.metadata.uid().into()), ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, Kind::Pod, &key.namespace).named(key.name.clone());

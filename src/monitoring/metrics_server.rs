@@ -20,6 +20,9 @@ use super::points::{Batch, Points};
 const SCRAPE_TIMER: u16 = 1;
 /// `--metric-resolution` when it is not given. Source: `cmd/metrics-server/app/options`.
 const DEFAULT_RESOLUTION: SimDuration = SimDuration::from_secs(60);
+/// A shorter one is raised to this, whereas the real server refuses to start. Source: `Validate` of
+/// the same options.
+const MIN_RESOLUTION: SimDuration = SimDuration::from_secs(10);
 
 #[derive(Clone, Debug)]
 pub struct MetricsServer {
@@ -39,7 +42,10 @@ impl MetricsServer {
             |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
         Self {
             caches: Caches::of([Kind::Node, Kind::Pod]),
-            resolution: resolution.and_then(SimDuration::parse).unwrap_or(DEFAULT_RESOLUTION),
+            resolution: resolution
+                .and_then(SimDuration::parse)
+                .unwrap_or(DEFAULT_RESOLUTION)
+                .max(MIN_RESOLUTION),
             skips_tls_verify: arguments.clone().any(is_insecure_flag),
             is_due: false,
             points: Points::default(),
@@ -73,6 +79,8 @@ impl MetricsServer {
     /// # Errors
     /// 404 without metrics of that name, 400 for a selector that cannot be read.
     pub fn serve(&self, request: &Request, now: SimTime) -> Result<Payload, Box<Status>> {
+        // Objects come from the informers and only their usage from the scrapes, so a deleted Pod
+        // vanishes at once.
         let is_node = request.kind == metrics::node_metrics();
         if request.verb == Verb::Get {
             let namespace = &*request.namespace;
@@ -93,6 +101,7 @@ impl MetricsServer {
             };
             return found.map(Payload::Object).map_err(Box::new);
         }
+
         let items = if is_node {
             self.caches.all::<Node>().filter_map(|node| self.node(node, now)).collect()
         } else if request.namespace.is_empty() {
@@ -165,7 +174,9 @@ pub fn unavailable(verb: &str, kind: Kind) -> Box<Status> {
 
 impl Component for MetricsServer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.caches.informers_mut().for_each(|informer| informer.start(ctx));
+        for informer in self.caches.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
@@ -178,10 +189,23 @@ impl Component for MetricsServer {
             self.is_due = true;
             ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
         }
+
         // Scrape as soon as the informers have synced.
         if !was_synced && self.caches.have_synced() {
             self.is_due = true;
             ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scrapes_are_at_least_ten_seconds_apart() {
+        let resolution = |flag| MetricsServer::new([flag].into_iter()).resolution.as_secs();
+        assert_eq!(resolution("--metric-resolution=15s"), 15);
+        assert_eq!(resolution("--metric-resolution=0s"), 10);
     }
 }

@@ -33,6 +33,7 @@ impl Peer {
             let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
             Some((port.name.clone()?, protocol, u16::try_from(port.container_port).ok()?))
         });
+
         Self {
             namespace: pod.metadata.namespace().into(),
             name: pod.metadata.name().into(),
@@ -129,6 +130,8 @@ impl Policies {
             {
                 self.remove_peer(ip, pod.metadata.uid());
             }
+
+            // The old address was removed above, as the Pod may have lost it or terminated.
             match pod_network_ip(pod) {
                 Some(ip) if delta.is_removal() => self.remove_peer(ip, pod.metadata.uid()),
                 Some(ip) => {

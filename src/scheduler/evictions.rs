@@ -47,6 +47,7 @@ impl Scheduler {
         candidate: Candidate,
         ctx: &mut Ctx<'_>,
     ) {
+        // The room that they were waiting for now goes to this Pod.
         let lower = |other: &&Arc<PodInfo>| other.priority() < pod.priority();
         let lower_priority: Vec<_> = self
             .cache
@@ -59,41 +60,46 @@ impl Scheduler {
         for other in lower_priority {
             self.clear_nomination(&other, ctx);
         }
+
+        // The condition goes first, so that a Job's failure policy can tell why the Pod has ended.
         for victim in candidate.victims {
             if victim.pod.metadata.is_terminating() {
                 continue;
             }
-            let ticket = ctx.send(disruption_request(&victim, ctx));
+            let call = ctx.send(disruption_request(&victim, ctx));
             let preemptor = Arc::clone(&pod.uid);
             let node = Arc::clone(&candidate.node);
             let eviction = Eviction { victim, preemptor, node, step: Step::Mark, cause: ctx.cause };
-            self.evictions.0.insert(ticket, eviction);
+            self.evictions.0.insert(call, eviction);
         }
     }
 
     /// The victim was marked or deleted.
     pub(super) fn on_eviction_outcome(
         &mut self,
-        ticket: CallId,
+        call: CallId,
         outcome: &Outcome,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(mut eviction) = self.evictions.0.remove(&ticket) else { return };
+        let Some(mut eviction) = self.evictions.0.remove(&call) else { return };
         // The victim may be gone, or the request failed. The next scheduling attempt decides again.
         if outcome.is_err() {
             return;
         }
+
         ctx.cause = eviction.cause;
         let victim = Arc::clone(&eviction.victim);
         match eviction.step {
+            // A deletion and not an eviction: budgets were considered when the victims were chosen,
+            // but they cannot forbid it.
             Step::Mark => {
                 let uid = Some(Arc::clone(&victim.uid)).filter(|uid| !uid.is_empty());
                 let options = DeleteOptions { uid, ..DeleteOptions::default() };
                 let request =
                     ctx.request(Verb::Delete, Kind::Pod, victim.namespace()).named(victim.name());
                 eviction.step = Step::Delete;
-                let ticket = ctx.send(request.body(Body::Delete(options)));
-                self.evictions.0.insert(ticket, eviction);
+                let call = ctx.send(request.body(Body::Delete(options)));
+                self.evictions.0.insert(call, eviction);
             }
             Step::Delete => {
                 let note =

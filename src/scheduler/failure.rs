@@ -42,6 +42,7 @@ impl Scheduler {
         state: &CycleState,
         ctx: &mut Ctx<'_>,
     ) {
+        // A random start, so that preemption does not always hit the same nodes.
         let offset = ctx.random.below(self.cache.snapshot.len() as u64) as usize;
         let pod = &queued.info;
         let outcome = self.algorithm.post_filter(pod, &self.cache.snapshot, &error, state, offset);
@@ -52,11 +53,13 @@ impl Scheduler {
             }
             _ => Nomination::Clear,
         };
+
         if let PostFilterOutcome::Unschedulable(PostFilterFailure { text, .. })
         | PostFilterOutcome::Error(text) = &outcome
         {
             error.diagnosis.post_filter.clone_from(text);
         }
+
         let message: Arc<str> = error.message().into();
         let pod = Arc::clone(pod);
         let attempt_outcome = match &outcome {
@@ -71,16 +74,20 @@ impl Scheduler {
             },
             _ => AttemptOutcome::Unschedulable { message: Arc::clone(&message) },
         };
+
         let rejected_by = error.diagnosis.rejected_by;
         self.record_attempt(&queued, attempt_outcome, error.diagnosis, ctx);
         if ctx.trace.is_recording() {
             let path = Object::from(Arc::clone(&pod.pod)).key().path();
             ctx.record("find no node for", path, Arc::clone(&message));
         }
+
         self.record_failure(&pod, &message, ctx);
         if let PostFilterOutcome::Room(candidate) = outcome {
             self.evict_victims(&pod, candidate, ctx);
         }
+        // The Pod is not bound now. It goes back to the queue and needs another cycle once the
+        // victims are gone.
         self.write_failure(&pod, "Unschedulable", &message, nomination, ctx);
         self.queue.add_unschedulable(queued, rejected_by, ctx.now);
     }
@@ -154,21 +161,26 @@ impl Scheduler {
         ctx: &mut Ctx<'_>,
     ) {
         let mut status = json!({});
-        let held = pod.pod.condition("PodScheduled");
+        let current = pod.pod.condition("PodScheduled");
         let same = |text: &Option<String>, wanted: &str| text.as_deref() == Some(wanted);
-        let is_written = held.is_some_and(|held| {
-            held.status == "False" && same(&held.reason, reason) && same(&held.message, message)
+
+        // The same failure again is not written: a pending Pod is tried many times.
+        let is_written = current.is_some_and(|current| {
+            current.status == "False"
+                && same(&current.reason, reason)
+                && same(&current.message, message)
         });
         if !is_written {
-            let since = held
-                .filter(|held| held.status == "False")
-                .and_then(|held| held.last_transition_time.clone());
+            let since = current
+                .filter(|current| current.status == "False")
+                .and_then(|current| current.last_transition_time.clone());
             status["conditions"] = json!([{
                 "type": "PodScheduled", "status": "False", "reason": reason, "message": message,
                 "lastProbeTime": null, "lastTransitionTime": since.unwrap_or_else(|| time::time(ctx.now)),
                 "observedGeneration": pod.pod.metadata.common().generation,
             }]);
         }
+
         match &nomination {
             Nomination::Keep => {}
             Nomination::Clear => {
@@ -184,6 +196,7 @@ impl Scheduler {
                 }
             }
         }
+
         if status.as_object().is_some_and(|fields| !fields.is_empty()) {
             write_status(pod, status, ctx);
         }

@@ -37,11 +37,12 @@ impl Scheduler {
     }
 
     /// Returns `false` if the outcome belongs to something else.
-    pub(super) fn on_node_metrics(&mut self, ticket: CallId, outcome: &Outcome) -> bool {
-        if self.metrics_call != Some(ticket) {
+    pub(super) fn on_node_metrics(&mut self, call: CallId, outcome: &Outcome) -> bool {
+        if self.metrics_call != Some(call) {
             return false;
         }
         self.metrics_call = None;
+
         let mut used = BTreeMap::new();
         if let Ok(response) = outcome
             && let Payload::List(list) = &response.payload
@@ -52,6 +53,7 @@ impl Scheduler {
                 used.insert(node.metadata.name().to_owned(), NodeUsage { milli_cpu, memory });
             }
         }
+
         self.cache.snapshot.set_usage(&used);
         true
     }

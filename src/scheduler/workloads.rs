@@ -45,8 +45,12 @@ impl Workloads {
     pub fn remove(&mut self, object: &Object) {
         let name: Name = (object.namespace().into(), object.name().into());
         match object.kind() {
-            Kind::Service => drop(self.services.remove(&name)),
-            kind => drop(self.owners.remove(&(kind, name))),
+            Kind::Service => {
+                self.services.remove(&name);
+            }
+            kind => {
+                self.owners.remove(&(kind, name));
+            }
         }
         self.epoch += 1;
     }
@@ -57,6 +61,7 @@ impl Workloads {
     pub fn selector_of(&self, pod: &Pod) -> Selector {
         let namespace: Arc<str> = pod.metadata.namespace().into();
         let labels = pod.metadata.label_map();
+
         let mut merged = Labels::new();
         let from = (Arc::clone(&namespace), Arc::from(""));
         let services = self.services.range(from..).take_while(|((one, _), _)| *one == namespace);
@@ -67,8 +72,12 @@ impl Workloads {
                 merged.extend(selector.iter().map(|(key, value)| (key.clone(), value.clone())));
             }
         }
+
         let mut requirements: Vec<Requirement> =
             merged.iter().filter_map(|(key, value)| equals(key, value)).collect();
+
+        // The owner's selector narrows it further, so each ReplicaSet of a Deployment spreads on
+        // its own.
         let owner = pod.metadata.controller().and_then(|owner| {
             let kind = match (&*owner.api_version, &*owner.kind) {
                 ("v1", "ReplicationController") => Kind::ReplicationController,
@@ -78,6 +87,7 @@ impl Workloads {
             };
             self.owners.get(&(kind, (namespace, owner.name.as_str().into())))
         });
+
         requirements
             .extend(owner.into_iter().flat_map(|selector| selector.requirements().iter().cloned()));
         Selector::from_requirements(requirements)

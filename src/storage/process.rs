@@ -54,8 +54,12 @@ impl ControllerProcess {
     /// Handles a message, or starts the process if there is none.
     pub fn call(&mut self, incoming: Option<Incoming>, disks: &mut Disks, ctx: &mut Ctx<'_>) {
         let Some(incoming) = incoming else {
-            return self.caches.informers_mut().for_each(|informer| informer.start(ctx));
+            for informer in self.caches.informers_mut() {
+                informer.start(ctx);
+            }
+            return;
         };
+
         self.handle(incoming, ctx);
         if self.runner.has_work() && self.caches.stores().count() == self.synced_informers() {
             self.swap_disks(disks);
@@ -86,9 +90,10 @@ impl ControllerProcess {
             }
             return;
         }
+
         match incoming {
-            Incoming::Response { ticket, outcome } if self.runner.expects(ticket) => {
-                self.runner.on_outcome(ticket, &outcome, ctx);
+            Incoming::Response { ticket: call, outcome } if self.runner.expects(call) => {
+                self.runner.on_outcome(call, &outcome, ctx);
             }
             Incoming::Timer(timer) if self.runner.expects_timer(timer) => {
                 self.runner.on_timer(timer, &self.caches, ctx)
@@ -103,6 +108,7 @@ impl ControllerProcess {
                 self.watch(*kind, ctx);
             }
         }
+
         let snapshot_kind = |object: &Option<podlab_model::Object>| {
             let definition = object.as_ref()?.get::<CustomResourceDefinition>()?;
             let is_served = definition.spec.group == snapshot::GROUP && is_established(definition);

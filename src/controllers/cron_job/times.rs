@@ -36,6 +36,7 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
             at += if rest > 3 * HOUR { rest - 2 * HOUR } else { HOUR - u64::from(minute) * MINUTE };
             continue;
         }
+
         if schedule.schedule.is_due(minute, hour, day, month, weekday) {
             return Some(SimTime::from_secs(at));
         }
@@ -49,11 +50,11 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
 #[must_use]
 pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> Vec<SimTime> {
     // More than 100 are reported as too many, so a few more than that are enough.
-    const KEPT: usize = 128;
+    const MAX_TIMES: usize = 128;
     let mut found = Vec::new();
     let mut at = earliest;
     while let Some(due) = next(schedule, at).filter(|due| *due <= now) {
-        if found.len() >= KEPT {
+        if found.len() >= MAX_TIMES {
             found.remove(0);
         }
         found.push(due);
@@ -83,15 +84,16 @@ pub fn text(at: SimTime) -> String {
     time::timestamp(at).strftime("%a, %d %b %Y %H:%M:%S +0000").to_string()
 }
 
+/// Minute, hour, day of the month, month and day of the week, in the order of a cron expression.
 fn fields(at: u64, zone: &TimeZone) -> (u32, u32, u32, u32, u32) {
-    let schedule = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
+    let local = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
     let number = |value: i8| u32::try_from(value).unwrap_or(0);
-    let weekday = number(schedule.weekday().to_sunday_zero_offset());
+    let weekday = number(local.weekday().to_sunday_zero_offset());
     (
-        number(schedule.minute()),
-        number(schedule.hour()),
-        number(schedule.day()),
-        number(schedule.month()),
+        number(local.minute()),
+        number(local.hour()),
+        number(local.day()),
+        number(local.month()),
         weekday,
     )
 }

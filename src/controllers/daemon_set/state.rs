@@ -68,22 +68,24 @@ impl DaemonSetState {
         caches: &Caches,
         now: SimTime,
     ) -> Self {
+        // Nodes without a Pod are entered too: they are where Pods may be missing.
         let mut by_node: BTreeMap<&str, Vec<Arc<Pod>>> =
             caches.all::<Node>().map(|node| (node.metadata.name(), Vec::new())).collect();
         for pod in daemons {
             let Some(name) = pods::target_node(pod) else { continue };
             by_node.entry(name).or_default().push(Arc::clone(pod));
         }
-        let (nodes, groups, revisions, dirty) = Default::default();
+
         let mut state = Self {
             set: Arc::clone(set),
             now,
             hash: hash.to_owned(),
-            nodes,
-            groups,
-            revisions,
-            dirty,
+            nodes: Arc::default(),
+            groups: Arc::default(),
+            revisions: BTreeMap::new(),
+            dirty: BTreeMap::new(),
         };
+
         for (name, pods) in by_node {
             state.set_node(name.into(), pods, caches);
         }
@@ -121,10 +123,13 @@ impl DaemonSetState {
         {
             return None;
         }
+
+        // Time alone makes a ready Pod available, so these nodes are read again without an event.
         self.now = now;
         for name in self.groups.nodes(Group::BecomingAvailable) {
             self.dirty.entry(Arc::clone(name)).or_default();
         }
+
         for (node, mut names) in std::mem::take(&mut self.dirty) {
             let known = self.nodes.get(&node).into_iter().flat_map(|node_pods| &node_pods.pods);
             names.extend(known.map(|pod| pod.metadata.name().to_owned()));
@@ -146,16 +151,19 @@ impl DaemonSetState {
             .get::<Node>("", &name)
             .map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
         let groups = self.groups_of(fit, &pods);
+
         let nodes = Arc::make_mut(&mut self.nodes);
         let (old_pods, old_groups) =
             nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
         Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
+
         for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.entry(hash.to_owned()).or_default() += 1;
         }
         for hash in old_pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.get_mut(hash).expect("a known Pod was counted") -= 1;
         }
+
         nodes.insert(name, NodePods { fit, pods, groups });
     }
 
@@ -164,6 +172,7 @@ impl DaemonSetState {
         let Some(oldest) = pods.first() else {
             return if is_desired { vec![Group::Desired, Group::Missing] } else { Vec::new() };
         };
+
         // Only one Pod of each node counts: the oldest one that is bound. Source:
         // `podByCreationTimestampAndPhase`.
         let counted = pods.iter().find(|pod| pod.node().is_some()).unwrap_or(oldest);
@@ -263,11 +272,14 @@ impl DaemonSetState {
         for name in self.groups.nodes(Group::Surplus) {
             self.manage_node(name, &self.nodes[name], &mut steps);
         }
+
+        // A rolling update only goes on once every node has the Pods that it should have.
         let is_settled =
             steps.create.is_empty() && steps.delete.is_empty() && steps.succeeded.is_empty();
         if is_settled && steps.failed.is_empty() && !self.is_on_delete() {
             self.rolling_update(&mut steps);
         }
+
         steps.create.truncate(BURST);
         steps.delete.truncate(BURST);
         steps
@@ -275,13 +287,14 @@ impl DaemonSetState {
 
     /// Deletes the surplus Pods of a node. Source: `podsShouldBeOnNode`.
     fn manage_node(&self, name: &str, node_pods: &NodePods, steps: &mut Steps) {
-        let ending = |pod: &&Arc<Pod>| pod.metadata.is_terminating();
+        let staying = node_pods.pods.iter().filter(|pod| !pod.metadata.is_terminating());
         if node_pods.fit == NodeFit::ShouldNotRun {
-            steps.delete.extend(node_pods.pods.iter().filter(|pod| !ending(pod)).cloned());
+            steps.delete.extend(staying.cloned());
             return;
         }
+
         let mut running = Vec::new();
-        for pod in node_pods.pods.iter().filter(|pod| !ending(pod)) {
+        for pod in staying {
             if pod.has_phase(PodPhase::Failed) {
                 steps.failed.push((Arc::clone(pod), name.to_owned()));
             } else if pod.is_terminal() {
@@ -290,6 +303,7 @@ impl DaemonSetState {
                 running.push(pod);
             }
         }
+
         // The oldest Pod stays. With a surge a second one is allowed.
         if self.max_surge() == 0 {
             steps.delete.extend(running.into_iter().skip(1).cloned());
@@ -308,11 +322,11 @@ impl DaemonSetState {
     fn limit(
         &self,
         field: impl Fn(&podlab_model::apps::RollingUpdateDaemonSet) -> Option<IntOrString>,
-        otherwise: usize,
+        default: usize,
     ) -> usize {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         match strategy.and_then(|strategy| strategy.rolling_update.as_ref()).and_then(field) {
-            None => otherwise,
+            None => default,
             Some(IntOrString::Int(number)) => usize::try_from(number).unwrap_or(0),
             Some(IntOrString::String(text)) => {
                 let percent: usize =
@@ -329,20 +343,25 @@ impl DaemonSetState {
         if surge > 0 {
             return self.surge(surge, steps);
         }
-        let most = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
+
+        let max_unavailable = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
         // Nodes without a Pod do not count: one is being created, or none should run there.
         let unavailable = [Group::OldUnavailable, Group::OldAndNew, Group::Replacing]
             .map(|group| self.groups.count(group));
+
         let old_pods = |group| {
             self.pods_in(group).take(BURST).filter_map(|pods| self.old_and_new(pods).0.cloned())
         };
+        // Deleting a Pod that is unavailable anyway costs no availability.
         steps.delete.extend(old_pods(Group::OldUnavailable));
         steps.delete.extend(
-            old_pods(Group::OldAvailable).take(most.saturating_sub(unavailable.iter().sum())),
+            old_pods(Group::OldAvailable)
+                .take(max_unavailable.saturating_sub(unavailable.iter().sum())),
         );
     }
 
-    fn surge(&self, most: usize, steps: &mut Steps) {
+    fn surge(&self, max_surge: usize, steps: &mut Steps) {
+        // An old Pod goes only when the new one beside it is available.
         let mut surging = 0;
         for pods in self.pods_in(Group::OldAndNew) {
             match self.old_and_new(pods) {
@@ -352,8 +371,11 @@ impl DaemonSetState {
                 _ => surging += 1,
             }
         }
+
         // An unavailable Pod is replaced without using the surge.
         steps.create.extend(self.names_in(Group::OldUnavailable));
-        steps.create.extend(self.names_in(Group::OldAvailable).take(most.saturating_sub(surging)));
+        steps
+            .create
+            .extend(self.names_in(Group::OldAvailable).take(max_surge.saturating_sub(surging)));
     }
 }

@@ -9,6 +9,7 @@ use podlab_model::{Meta, time};
 use super::bounds;
 use super::conditions::{self, AVAILABLE, PROGRESSING, REPLICA_FAILURE, condition, reason};
 use super::replica_sets::{self, View};
+use crate::status_counts::omit_zero;
 
 /// `None` when the rollout may take for ever.
 #[must_use]
@@ -24,9 +25,11 @@ pub fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
+    // The sum is unknown as long as one ReplicaSet does not report the count.
     let terminating = view.all().try_fold(0_i32, |sum, rs| {
         Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?))
     });
+
     let mut status = DeploymentStatus {
         observed_generation: deployment.metadata.generation,
         replicas: omit_zero(view.total(replica_sets::actual)),
@@ -40,13 +43,15 @@ pub fn counted(view: &View) -> DeploymentStatus {
         collision_count: before.and_then(|before| before.collision_count),
         conditions: before.and_then(|before| before.conditions.clone()),
     };
+
+    // Available follows the same floor as the rollout, so a healthy rollout stays available.
     let enough = available >= bounds::min_available(deployment);
-    let (truth, why, message) = if enough {
+    let (status_text, why, message) = if enough {
         ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
     } else {
         ("False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.")
     };
-    conditions::set(&mut status, condition(AVAILABLE, truth, why, message, view.now));
+    conditions::set(&mut status, condition(AVAILABLE, status_text, why, message, view.now));
     status
 }
 
@@ -55,6 +60,8 @@ pub fn counted(view: &View) -> DeploymentStatus {
 pub fn of_rollout(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let mut status = counted(view);
+
+    // After a complete rollout, Pods that become unavailable do not start the deadline again.
     let current = conditions::of(deployment, PROGRESSING);
     let was_complete = status.replicas == status.updated_replicas
         && current.is_some_and(|condition| condition.reason.as_deref() == Some(reason::COMPLETE));
@@ -65,6 +72,7 @@ pub fn of_rollout(view: &View) -> DeploymentStatus {
         }
         Some(_) => {}
     }
+
     match failure(view) {
         Some(failed) => conditions::set(&mut status, failed),
         None => conditions::remove(&mut status, REPLICA_FAILURE),
@@ -82,9 +90,10 @@ fn set_progress_condition(
         Some(rs) => format!("ReplicaSet \"{}\"", rs.metadata.name()),
         None => format!("Deployment \"{}\"", view.deployment.metadata.name()),
     };
-    let progressing = |truth, why, rest: &str| {
-        condition(PROGRESSING, truth, why, &format!("{who} {rest}"), view.now)
+    let progressing = |status_text, why, rest: &str| {
+        condition(PROGRESSING, status_text, why, &format!("{who} {rest}"), view.now)
     };
+
     if is_complete(&view.deployment, status) {
         conditions::set(
             status,
@@ -168,14 +177,11 @@ fn failure(view: &View) -> Option<DeploymentCondition> {
             last_update_time: failed.last_transition_time.clone(),
         })
     };
+
     view.new
         .as_deref()
         .and_then(failure_of)
         .or_else(|| view.old.iter().find_map(|rs| failure_of(rs)))
-}
-
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }
 
 /// Whether two statuses are equal; a missing count is 0.

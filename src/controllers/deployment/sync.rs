@@ -61,9 +61,12 @@ impl Sync {
                     return Plan::call(request);
                 }
             }
+
             if self.fails {
                 return Plan::failed();
             }
+
+            // The status comes last, as it counts the ReplicaSets that the steps have written.
             let Some(finish) = self.finish.take() else { return Plan::none() };
             let wanted = match finish {
                 Finish::Rollout => status::of_rollout(&self.view),
@@ -101,6 +104,7 @@ impl Sync {
                 ctx.request_with(Verb::Update, scaled)
             }
         };
+
         self.running = (!matches!(step, Step::Write(_))).then(|| (step.clone(), before));
         Some(request)
     }
@@ -127,6 +131,7 @@ impl Sync {
             self.view.deployment = Arc::clone(written.unwrap_or(&self.view.deployment));
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
+
         match outcome {
             Ok(response) => {
                 self.on_success(&step, before, response, recorder, ctx);
@@ -148,14 +153,18 @@ impl Sync {
         let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else {
             return;
         };
+
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));
+
+            // The revision and the condition are written before any further step.
             if let Some(deployment) = revision::after_creation(&self.view, rs) {
                 self.steps.push_front(Step::Write(Arc::new(deployment)));
             }
         } else {
             self.view.replace(rs);
         }
+
         let after = replicas(rs);
         let is_scaling = matches!(step, Step::Create(_) | Step::Scale { .. }) && after != before;
         if is_scaling {
@@ -189,22 +198,25 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // The remaining steps assume that the new ReplicaSet exists.
         self.steps.clear();
         self.fails = true;
         if status.is(Reason::AlreadyExists) {
             // If the cache does not know the ReplicaSet, the watch will deliver it. If it has
             // another owner or template, two templates have the same hash.
             let Some(same_name) = &self.same_name else { return Verdict::Retry };
-            if self.is_mine(same_name, rs) {
+            if self.is_own(same_name, rs) {
                 return Verdict::Retry;
             }
             let deployment = revision::after_collision(&self.view.deployment);
             self.steps.push_back(Step::Write(Arc::new(deployment)));
             return Verdict::Continue;
         }
+
         if is_namespace_terminating(status) {
             return Verdict::Retry;
         }
+
         let text = format!("Failed to create new replica set \"{}\": {status}", rs.metadata.name());
         if let Some(deployment) = revision::after_failure(&self.view, &text) {
             self.steps.push_back(Step::Write(Arc::new(deployment)));
@@ -213,7 +225,7 @@ impl Sync {
         Verdict::Continue
     }
 
-    fn is_mine(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
+    fn is_own(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
         let template = |rs: &ReplicaSet| {
             rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default()
         };

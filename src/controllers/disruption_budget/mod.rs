@@ -22,6 +22,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
 
 use super::deployment::bounds::scaled;
 use super::selected_pods::SelectedPods;
+use crate::status_counts::to_i32;
 use counts::PodCounts;
 use owners::Owners;
 
@@ -105,20 +106,29 @@ impl Controller for DisruptionController {
             return Plan::none();
         };
         let Some(selector) = selector(budget) else { return Plan::none() };
+
         let (selection, changed) = self.selected.sync(key, &selector, caches);
         let pods = &selection.pods;
         let counts = &mut selection.derived;
-        changed.iter().filter_map(|change| change.old.as_ref()).for_each(|pod| counts.remove(pod));
-        changed.iter().filter_map(|change| change.new.as_ref()).for_each(|pod| counts.add(pod));
+        for pod in changed.iter().filter_map(|change| change.old.as_ref()) {
+            counts.remove(pod);
+        }
+        for pod in changed.iter().filter_map(|change| change.new.as_ref()) {
+            counts.add(pod);
+        }
         if pods.is_empty() {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
         }
+
+        // A percentage or `maxUnavailable` refers to the size that the workloads should have. The
+        // number of existing Pods would shrink with each eviction.
         let owners = if needs_scale(budget) {
             Owners::of(&counts.first_of_each_controller(), caches)
         } else {
             Owners::default()
         };
+
         let call = |(kind, name): (Kind, &str)| Call {
             request: ctx
                 .request(Verb::Get, kind, &key.namespace)
@@ -127,6 +137,7 @@ impl Controller for DisruptionController {
             tag: SCALE,
         };
         let calls = owners.missing_scales().map(call).collect();
+
         let sync = Sync {
             budget: Arc::clone(budget),
             pods: pods.len(),
@@ -171,6 +182,7 @@ impl Controller for DisruptionController {
                 status(&sync, ctx.now)
             }
         };
+
         let mut plan = Plan::none();
         if sync.budget.status.as_ref() != Some(&status) {
             let mut budget = (*sync.budget).clone();
@@ -196,6 +208,7 @@ impl Sync {
         let text = format!("Failed to calculate the number of expected pods: {why}");
         let object = Object::from(Arc::clone(&self.budget));
         recorder.event(ctx, &object, EventType::Warning, "CalculateExpectedPodCountFailed", text);
+
         let mut status = self.budget.status.clone().unwrap_or_default();
         let failed =
             condition(("False", "SyncFailed", why), status.observed_generation, &status, ctx.now);
@@ -259,6 +272,7 @@ fn go_text(selector: Option<&LabelSelector>) -> String {
         )
     };
     let expressions = selector.match_expressions.iter().flatten().map(expression);
+
     format!(
         "&LabelSelector{{MatchLabels:map[string]string{{{}}},MatchExpressions:[]LabelSelectorRequirement{{{}}},}}",
         labels.collect::<String>(),
@@ -276,24 +290,30 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
     let budget = &sync.budget;
     let old = budget.status.clone().unwrap_or_default();
     let (expected, desired) = expected(budget, sync.pods, &sync.owners);
+
+    // The API server lists a Pod here when it grants the eviction. Until the deletion shows in the
+    // cache, the Pod must not count as healthy, or the budget would be spent twice.
     let mut disrupted = old.disrupted_pods.clone().unwrap_or_default();
     let mut recheck = None;
     disrupted.retain(|name, granted| {
         let left = (time::sim_time(granted.0) + DELETION_TIMEOUT).since(now);
         let stays = sync.evicted.contains_key(name) && left > SimDuration::ZERO;
         if stays {
-            recheck = Some(recheck.map_or(left, |least: SimDuration| least.min(left)));
+            recheck = Some(recheck.map_or(left, |earlier: SimDuration| earlier.min(left)));
         }
         stays
     });
+
     let healthy =
-        number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+        to_i32(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+    // A budget without Pods allows nothing, so it is safe when its first Pods appear.
     let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
     let verdict = if allowed > 0 {
         ("True", "SufficientPods", "")
     } else {
         ("False", "InsufficientPods", "")
     };
+
     let status = PodDisruptionBudgetStatus {
         conditions: Some(vec![condition(verdict, budget.metadata.generation, &old, now)]),
         current_healthy: Some(healthy),
@@ -309,17 +329,20 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
 /// The number of expected Pods, and how many of them must be healthy.
 fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32, i32) {
     let Some(spec) = &budget.spec else { return (0, 0) };
-    if let Some(most) = &spec.max_unavailable {
+    if let Some(max_unavailable) = &spec.max_unavailable {
         let expected = owners.scale();
-        return (expected, expected.wrapping_sub(scaled(Some(most), expected, true)).max(0));
+        return (
+            expected,
+            expected.wrapping_sub(scaled(Some(max_unavailable), expected, true)).max(0),
+        );
     }
     match &spec.min_available {
-        Some(IntOrString::Int(least)) => (number(pods), *least),
+        Some(IntOrString::Int(min)) => (to_i32(pods), *min),
         Some(share) => {
             let expected = owners.scale();
             (expected, scaled(Some(share), expected, true))
         }
-        None => (number(pods), 0),
+        None => (to_i32(pods), 0),
     }
 }
 
@@ -343,8 +366,4 @@ fn condition(
         last_transition_time: before
             .map_or_else(|| time::time(now), |one| one.last_transition_time.clone()),
     }
-}
-
-fn number(count: usize) -> i32 {
-    i32::try_from(count).unwrap_or(i32::MAX)
 }

@@ -26,7 +26,11 @@ pub fn endpoint(pod: &Pod, node: Option<&Node>, service: &Service) -> Endpoint {
     let terminating = pod.metadata.is_terminating();
     let name = Some(pod.node_name()).filter(|name| !name.is_empty()).map(str::to_owned);
     let zone = node.and_then(|node| node.metadata.label(ZONE)).map(str::to_owned);
+
+    // A terminating Pod is never ready, but may still be serving. kube-proxy falls back to such
+    // endpoints when a Service has no ready one.
     let is_ready = publishes_not_ready(service) || (serving && !terminating);
+
     Endpoint {
         addresses: vec![pod.ip().to_owned()],
         conditions: Some(EndpointConditions {
@@ -102,7 +106,7 @@ fn target(port: &ServicePort, pod: &Pod) -> Option<i32> {
         Some(IntOrString::String(name)) => {
             let sidecars = pod.spec.init_containers.iter().flatten();
             let sidecars =
-                sidecars.filter(|container| container.restart_policy.as_deref() == Some("Always"));
+                sidecars.filter(|container| podlab_model::resources::is_sidecar(container));
             let containers = pod.spec.containers.iter().chain(sidecars);
             let mut open = containers.flat_map(|container| container.ports.iter().flatten());
             let same = |one: Option<&str>| protocol(one) == protocol(port.protocol.as_deref());

@@ -82,6 +82,7 @@ impl Controller for EndpointSliceController {
             Kind::Pod => on_pod(delta, caches, enqueue),
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
             Kind::Node => {
+                // Of a node only its existence and its zone show in endpoints.
                 let [old, new] = [&delta.old, &delta.new]
                     .map(|side| side.as_ref().map(|node| node.meta().label(endpoint::ZONE)));
                 self.node_changes += u64::from(old != new);
@@ -104,14 +105,17 @@ impl Controller for EndpointSliceController {
             return Plan::none();
         };
         let Some(selector) = selector(service) else { return Plan::none() };
+
         let existing: Vec<_> = caches
             .list::<EndpointSlice>(&key.namespace)
             .filter(|slice| is_of(slice, &key.name))
             .cloned()
             .collect();
+        // A cache that lacks the last writes would make this sync create the same slices again.
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
+
         let (selection, changed) =
             self.selected.sync(key, &Selector::from_labels(selector), caches);
         let pods = &selection.pods;
@@ -128,8 +132,11 @@ impl Controller for EndpointSliceController {
                 node_changes,
                 ..ServiceState::default()
             };
-            pods.values().for_each(|pod| state.add(service, pod, caches));
+            for pod in pods.values() {
+                state.add(service, pod, caches);
+            }
         }
+
         self.incomplete.insert(key.clone(), !state.without_node.is_empty());
         let changes = slices::changes(service, &existing, &mut state.wanted);
         if changes != Changes::default() && ctx.trace.is_recording() {
@@ -147,6 +154,8 @@ impl Controller for EndpointSliceController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         match outcome {
+            // The tracker learns of each write, so that its watch event is not taken for somebody
+            // else's.
             Ok(response) => {
                 let written = response.object().and_then(EndpointSlice::of);
                 match (call.request.verb, written, &call.request.body) {
@@ -219,6 +228,7 @@ impl EndpointSliceController {
         }
         let Some(name) = slice.metadata.label(SERVICE_NAME) else { return };
         let key = ObjectKey::new(Kind::Service, slice.metadata.namespace(), name);
+
         let is_foreign = if delta.is_removal() {
             self.tracker.observe_deletion(&key, slice.metadata.uid())
         } else {
@@ -247,6 +257,9 @@ impl ServiceState {
         if !endpoint::is_eligible(pod) {
             return;
         }
+
+        // The zone of an endpoint comes from its node. A node that is missing from the cache is
+        // either new or deleted, and the Pod is left out until that is clear.
         let node = caches.get::<Node>("", pod.node_name()).map(|node| &**node);
         if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service)
         {
@@ -294,14 +307,17 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     if services.peek().is_none() {
         return;
     }
+
     let old = delta.old.as_ref().and_then(Pod::of);
     let new = delta.new.as_ref().and_then(Pod::of);
+    // Most updates of a Pod change nothing that an endpoint shows.
     if let (Some(old), Some(new)) = (old, new)
         && !endpoint::differs(old, new)
         && old.metadata.has_same_labels(&new.metadata)
     {
         return;
     }
+
     for service in services {
         let Some(selector) = selector(service) else { continue };
         let matches = |pod: Option<&Arc<Pod>>| {
@@ -321,15 +337,18 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
     let stamped = |mut slice: EndpointSlice| {
         let mut annotations = slice.metadata.annotations.take().unwrap_or_default();
         match trigger {
-            Some(at) => drop(
-                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string()),
-            ),
-            None => drop(annotations.remove(trigger::ANNOTATION)),
+            Some(at) => {
+                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string());
+            }
+            None => {
+                annotations.remove(trigger::ANNOTATION);
+            }
         }
         slice.metadata.annotations =
             Some(annotations).filter(|annotations| !annotations.is_empty());
         slice
     };
+
     let mut plan = Plan::none();
     for slice in changes.create {
         plan = plan.then(ctx.request_with(Verb::Create, stamped(slice)));
@@ -337,6 +356,8 @@ fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
     for slice in changes.update {
         plan = plan.then(ctx.request_with(Verb::Update, stamped(slice)));
     }
+
+    // Deletions come last, so that an endpoint that moves is never in no slice.
     for slice in changes.delete {
         let options =
             DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };

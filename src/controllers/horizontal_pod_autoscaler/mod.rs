@@ -87,6 +87,7 @@ impl Controller for HorizontalPodAutoscalerController {
         let Some(hpa) = caches.get::<HorizontalPodAutoscaler>(&key.namespace, &key.name) else {
             return Plan::none();
         };
+
         let reference = &hpa.spec.scale_target_ref;
         let version = reference.api_version.clone().unwrap_or_default();
         let pods = caches.list::<Pod>(&key.namespace).cloned().collect();
@@ -101,7 +102,10 @@ impl Controller for HorizontalPodAutoscalerController {
             measured: Vec::new(),
             next: Next::Status,
         };
-        let again = Plan::after(PERIOD);
+
+        // The autoscaler polls: metrics have no watch. It knows its target only by the `scale`
+        // subresource, which is why it can scale any kind that has one.
+        let periodic = Plan::after(PERIOD);
         let Some(target) = kind_of(&version, &reference.kind, caches) else {
             let group = version.split_once('/').map_or("", |(group, _)| group);
             sync.no_scale(
@@ -110,12 +114,13 @@ impl Controller for HorizontalPodAutoscalerController {
                 ctx,
             );
             self.syncs.insert(key.clone(), sync);
-            return again;
+            return periodic;
         };
+
         sync.target = target;
         let request = ctx.request(Verb::Get, target, &key.namespace).named(reference.name.as_str());
         self.syncs.insert(key.clone(), sync);
-        again.stage(vec![Call { request: request.part(Subresource::Scale), tag: GET }])
+        periodic.stage(vec![Call { request: request.part(Subresource::Scale), tag: GET }])
     }
 
     fn on_outcome(
@@ -126,6 +131,8 @@ impl Controller for HorizontalPodAutoscalerController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // No failure is retried: it becomes an Event or a condition, and the next period tries
+        // again.
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match (call.tag, outcome) {
             (GET, Ok(response)) => {
@@ -181,6 +188,7 @@ impl Controller for HorizontalPodAutoscalerController {
             }
             _ => None,
         };
+
         match call {
             Some(call) => Plan::none().stage(vec![call]),
             None => {

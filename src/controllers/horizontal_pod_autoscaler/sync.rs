@@ -44,6 +44,26 @@ pub(super) enum Next {
     Nothing,
 }
 
+/// Why the selector of the target cannot be used.
+struct SelectorError {
+    event_reason: &'static str,
+    condition_reason: &'static str,
+    condition_message: String,
+    error: String,
+}
+
+impl SelectorError {
+    /// The Event and the condition say the same.
+    fn new(reason: &'static str, error: String) -> Self {
+        Self {
+            event_reason: reason,
+            condition_reason: reason,
+            condition_message: error.clone(),
+            error,
+        }
+    }
+}
+
 impl Sync {
     pub(super) fn object(&self) -> Object {
         Object::from(Arc::clone(&self.shared))
@@ -71,10 +91,12 @@ impl Sync {
     ) {
         let message = "the HPA controller was able to get the target's current scale";
         self.condition("AbleToScale", true, "SucceededGetScale", message, ctx);
+
         let min = self.hpa.spec.min_replicas.unwrap_or(1);
         let max = self.hpa.spec.max_replicas;
         self.current = scale.spec_replicas;
         match self.current {
+            // Scaling a workload to 0 by hand is the way to switch its autoscaler off.
             0 if min != 0 => {
                 let message = "scaling is disabled since the replica count of the target is zero";
                 self.condition("ScalingActive", false, "ScalingDisabled", message, ctx);
@@ -109,10 +131,10 @@ impl Sync {
                 self.selector = Arc::clone(&scale.selector);
                 self.next = Next::Measure;
             }
-            Err((event, reason, message, why)) => {
-                recorder.event(ctx, &self.object(), EventType::Warning, event, why.clone());
-                self.condition("ScalingActive", false, reason, &message, ctx);
-                self.fail(&why, recorder, ctx);
+            Err(SelectorError { event_reason, condition_reason, condition_message, error }) => {
+                recorder.event(ctx, &self.object(), EventType::Warning, event_reason, &error);
+                self.condition("ScalingActive", false, condition_reason, &condition_message, ctx);
+                self.fail(&error, recorder, ctx);
             }
         }
     }
@@ -141,6 +163,8 @@ impl Sync {
             now: ctx.now,
         };
         let outcomes: Vec<_> = specs.iter().map(|spec| evaluation.evaluate(spec)).collect();
+
+        // With several metrics the highest proposal wins.
         let mut best: Option<&MetricProposal> = None;
         let mut failures: Vec<&Failure> = Vec::new();
         for outcome in &outcomes {
@@ -160,10 +184,13 @@ impl Sync {
                 }
             }
         }
+
         let status = |outcome: &Result<MetricProposal, Failure>| {
             outcome.as_ref().map(|one| one.status.clone()).unwrap_or_default()
         };
         self.measured = outcomes.iter().map(status).collect();
+
+        // A metric that fails might have asked for more, so the others may scale up but not down.
         let desired = best.map_or(0, |best| best.replicas);
         if let Some(first) = failures.first()
             && (best.is_none() || desired < self.current)
@@ -178,6 +205,7 @@ impl Sync {
             );
             return self.fail(&why, recorder, ctx);
         }
+
         let Some(best) = best else { return self.set_status(self.current) };
         let message = format!(
             "the HPA was able to successfully calculate a replica count from {}",
@@ -199,6 +227,7 @@ impl Sync {
             history.normalize(desired, bounds, behavior.as_ref(), ctx.now);
         self.condition("AbleToScale", able.0, able.1, able.2, ctx);
         self.condition("ScalingLimited", limited.0, limited.1, limited.2, ctx);
+
         if size == self.current {
             return self.set_status(size);
         }
@@ -224,45 +253,47 @@ impl Sync {
         );
     }
 
-    /// Parses the selector of the target. An error consists of the reason of the event, the reason
-    /// and message of the condition, and the error text. Source: `validateAndParseSelector`.
+    /// Parses the selector of the target. Source: `validateAndParseSelector`.
     fn selector(
         &mut self,
         key: &ObjectKey,
         text: &str,
         selectors: &mut BTreeMap<ObjectKey, Selector>,
-    ) -> Result<(), (&'static str, &'static str, String, String)> {
+    ) -> Result<(), SelectorError> {
         if text.is_empty() {
-            let message = "the HPA target's scale is missing a selector".to_owned();
-            return Err((
-                "SelectorRequired",
-                "InvalidSelector",
-                message,
-                "selector is required".to_owned(),
-            ));
+            return Err(SelectorError {
+                event_reason: "SelectorRequired",
+                condition_reason: "InvalidSelector",
+                condition_message: "the HPA target's scale is missing a selector".to_owned(),
+                error: "selector is required".to_owned(),
+            });
         }
+
         let selector = Selector::parse(text).map_err(|error| {
             let why = format!(
                 "couldn't convert selector into a corresponding internal selector object: {error}"
             );
-            ("InvalidSelector", "InvalidSelector", why.clone(), why)
+            SelectorError::new("InvalidSelector", why)
         })?;
+
         self.pods.retain(|pod| selector.matches(pod.metadata.label_map()));
         selectors.insert(key.clone(), selector);
+
+        // Two autoscalers on the same Pods would fight, so neither acts.
         let selects = |selector: &Selector| {
             self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
         };
-        let rivals = selectors
+        let autoscalers = selectors
             .iter()
             .filter(|(one, selector)| one.namespace == key.namespace && selects(selector));
-        let rivals: Vec<String> =
-            rivals.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
-        if rivals.len() > 1 {
+        let autoscalers: Vec<String> =
+            autoscalers.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
+        if autoscalers.len() > 1 {
             let why = format!(
                 "pods by selector {text} are controlled by multiple HPAs: [{}]",
-                rivals.join(" ")
+                autoscalers.join(" ")
             );
-            return Err(("AmbiguousSelector", "AmbiguousSelector", why.clone(), why));
+            return Err(SelectorError::new("AmbiguousSelector", why));
         }
         Ok(())
     }

@@ -9,7 +9,7 @@ use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Source: `DefaultJobPodFailureBackOff`, `MaxJobPodFailureBackOff`.
 const INITIAL: SimDuration = SimDuration::from_secs(10);
-const MOST: SimDuration = SimDuration::from_secs(600);
+const MAX: SimDuration = SimDuration::from_secs(600);
 
 /// The earliest time for the next Pod: the back-off after the last failure, which doubles with each
 /// failure since the last success.
@@ -20,6 +20,8 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
         .filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded))))
         .collect();
     ends.sort_unstable();
+
+    // A success resets the back-off.
     let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();
     let last = ends.last().filter(|_| failures > 0)?.0;
     Some(last + wait(i32::try_from(failures).unwrap_or(i32::MAX)))
@@ -29,7 +31,7 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
 #[must_use]
 pub fn wait(failures: i32) -> SimDuration {
     match u32::try_from(failures) {
-        Ok(failures @ 1..) => (INITIAL * (1 << (failures - 1).min(16))).min(MOST),
+        Ok(failures @ 1..) => (INITIAL * (1 << (failures - 1).min(16))).min(MAX),
         _ => SimDuration::ZERO,
     }
 }
@@ -41,9 +43,19 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
         let ended = status.state.as_ref()?.terminated.as_ref()?;
         Some(time::sim_time(ended.finished_at.as_ref()?.0))
     });
-    let asked = pod.metadata.common().deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
+
+    // The deletion timestamp is the end of the grace period. Source:
+    // `getFinishTimeFromDeletionTimestamp`.
+    let meta = pod.metadata.common();
+    let grace = SimDuration::from_secs(
+        meta.deletion_grace_period_seconds.unwrap_or(0).max(0).unsigned_abs(),
+    );
+    let deleted = meta.deletion_timestamp.as_ref().map(|at| {
+        SimTime::from_micros(time::sim_time(at.0).as_micros().saturating_sub(grace.as_micros()))
+    });
+
     let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
-    ends.max().or(asked).or_else(|| condition.map(|at| time::sim_time(at.0)))
+    ends.max().or(deleted).or_else(|| condition.map(|at| time::sim_time(at.0)))
 }
 
 #[cfg(test)]
@@ -74,5 +86,13 @@ mod tests {
         let after_success = [ended("Failed", 100), ended("Succeeded", 120), ended("Failed", 140)];
         assert_eq!(next_try(&after_success), Some(SimTime::from_secs(150)));
         assert_eq!(next_try(&[ended("Failed", 100), ended("Succeeded", 120)]), None);
+    }
+
+    #[test]
+    fn the_wait_after_a_deletion_does_not_include_the_grace_period() {
+        let mut pod = Pod::default();
+        pod.metadata.deletion_timestamp = Some(time::time(SimTime::from_secs(130)));
+        pod.metadata.deletion_grace_period_seconds = Some(30);
+        assert_eq!(next_try(&[Arc::new(pod)]), Some(SimTime::from_secs(110)));
     }
 }

@@ -1,14 +1,13 @@
 //! The Job controller: runs Pods until enough of them have succeeded.
 //!
-//! Models `pkg/controller/job/job_controller.go`. A Pod that has ended is first written down as not
-//! counted yet, then loses the finalizer that kept it, then is counted: so that none is counted
-//! twice or not at all.
+//! Models `pkg/controller/job/job_controller.go`. A finished Pod is counted in three steps, so that
+//! a crash between two writes neither loses it nor counts it twice: its UID is added to
+//! `status.uncountedTerminatedPods`, its finalizer is removed, and the UID is traded for a count.
+//! **Not modelled:** with `backoffLimitPerIndex`, upstream keeps the finalizer of a failed Pod
+//! until its index has a new Pod.
 //!
-//! **Not modelled:** a Pod that failed gives up its finalizer before its index is tried again.
-//!
-//! Reading order: [`pod_counts`] (how the Pods are), [`backoff`], [`conditions`] (how a Job ends),
-//! [`indexes`], [`policies`], [`pods`] (those it makes), `sync` (one look at one Job), then this
-//! file.
+//! Reading order: [`pod_counts`], [`backoff`], [`conditions`] (how a Job ends), [`indexes`],
+//! [`policies`], [`pods`], `sync`, then this file.
 
 pub mod backoff;
 pub mod conditions;
@@ -32,12 +31,13 @@ use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    ClaimedObjects, Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, enqueue_adopters, owner_check_verdict,
+    patch_verdict,
 };
 use super::expectations::Expectations;
 use pod_counts::PodCounts;
 pub use rollout_status::rollout_status;
-use sync::{ADOPT, CHECK, CREATE, DELETE, STATUS, Sync, UNTRACK};
+use sync::{CREATE, DELETE, STATUS, Sync, UNTRACK};
 
 /// The finalizer that keeps a Pod until it has been counted. Source: `batch.JobTrackingFinalizer`.
 pub const FINALIZER: &str = "batch.kubernetes.io/job-tracking";
@@ -89,13 +89,17 @@ impl Controller for JobController {
         if key.kind == Kind::Pod {
             return sync_orphan_pod(key, caches, ctx);
         }
+
         let Some(job) = caches.get::<Job>(&key.namespace, &key.name) else { return Plan::none() };
+
+        // A finished Job is never touched again.
         if conditions::is_finished(job)
             || job.metadata.is_terminating()
             || is_managed_elsewhere(job)
         {
             return Plan::none();
         }
+
         let selector = job.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let Ok(selector) = Selector::from_typed(selector) else { return Plan::none() };
         let owned = caches.controlled_by::<Pod>(job.metadata.uid());
@@ -105,9 +109,16 @@ impl Controller for JobController {
             owned,
             self.orphans.in_namespace::<Pod>(&key.namespace, caches),
         );
+
+        let check = pods.owner_check(Kind::Job, &job.metadata, ctx);
+        let plan =
+            claim_plan(check, pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx));
+
         let counts = PodCounts::of(job, &pods.claimed, ctx.now);
+
+        // Open expectations only stop creations and deletions. Finished Pods are counted all the
+        // same.
         let may_manage = self.expectations.satisfied(key, ctx.now);
-        let plan = claim_plan(&pods, job, ctx);
         let (sync, plan) = Sync::begin(job, counts, plan, may_manage, &mut self.expectations, ctx);
         sync.report_surplus(recorder, ctx);
         self.syncs.insert(key.clone(), sync);
@@ -125,7 +136,7 @@ impl Controller for JobController {
         let Some(sync) = self.syncs.get_mut(key) else { return verdict(outcome) };
         match call.tag {
             CHECK => owner_check_verdict(sync.job().metadata.uid(), outcome),
-            ADOPT => patch_verdict(outcome),
+            CLAIM => patch_verdict(outcome),
             CREATE => sync.pods.on_created(outcome, &mut self.expectations, recorder, ctx),
             DELETE => sync.pods.on_deleted(
                 &call.request.name,
@@ -142,6 +153,8 @@ impl Controller for JobController {
             }
             STATUS => match outcome {
                 Ok(response) => {
+                    // A sync can write the status twice, and the second write needs the new
+                    // resource version.
                     if let Some(job) = response.object().and_then(Job::of) {
                         sync.on_job_updated(job);
                     }
@@ -166,6 +179,7 @@ impl Controller for JobController {
         if let Some(plan) = sync.next(verdict, recorder, ctx) {
             return plan;
         }
+
         let requeue_after = sync.requeue_after;
         self.syncs.remove(key);
         Plan { requeue_after, ..Plan::none() }
@@ -196,6 +210,7 @@ impl JobController {
         if pod.metadata.controller().is_none() && !delta.is_removal() {
             self.on_orphan(delta.object(), pod, caches, enqueue);
         }
+
         let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == Kind::Job.name())
         else {
             return;
@@ -204,6 +219,9 @@ impl JobController {
         let job = caches
             .get::<Job>(&key.namespace, &key.name)
             .filter(|job| job.metadata.uid() == owner.uid);
+
+        // No sync of the Job will remove the finalizer any more, and the Pod could never be
+        // deleted.
         let is_over =
             job.is_none_or(|job| conditions::is_finished(job) || job.metadata.is_terminating());
         if is_over && is_tracked(pod) && !delta.is_removal() {
@@ -212,29 +230,21 @@ impl JobController {
         if job.is_none() {
             return;
         }
+
         if delta.old.is_none() {
             self.expectations.creation_observed(&key);
         }
-        let begins_to_end = pod.metadata.is_terminating()
+        let begins_terminating = pod.metadata.is_terminating()
             && delta
                 .old
                 .as_ref()
                 .and_then(Pod::of)
                 .is_none_or(|old| old.metadata.deletion_timestamp.is_none());
-        if delta.is_removal() || begins_to_end {
+        if delta.is_removal() || begins_terminating {
             self.expectations.deletion_observed(&key, pod.metadata.uid());
         }
         enqueue.add(key);
     }
-}
-
-/// Adopts matching orphans and releases Pods that no longer match.
-fn claim_plan(pods: &ClaimedObjects<Pod>, job: &Job, ctx: &Ctx<'_>) -> Plan {
-    let tagged = |tag| move |request| Call { request, tag };
-    let check =
-        pods.owner_check(Kind::Job, &job.metadata, ctx).into_iter().map(tagged(CHECK)).collect();
-    let patches = pods.patches_with(Some(FINALIZER), Kind::Job, &job.metadata, ctx);
-    Plan::none().stage(check).stage(patches.into_iter().map(tagged(ADOPT)).collect())
 }
 
 /// Whether another controller manages the Job. Source: `managedByExternalController`.
@@ -263,13 +273,9 @@ fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
     else {
         return Plan::none();
     };
-    let owner = pod
-        .metadata
-        .controller()
-        .map(|owner| (owner.name.clone(), owner.uid.clone()))
-        .unwrap_or_default();
-    let job =
-        caches.get::<Job>(&key.namespace, &owner.0).filter(|job| job.metadata.uid() == owner.1);
+    let job = pod.metadata.controller().and_then(|owner| {
+        caches.get::<Job>(&key.namespace, &owner.name).filter(|job| job.metadata.uid() == owner.uid)
+    });
     if job.is_some_and(|job| !conditions::is_finished(job) && !job.metadata.is_terminating()) {
         return Plan::none();
     }

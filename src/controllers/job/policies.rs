@@ -36,12 +36,14 @@ pub enum FailureAction {
 #[must_use]
 pub fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
     let policy = job.spec.as_ref().and_then(|spec| spec.pod_failure_policy.as_ref());
+    // The first rule that matches decides.
     for (index, rule) in policy.iter().flat_map(|policy| &policy.rules).enumerate() {
         let by_exit = rule.on_exit_codes.as_ref().and_then(|wanted| by_exit_code(pod, wanted));
         let by_condition = by_condition(pod, rule);
         if by_exit.is_none() && by_condition.is_none() {
             continue;
         }
+
         match rule.action.as_str() {
             "Ignore" => return FailureAction::Ignore,
             "FailIndex" if limit_per_index(job).is_some() => return FailureAction::FailIndex,
@@ -121,8 +123,16 @@ pub fn success(job: &Job, succeeded: &Indexes) -> Option<String> {
 pub struct IndexFailures {
     /// Indexes that have reached their limit.
     pub failed: Indexes,
-    /// For each other index: counted failures, ignored failures, and the time of the last one.
-    counts: BTreeMap<i32, (i32, i32, SimTime)>,
+    /// The other indexes that have failed.
+    counts: BTreeMap<i32, FailureCount>,
+}
+
+/// The greatest is that of the latest Pod of an index.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct FailureCount {
+    counted: i32,
+    ignored: i32,
+    last_at: SimTime,
 }
 
 impl IndexFailures {
@@ -135,9 +145,12 @@ impl IndexFailures {
     /// Adds a failed Pod of this index.
     pub fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
         let Some(limit) = limit_per_index(job) else { return };
+        // The count travels from Pod to Pod in an annotation; the status could not hold one for
+        // each index.
         let carried = |key: &str| {
             pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0)
         };
+
         let action = match_pod_failure_policy(job, pod);
         let ignored = i32::from(action == FailureAction::Ignore);
         let failures = carried(FAILURES).wrapping_add(1 - ignored);
@@ -146,9 +159,11 @@ impl IndexFailures {
             self.failed.insert(index);
             return;
         }
-        let at = backoff::finished_at(pod).unwrap_or_default();
-        let entry = self.counts.entry(index).or_insert((0, 0, at));
-        *entry = (*entry).max((failures, ignored, at));
+
+        let last_at = backoff::finished_at(pod).unwrap_or_default();
+        let entry =
+            self.counts.entry(index).or_insert(FailureCount { last_at, ..FailureCount::default() });
+        *entry = (*entry).max(FailureCount { counted: failures, ignored, last_at });
     }
 
     /// How many indexes have failed before and get another try.
@@ -159,15 +174,16 @@ impl IndexFailures {
     /// The earliest time for the next Pod of this index.
     #[must_use]
     pub fn next_try(&self, index: i32) -> Option<SimTime> {
-        let (failures, ignored, at) = self.counts.get(&index)?;
-        Some(*at + backoff::wait(failures.wrapping_add(*ignored)))
+        let count = self.counts.get(&index)?;
+        Some(count.last_at + backoff::wait(count.counted.wrapping_add(count.ignored)))
     }
 
     /// The annotations of the next Pod of this index.
     #[must_use]
     pub fn annotations(&self, index: i32) -> Vec<(&'static str, String)> {
-        let (failures, ignored, _) = self.counts.get(&index).copied().unwrap_or_default();
-        let mut carried = vec![(FAILURES, failures.to_string())];
+        let FailureCount { counted, ignored, .. } =
+            self.counts.get(&index).copied().unwrap_or_default();
+        let mut carried = vec![(FAILURES, counted.to_string())];
         if ignored > 0 {
             carried.push((IGNORED, ignored.to_string()));
         }

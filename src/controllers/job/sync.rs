@@ -6,24 +6,30 @@ use std::sync::Arc;
 use crate::expectations::Expectations;
 use crate::pod_control::PodControl;
 use crate::replicaset::ranking::pods_to_delete;
+use crate::status_counts::{omit_zero, to_i32};
 use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Subresource, Verb, Verdict};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::{Meta, Object, Pod, time};
 
 use super::conditions::{self, Ending};
-use super::pod_counts::{PodCounts, number, replaces_only_failed};
+use super::pod_counts::{PodCounts, replaces_only_failed};
 use super::{backoff, indexes, pods, policies, untrack};
 
 pub(super) const CREATE: u64 = 1;
 pub(super) const DELETE: u64 = 2;
 pub(super) const UNTRACK: u64 = 3;
 pub(super) const STATUS: u64 = 4;
-pub(super) const CHECK: u64 = 5;
-pub(super) const ADOPT: u64 = 6;
 
 /// The most Pods that one sync creates or deletes. Source: `MaxPodCreateDeletePerSync`.
 const BURST: usize = 500;
+
+/// A change of the condition Suspended, which gets an Event once the status is written.
+#[derive(Clone, Copy, Debug)]
+enum SuspensionChange {
+    Suspended,
+    Resumed,
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
@@ -33,7 +39,7 @@ pub(super) struct Sync {
     pub(super) pods: PodControl,
     status_written: bool,
     has_ended: bool,
-    suspension: Option<&'static str>,
+    suspension: Option<SuspensionChange>,
     pub(super) requeue_after: Option<SimDuration>,
 }
 
@@ -59,9 +65,13 @@ impl Sync {
             requeue_after: conditions::deadline_in(job, ctx.now)
                 .filter(|left| *left > SimDuration::ZERO),
         };
+
         if may_manage {
             plan = sync.manage(plan, expectations, ctx);
         }
+
+        // The status must name a finished Pod before its finalizer is removed: after that the Pod
+        // may be gone at any time.
         if !sync.counts.tracked.is_empty() {
             let status_before_finish = sync.status_before_finish(ctx.now);
             if sync.counts.has_changed {
@@ -83,6 +93,7 @@ impl Sync {
         if conditions::is_suspended(&job) {
             return self.delete_active_pods(active, plan, expectations, ctx);
         }
+
         let parallelism = usize::try_from(spec.parallelism.unwrap_or(1)).unwrap_or(0);
         let succeeded = self.counts.succeeded(&job);
         let wanted = match spec.completions {
@@ -93,6 +104,7 @@ impl Sync {
                 parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0))
             }
         };
+
         let redundant = self.redundant().len();
         if active > wanted || redundant > 0 {
             return self.delete_active_pods(
@@ -102,22 +114,27 @@ impl Sync {
                 ctx,
             );
         }
-        let ending = if replaces_only_failed(&job) {
+
+        // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
+        let terminating = if replaces_only_failed(&job) {
             usize::try_from(self.counts.terminating).unwrap_or(0)
         } else {
             0
         };
-        let missing = wanted.saturating_sub(active + ending).min(BURST);
+        let missing = wanted.saturating_sub(active + terminating).min(BURST);
         if missing == 0 {
             return plan;
         }
-        let has_limits = policies::limit_per_index(&job).is_some();
-        let next_try =
-            backoff::next_try(&self.counts.finished).filter(|at| *at > ctx.now && !has_limits);
+
+        // With `backoffLimitPerIndex` each index has a back-off of its own.
+        let has_limit_per_index = policies::limit_per_index(&job).is_some();
+        let next_try = backoff::next_try(&self.counts.finished)
+            .filter(|at| *at > ctx.now && !has_limit_per_index);
         if let Some(at) = next_try {
             self.requeue_within(at.since(ctx.now));
             return plan;
         }
+
         let Some(template) = pods::template(&job) else { return plan };
         let numbers: Vec<Option<i32>> = if indexes::is_indexed(&job) {
             self.next_indexes(spec.completions.unwrap_or(0), missing, ctx.now)
@@ -127,9 +144,10 @@ impl Sync {
         } else {
             vec![None; missing]
         };
+
         let failures = &self.counts.index_failures;
         let carried = |index: Option<i32>| {
-            index.filter(|_| has_limits).map(|index| failures.annotations(index))
+            index.filter(|_| has_limit_per_index).map(|index| failures.annotations(index))
         };
         let pods: Vec<_> = numbers
             .into_iter()
@@ -225,16 +243,17 @@ impl Sync {
         if !ends_now {
             return;
         }
-        let mut tell =
+
+        let mut warn =
             |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
         if !self.counts.active.is_empty() {
-            tell(
+            warn(
                 "TooManyActivePods",
                 "Too many active pods running after completion count reached",
             );
         }
         if self.counts.succeeded(&self.job) > completions {
-            tell(
+            warn(
                 "TooManySucceededPods",
                 "Too many succeeded pods running after completion count reached",
             );
@@ -256,6 +275,7 @@ impl Sync {
             self.record_events(verdict, recorder, ctx);
             return None;
         }
+
         self.status_written = true;
         let wanted = self.wanted(ctx.now);
         if self.job.status.as_ref() == Some(&wanted) {
@@ -270,10 +290,14 @@ impl Sync {
         if verdict != Verdict::Continue {
             return;
         }
-        if let Some(reason) = self.suspension {
-            let text = if reason == "Suspended" { "Job suspended" } else { "Job resumed" };
+        if let Some(change) = self.suspension {
+            let (reason, text) = match change {
+                SuspensionChange::Suspended => ("Suspended", "Job suspended"),
+                SuspensionChange::Resumed => ("Resumed", "Job resumed"),
+            };
             recorder.event(ctx, self.pods.owner(), EventType::Normal, reason, text);
         }
+
         let Some(ending) = self.ending.as_ref().filter(|_| self.has_ended) else { return };
         if ending.succeeded {
             recorder.event(ctx, self.pods.owner(), EventType::Normal, "Completed", "Job completed");
@@ -326,15 +350,17 @@ impl Sync {
         if !is_suspended {
             status.start_time.get_or_insert_with(|| time::time(now));
         }
+
         // The condition Suspended of a finished Job does not change.
         match &self.ending {
             None if is_suspended => self.suspend(&mut status, now),
             None => self.resume(&mut status, now),
             Some(_) => {}
         }
+
         let active =
             (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
-        status.active = omit_zero(number(active));
+        status.active = omit_zero(to_i32(active));
         status.ready = Some(if active == 0 { 0 } else { self.counts.ready });
         status.terminating = Some(self.counts.terminating);
         status.failed = omit_zero(self.counts.counted_failed);
@@ -349,6 +375,9 @@ impl Sync {
         if conditions.iter().all(|one| one.type_ != ending.verdict_type()) {
             conditions.push(ending.condition(ending.verdict_type(), now));
         }
+
+        // The final condition waits for the last Pod, so whoever sees it knows that nothing runs
+        // any more.
         let all_counted =
             self.counts.uncounted_succeeded.is_empty() && self.counts.uncounted_failed.is_empty();
         if self.counts.active.is_empty() && self.counts.terminating == 0 && all_counted {
@@ -368,6 +397,7 @@ impl Sync {
         if conditions.iter().any(|one| one.type_ == "Suspended" && one.status == "True") {
             return;
         }
+
         conditions.retain(|one| one.type_ != "Suspended");
         conditions.push(conditions::condition(
             "Suspended",
@@ -376,7 +406,7 @@ impl Sync {
             "Job suspended",
             now,
         ));
-        self.suspension = Some("Suspended");
+        self.suspension = Some(SuspensionChange::Suspended);
     }
 
     fn resume(&mut self, status: &mut JobStatus, now: SimTime) {
@@ -386,7 +416,7 @@ impl Sync {
         {
             *held = conditions::condition("Suspended", "False", "JobResumed", "Job resumed", now);
             status.start_time = Some(time::time(now));
-            self.suspension = Some("Resumed");
+            self.suspension = Some(SuspensionChange::Resumed);
         }
     }
 
@@ -411,9 +441,4 @@ impl Sync {
         self.counts.counted_failed =
             self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
     }
-}
-
-/// `None` for 0, as Go's `omitempty` leaves it out.
-fn omit_zero(count: i32) -> Option<i32> {
-    (count != 0).then_some(count)
 }

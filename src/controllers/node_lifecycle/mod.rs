@@ -1,9 +1,9 @@
 //! The node lifecycle controller: detects silent nodes, and sets their conditions and taints.
 //! NoExecute taints are set one node at a time.
 //!
-//! Models `pkg/controller/nodelifecycle`. The real one looks at nodes every five seconds and at its
-//! taint queue every tenth of a second; here a node that waits for its taint comes back when its
-//! turn can have come.
+//! Models `pkg/controller/nodelifecycle`. The real one checks nodes every five seconds and polls
+//! its taint queue every tenth of a second; here a queued node is synced again when its turn is
+//! due.
 //!
 //! Reading order: [`health`], [`taints`], [`zones`], then this file.
 
@@ -65,7 +65,7 @@ struct NodeState {
     renew_time: Option<MicroTime>,
     health: Health,
     /// The reason of an event that is to be recorded.
-    event: Option<&'static str>,
+    event: Option<MembershipEvent>,
     /// The last check found it overdue: its conditions become Unknown.
     overdue: bool,
     /// Whether it was ready when it became overdue.
@@ -73,6 +73,13 @@ struct NodeState {
     /// Its Pods must be marked as not ready.
     mark_pods: bool,
     no_execute: NoExecuteTaint,
+}
+
+/// A node has joined or left the set that this controller knows.
+#[derive(Clone, Copy, Debug)]
+enum MembershipEvent {
+    Registered,
+    Removing,
 }
 
 impl Controller for NodeLifecycleController {
@@ -100,6 +107,7 @@ impl Controller for NodeLifecycleController {
         {
             state.renew_time = renew_time(lease).filter(|_| !delta.is_removal()).cloned();
         }
+
         if object.kind() != Kind::Node {
             return;
         }
@@ -142,28 +150,39 @@ impl Controller for NodeLifecycleController {
                 Plan::none().stage(vec![taint_call(node, taints, ctx)])
             });
         };
-        if let Some(reason) = state.event.take() {
-            let what = if reason == "RegisteredNode" { "Registered Node" } else { "Removing Node" };
-            let way = if reason == "RegisteredNode" { "in" } else { "from" };
-            let text = format!("Node {0} event: {what} {0} {way} Controller", key.name);
+
+        if let Some(event) = state.event.take() {
+            let (reason, action) = match event {
+                MembershipEvent::Registered => {
+                    ("RegisteredNode", format!("Registered Node {} in", key.name))
+                }
+                MembershipEvent::Removing => {
+                    ("RemovingNode", format!("Removing Node {} from", key.name))
+                }
+            };
+            let text = format!("Node {} event: {action} Controller", key.name);
             recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, reason, text);
         }
+
         let Some(node) = caches.get::<Node>("", &key.name) else {
             self.nodes.swap_remove(&key.name);
             return Plan::none();
         };
+
+        // A kubelet that is gone cannot report it, so this controller writes the conditions in its
+        // place. The taints follow from them in the next sync.
         if state.overdue
-            && let Some(with_unknown_conditions) = health::with_unknown_conditions(node, ctx.now)
+            && let Some(unknown) = health::with_unknown_conditions(node, ctx.now)
         {
             if ctx.trace.is_recording() {
                 let silence = ctx.now.since(state.health.probed_at);
                 ctx.record("give up", key.path(), format!("no sign of life for {silence}"));
             }
             state.was_ready = readiness(node) == Readiness::True;
-            let request =
-                ctx.request_with(Verb::Update, with_unknown_conditions).part(Subresource::Status);
+            let request = ctx.request_with(Verb::Update, unknown).part(Subresource::Status);
             return Plan::none().stage(vec![Call { request, tag: STATUS }]);
         }
+
         let plan = mark_pods(state, key, caches, ctx);
         self.taint(node, plan, ctx)
     }
@@ -235,11 +254,12 @@ impl NodeLifecycleController {
         let unsettled = std::mem::take(&mut self.unsettled);
         for name in unsettled.iter().filter(|name| caches.get::<Node>("", name).is_none()) {
             if let Some(state) = self.nodes.get_mut(name) {
-                state.event = Some("RemovingNode");
+                state.event = Some(MembershipEvent::Removing);
                 enqueue.add(node_key(name));
                 self.unsettled.insert(Arc::clone(name));
             }
         }
+
         for name in unsettled {
             let Some(node) = caches.get::<Node>("", &name) else { continue };
             let ready = self.check_node(node, caches, enqueue);
@@ -251,15 +271,21 @@ impl NodeLifecycleController {
                 self.unsettled.insert(name);
             }
         }
+
         match zones::handle_disruption(&mut self.zones, &counts, enqueue.now) {
             Disruption::None => {}
+            // If every node seems lost, the fault is more likely with the control plane or its
+            // network, and evicting all Pods would only do harm.
             Disruption::Begins => {
                 for node in caches.all::<Node>() {
                     self.untaint(node, enqueue);
                 }
             }
+            // The other nodes get a full grace period to report that they are back too.
             Disruption::Ends => {
-                self.nodes.values_mut().for_each(|state| state.health.probed_at = enqueue.now)
+                for state in self.nodes.values_mut() {
+                    state.health.probed_at = enqueue.now;
+                }
             }
         }
     }
@@ -285,7 +311,12 @@ impl NodeLifecycleController {
     fn check_node(&mut self, node: &Arc<Node>, caches: &Caches, enqueue: &mut Enqueue) -> bool {
         let now = enqueue.now;
         let name: Arc<str> = node.metadata.name().into();
+
+        // The Lease is the cheap heartbeat. The status of the node is written far less often, and
+        // counts too.
         let lease = caches.get::<Lease>(LEASES, &name).map(|lease| &**lease);
+
+        // A node that was registered again under the same name starts afresh.
         let before = self.nodes.get(&name).filter(|state| state.reference.uid == node.metadata.uid);
         let health = Health::observed(before.map(|state| &state.health), node, lease, now);
         let is_new = before.is_none();
@@ -296,7 +327,7 @@ impl NodeLifecycleController {
                 is_excluded: false,
                 renew_time: None,
                 health: health.clone(),
-                event: Some("RegisteredNode"),
+                event: Some(MembershipEvent::Registered),
                 overdue: false,
                 was_ready: false,
                 mark_pods: false,
@@ -304,6 +335,7 @@ impl NodeLifecycleController {
             };
             self.nodes.insert(Arc::clone(&name), state);
         }
+
         let Some(state) = self.nodes.get_mut(&name) else { return false };
         state.health = health;
         state.zone = zone_of(node);
@@ -312,6 +344,7 @@ impl NodeLifecycleController {
         state.overdue =
             state.health.is_overdue(now) && health::with_unknown_conditions(node, now).is_some();
         let current = if state.overdue { Readiness::Unknown } else { readiness(node) };
+
         if is_new || state.overdue || state.mark_pods {
             enqueue.add(node_key(&name));
         }
@@ -350,10 +383,12 @@ impl NodeLifecycleController {
     }
 
     /// Plans the patch of the taints, if they must change.
-    fn taint(&mut self, node: &Node, plan: Plan, ctx: &mut Ctx<'_>) -> Plan {
+    fn taint(&mut self, node: &Node, mut plan: Plan, ctx: &mut Ctx<'_>) -> Plan {
         let name = node.metadata.name();
         let Some(state) = self.nodes.get_mut(name) else { return plan };
-        let mut plan = plan;
+
+        // A NoExecute taint evicts all Pods of the node, so it is rate limited by zone. NoSchedule
+        // taints are set at once.
         if let Some(key) = no_execute_key(readiness(node))
             && let Some(turn) =
                 self.zones.get_mut(&state.zone).and_then(|zone| zone.turn(name, ctx.now))
@@ -364,10 +399,12 @@ impl NodeLifecycleController {
                 Turn::Never => {}
             }
         }
+
         let Some(taints) = taints::wanted(node, state.no_execute, ctx.now) else {
             state.no_execute = NoExecuteTaint::Unchanged;
             return plan;
         };
+
         if ctx.trace.is_recording() {
             let shown: Vec<_> =
                 taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();

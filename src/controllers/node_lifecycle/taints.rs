@@ -54,15 +54,16 @@ pub fn has_no_execute(node: &Node, key: &str) -> bool {
 
 /// The taints that a node should have; `None` when it has them. New ones come last.
 #[must_use]
-pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
+pub fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
+    // Taints of users and of other controllers stay as they are.
     let ours = |key: &str| {
         [NOT_READY, UNREACHABLE, UNSCHEDULABLE].contains(&key)
             || PRESSURES.iter().any(|(_, taint)| *taint == key)
     };
     let stays = |taint: &&Taint| match taint.effect.as_str() {
         "NoSchedule" if ours(&taint.key) => no_schedule_keys.contains(&taint.key.as_str()),
-        "NoExecute" if [NOT_READY, UNREACHABLE].contains(&taint.key.as_str()) => match evict {
+        "NoExecute" if [NOT_READY, UNREACHABLE].contains(&taint.key.as_str()) => match no_execute {
             NoExecuteTaint::Unchanged => true,
             NoExecuteTaint::Set(key) => taint.key == key,
             NoExecuteTaint::Removed => false,
@@ -70,6 +71,7 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
         _ => true,
     };
     let mut taints: Vec<Taint> = node.taints().iter().filter(stays).cloned().collect();
+
     let mut add = |key: &str, effect: &str| {
         if !taints.iter().any(|taint| taint.key == key && taint.effect == effect) {
             let key = key.to_owned();
@@ -77,10 +79,13 @@ pub fn wanted(node: &Node, evict: NoExecuteTaint, now: SimTime) -> Option<Vec<Ta
             taints.push(Taint { key, effect, time_added: Some(time::time(now)), value: None });
         }
     };
-    no_schedule_keys.iter().for_each(|key| add(key, "NoSchedule"));
-    if let NoExecuteTaint::Set(key) = evict {
+    for key in &no_schedule_keys {
+        add(key, "NoSchedule");
+    }
+    if let NoExecuteTaint::Set(key) = no_execute {
         add(key, "NoExecute");
     }
+
     (taints != node.taints()).then_some(taints)
 }
 

@@ -1,7 +1,7 @@
 //! The states of zones. The more nodes of a zone are lost, the slower they get NoExecute taints.
 //!
-//! Models
-//! `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, `handleDisruption`, and `scheduler/rate_limited_queue.go`.
+//! Models `handleDisruption` of
+//! `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, and `scheduler/rate_limited_queue.go`.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -131,6 +131,8 @@ impl Zone {
     fn enter(&mut self, state: ZoneState, size: usize, now: SimTime) {
         self.state = state;
         let interval = match state {
+            // Many lost nodes point to a network partition. A large zone slows down, a small one
+            // stops; a zone that is lost entirely is evacuated at the normal rate.
             ZoneState::PartialDisruption if size > LARGE => Some(SECONDARY),
             ZoneState::PartialDisruption => None,
             _ => Some(NORMAL),
@@ -165,32 +167,36 @@ pub fn handle_disruption(
     counts: &BTreeMap<String, (usize, usize)>,
     now: SimTime,
 ) -> Disruption {
+    // A zone without nodes must not count as one that is still up.
     zones.retain(|name, _| counts.contains_key(name));
     for name in counts.keys() {
         zones.entry(name.clone()).or_default();
     }
-    let all_were = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
+
+    let were_all_down = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
     let state = |name: &String| {
         counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not))
     };
-    let all_are = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
-    if all_are && all_were {
+    let are_all_down = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
+
+    if are_all_down && were_all_down {
         return Disruption::None;
     }
-    if all_are {
+    if are_all_down {
         for zone in zones.values_mut() {
             zone.state = ZoneState::FullDisruption;
             zone.set_interval(None, now);
         }
         return Disruption::Begins;
     }
+
     for (name, zone) in zones.iter_mut() {
         let size = counts.get(name).map_or(0, |(ready, not_ready)| ready + not_ready);
-        if all_were || zone.state != state(name) {
+        if were_all_down || zone.state != state(name) {
             zone.enter(state(name), size, now);
         }
     }
-    if all_were { Disruption::Ends } else { Disruption::None }
+    if were_all_down { Disruption::Ends } else { Disruption::None }
 }
 
 /// Region and zone of a node. Source: `component-helpers/node/topology`, `GetZoneKey`.

@@ -17,12 +17,13 @@ use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb,
     Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::SimTime;
 use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    ClaimedObjects, Orphans, claim_objects, controller_uid, owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, ClaimedObjects, Orphans, claim_objects, claim_plan, controller_uid,
+    owner_check_verdict, patch_verdict,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
@@ -36,10 +37,8 @@ use status::Counts;
 const BURST: usize = 500;
 
 /// What a call is for. The write of the status has the tag 0.
-const CHECK: u64 = 1;
-const CLAIM: u64 = 2;
-const CREATE: u64 = 3;
-const DELETE: u64 = 4;
+const CREATE: u64 = 1;
+const DELETE: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaSetController {
@@ -96,8 +95,10 @@ impl Controller for ReplicaSetController {
         let Some((pod_counts, selector)) = self.pod_counters.count(&rs, caches) else {
             return Plan::none();
         };
+
+        // Most syncs need only the counts. The Pods themselves are read when one must be picked.
         let mut counts = pod_counts.counts;
-        let mut ours = ClaimedObjects::default();
+        let mut claim = ClaimedObjects::default();
         if self.needs_pods(&rs, &selector, &pod_counts, caches) {
             let active =
                 caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.is_active());
@@ -105,27 +106,21 @@ impl Controller for ReplicaSetController {
                 .orphans
                 .in_namespace::<Pod>(&key.namespace, caches)
                 .filter(|pod| pod.is_active());
-            ours = claim_objects(&rs.metadata, &selector, active, orphans);
-            counts = Counts::of(&rs, &ours.claimed, counts.terminating, ctx.now);
+            claim = claim_objects(&rs.metadata, &selector, active, orphans);
+            counts = Counts::of(&rs, &claim.claimed, counts.terminating, ctx.now);
         }
-        let tagged = |tag| move |request| Call { request, tag };
-        let mut plan = Plan::none()
-            .stage(
-                ours.owner_check(self.flavor.kind(), &rs.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CHECK))
-                    .collect(),
-            )
-            .stage(
-                ours.patches(self.flavor.kind(), &rs.metadata, ctx)
-                    .into_iter()
-                    .map(tagged(CLAIM))
-                    .collect(),
-            );
+
+        let check = claim.owner_check(self.flavor.kind(), &rs.metadata, ctx);
+        let patches = claim.patches(self.flavor.kind(), &rs.metadata, ctx);
+        let mut plan = claim_plan(check, patches);
+
         let pods = PodControl::of(self.flavor.object(&rs));
         let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
+        // While expectations are open, the cache lacks Pods that this controller has created or
+        // deleted. Only the status is updated then.
         if self.expectations.satisfied(key, ctx.now) && !sync.rs.metadata.is_terminating() {
-            plan = manage(&mut self.expectations, &mut sync, key, &ours.claimed, plan, caches, ctx);
+            plan =
+                manage(&mut self.expectations, &mut sync, key, &claim.claimed, plan, caches, ctx);
         }
         self.syncs.insert(key.clone(), sync);
         plan
@@ -164,6 +159,8 @@ impl Controller for ReplicaSetController {
     ) -> Plan {
         let Some(sync) = self.syncs.get_mut(key) else { return Plan::none() };
         sync.pods.forget_skipped(&mut self.expectations);
+
+        // The status is written even after a failure, which it reports as a condition.
         if !sync.status_written {
             sync.status_written = true;
             let wanted = status::status(&sync.rs, &sync.counts, sync.pods.failure(), ctx.now);
@@ -175,6 +172,7 @@ impl Controller for ReplicaSetController {
                 );
             }
         }
+
         let next_check = sync.counts.next_check;
         self.syncs.remove(key);
         Plan { requeue_after: next_check, ..Plan::none() }
@@ -218,9 +216,12 @@ impl ReplicaSetController {
                 let Some(pod) = old else { return };
                 self.on_pod_gone(pod, caches, enqueue);
             }
+            // A terminating Pod counts as gone, so its replacement does not wait for the grace
+            // period.
             (_, Some(pod)) if pod.metadata.is_terminating() => {
                 self.on_pod_gone(pod, caches, enqueue)
             }
+            // A new Pod fulfils an expectation of its owner, or may be adopted if it has none.
             (None, Some(pod)) => match owner_of(pod) {
                 Some(key) => {
                     self.expectations.creation_observed(&key);
@@ -274,9 +275,7 @@ fn enqueue_owner(flavor: Flavor, old: &Pod, pod: &Pod, rs: &ReplicaSet, enqueue:
     let key = key_of(flavor, rs);
     let min_ready = rs.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
     if min_ready > 0 && !old.is_ready() && pod.is_ready() {
-        // One more second, since timestamps are cut to whole ones.
-        let delay = SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1);
-        enqueue.add_after(key.clone(), delay);
+        enqueue.add_after(key.clone(), status::availability_delay(min_ready));
     }
     enqueue.add(key);
 }
@@ -309,6 +308,7 @@ fn manage(
     let spec = rs.spec.as_ref();
     let wanted = usize::try_from(spec.and_then(|spec| spec.replicas).unwrap_or(1)).unwrap_or(0);
     let present = usize::try_from(sync.counts.active).unwrap_or(0);
+
     if let Some(missing) = wanted.checked_sub(present).filter(|missing| *missing > 0) {
         let Some(template) = spec.and_then(|spec| spec.template.as_ref()) else { return plan };
         let count = missing.min(BURST);
@@ -321,19 +321,22 @@ fn manage(
         }
         let template = PodTemplate::new(template, sync.flavor.kind(), &rs.metadata);
         let pods = (0..count).map(|_| template.pod());
+        // Batches of 1, 2, 4 and so on: if a quota rejects the Pods, one request fails and not
+        // hundreds.
         return plan.slow_start(sync.pods.create(pods, CREATE, expectations, ctx));
     }
+
     let count = present.saturating_sub(wanted).min(BURST);
     if count == 0 {
         return plan;
     }
     let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
-        let who = ranking.describe();
+        let victims = ranking.describe();
         ctx.record(
             "replicate",
             key.path(),
-            format!("{present} Pods, {wanted} wanted: deleting {who}"),
+            format!("{present} Pods, {wanted} wanted: deleting {victims}"),
         );
     }
     plan.stage(sync.pods.delete(&ranking.victims(), DELETE, expectations, ctx))

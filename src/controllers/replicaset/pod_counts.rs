@@ -56,6 +56,7 @@ impl PodCounters {
         if old.zip(new).is_some_and(|(old, new)| counts_the_same(old, new)) {
             return;
         }
+
         if let Some(old) = old
             && new.is_none_or(|new| controller_uid(&new.metadata) != controller_uid(&old.metadata))
             && let Some(counter) = self.counter_of(old)
@@ -140,7 +141,9 @@ impl PodCounter {
         let entry = Entry::of(pod, self.spec.as_deref(), &self.selector);
         match self.entries.get_mut(pod.metadata.name()) {
             Some(known) => self.count.add(std::mem::replace(known, entry), -1),
-            None => _ = self.entries.insert(pod.metadata.shared_name(), entry),
+            None => {
+                self.entries.insert(pod.metadata.shared_name(), entry);
+            }
         }
         self.count.add(entry, 1);
     }

@@ -40,7 +40,7 @@ pub enum Step {
 }
 
 impl StatefulSetState {
-    /// `update` is the name of the current revision.
+    /// `update` is the name of the revision of the current template.
     #[must_use]
     pub fn new(
         set: &Arc<StatefulSet>,
@@ -50,16 +50,20 @@ impl StatefulSetState {
         now: SimTime,
     ) -> Self {
         let pods = pods.filter_map(|pod| Some((identity::ordinal(set, &pod)?, pod))).collect();
+
+        // Only the status remembers which revision was current before the update began.
         let named = set
             .status
             .as_ref()
             .and_then(|status| status.current_revision.as_deref())
             .unwrap_or_default();
-        let kept = history.named(named);
+        let revision = history.named(named);
         let template = || set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
-        let current_template =
-            kept.and_then(|kept| controller_history::template(kept)).unwrap_or_else(template);
-        let current = kept.map_or(update, |kept| kept.metadata.name()).to_owned();
+        let current_template = revision
+            .and_then(|revision| controller_history::template(revision))
+            .unwrap_or_else(template);
+        let current = revision.map_or(update, |revision| revision.metadata.name()).to_owned();
+
         Self {
             set: Arc::clone(set),
             now,
@@ -150,9 +154,9 @@ impl StatefulSetState {
     /// The Pod to create with this ordinal.
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
-        let keeps =
-            if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
-        if keeps {
+        // Below the partition, even a Pod that is created anew gets the old revision.
+        let keeps_old_revision = !self.is_on_delete() && i64::from(ordinal) < self.partition_end();
+        if keeps_old_revision {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
         let template = self.set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
@@ -180,6 +184,8 @@ impl StatefulSetState {
                 }
                 continue;
             };
+
+            // A Pod that has ended holds the name, so it must go before it can be replaced.
             if pod.is_terminal() && !pod.metadata.is_terminating() {
                 steps.push(Step::Delete(Arc::clone(pod)));
                 if self.is_ordered() {
@@ -187,6 +193,9 @@ impl StatefulSetState {
                 }
                 continue;
             }
+
+            // Each Pod waits for all before it. So one that never gets ready also blocks the update
+            // that would repair it, until somebody deletes it.
             if self.is_ordered() && !self.is_available(pod) {
                 return false;
             }
@@ -211,6 +220,7 @@ impl StatefulSetState {
             if self.is_ordered() && !self.is_available(pod) && unhealthy != Some(*ordinal) {
                 return false;
             }
+
             steps.push(Step::Delete(Arc::clone(pod)));
             if self.is_ordered() {
                 return false;
@@ -231,23 +241,26 @@ impl StatefulSetState {
     /// Replaces Pods with an old revision, highest ordinal first.
     fn rolling_update(&self, steps: &mut Vec<Step>) {
         match self.max_unavailable() {
-            Some(most) => self.update_many(most, steps),
+            Some(max_unavailable) => self.update_many(max_unavailable, steps),
             None => self.update_next(steps),
         }
     }
 
     /// Source: `updateStatefulSetAfterInvariantEstablished`.
-    fn update_many(&self, most: usize, steps: &mut Vec<Step>) {
-        let is_away =
+    fn update_many(&self, max_unavailable: usize, steps: &mut Vec<Step>) {
+        let is_unavailable =
             |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
-        let away = self.ordinals().filter(is_away).count();
+        let unavailable = self.ordinals().filter(is_unavailable).count();
         let old = self
             .ordinals_from(self.partition_end())
             .rev()
             .filter_map(|ordinal| self.pods.get(&ordinal));
         let old = old
             .filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
-        steps.extend(old.take(most.saturating_sub(away)).map(|pod| Step::Delete(Arc::clone(pod))));
+        steps.extend(
+            old.take(max_unavailable.saturating_sub(unavailable))
+                .map(|pod| Step::Delete(Arc::clone(pod))),
+        );
     }
 
     fn update_next(&self, steps: &mut Vec<Step>) {

@@ -110,10 +110,14 @@ impl Controller for VolumeBinder {
                 .map(|claim| decision::for_claim(claim, caches)),
         };
         let Some(decision) = decision else { return Plan::none() };
+
         for (about, kind, reason, text) in decision.events {
             recorder.event(ctx, &about, kind, reason, text);
         }
-        let asked = decision
+
+        // Releasing a volume can delete its data, so a claim that the cache lacks is read from the
+        // API server first.
+        let claim_to_check = decision
             .pair
             .volume
             .as_ref()
@@ -122,7 +126,7 @@ impl Controller for VolumeBinder {
         let pair = decision.pair;
         let steps = decision.steps.into();
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
-        match asked {
+        match claim_to_check {
             Some(claim) => {
                 let request =
                     ctx.request(Verb::Get, claim.kind, &claim.namespace).named(claim.name);
@@ -144,6 +148,7 @@ impl Controller for VolumeBinder {
         if call.tag == CHECK {
             return sync.on_claim_checked(outcome);
         }
+
         let step = sync.running.take();
         match outcome {
             Ok(response) => {
@@ -151,6 +156,9 @@ impl Controller for VolumeBinder {
                 if !matches!(step, Some(Step::DeleteVolume)) {
                     sync.pair.replace(object);
                 }
+
+                // The Event goes with the change of the phase, so a periodic resync does not repeat
+                // it.
                 if let Some(Step::VolumePhase(_, Some(event)) | Step::ClaimPhase(_, Some(event))) =
                     step
                 {
@@ -177,6 +185,7 @@ impl Controller for VolumeBinder {
         if let Some(request) = sync.next(ctx) {
             return Plan::none().stage(vec![Call { request, tag: STEP }]);
         }
+
         let fails = sync.fails;
         self.syncs.remove(key);
         if fails { Plan::failed() } else { Plan::none() }

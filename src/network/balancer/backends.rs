@@ -2,16 +2,12 @@
 
 use std::net::SocketAddr;
 
-use crate::endpoint::Endpoint;
+use crate::endpoint::{Endpoint, SERVICE_NAME};
 use podlab_client::Informer;
 use podlab_model::core::{Service, ServicePort};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, Resource};
-
-/// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`,
-/// `LabelServiceName`.
-const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
 #[derive(Clone, Debug)]
 pub(super) struct Backends {
@@ -60,11 +56,14 @@ impl Backends {
             Port::Number(number) => one.port == number,
         };
         let found = ports.into_iter().find(is_match).ok_or(Missing::Port)?;
+
         let port_name = found.name.as_deref().unwrap_or_default();
         let numeric_target = match &found.target_port {
             Some(IntOrString::Int(number)) => u16::try_from(*number).ok(),
             _ => None,
         };
+
+        // A balancer connects to the Pods themselves, not to the cluster IP.
         let slices = self.slices.store().in_namespace(namespace).filter_map(EndpointSlice::of);
         let service_slices =
             slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));

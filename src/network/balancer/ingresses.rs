@@ -55,6 +55,7 @@ impl Ingresses {
         let flag = flag.map(|flag| flag.replace("$(POD_NAMESPACE)", namespace));
         let (namespace, name) =
             flag.as_deref().and_then(|flag| flag.split_once('/')).unwrap_or((namespace, service));
+
         Self {
             ingresses: Informer::new(0, Kind::Ingress),
             classes: Informer::new(1, Kind::IngressClass),
@@ -71,7 +72,9 @@ impl Ingresses {
     }
 
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.informers_mut().into_iter().for_each(|informer| informer.start(ctx));
+        for informer in self.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     /// Passes a message to its informer; returns whether all informers have synced.
@@ -92,11 +95,14 @@ impl Ingresses {
             controller == Some(self.controller)
         };
         let is_managed = |ingress: &&Arc<Ingress>| {
+            // An Ingress without a class is nobody's. Admission fills in the default class, if
+            // there is one.
             let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
             named
                 .or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
                 .is_some_and(is_own_class)
         };
+
         let mut managed: Vec<Arc<Ingress>> = self
             .ingresses
             .store()
@@ -132,12 +138,17 @@ impl Ingresses {
                 })
             })
         };
+
+        // As with virtual hosts, only the most specific host counts. Its misses do not fall back to
+        // a wildcard.
         let best = rules().map(|(rank, ..)| rank).max();
         let host_rules = || rules().filter(|(rank, ..)| Some(*rank) == best);
+
         let mut found: Option<(PathRank, MatchedRule)> = None;
         for (_, ingress, rule) in host_rules() {
             for one in rule.http.iter().flat_map(|http| &http.paths) {
                 let Some(rank) = match_path(ingress, one, path) else { continue };
+                // Among equal paths the older Ingress keeps its place.
                 if found.as_ref().is_none_or(|(known, _)| rank > *known) {
                     let ingress = Arc::clone(ingress);
                     let backend = one.backend.clone();
@@ -145,6 +156,7 @@ impl Ingresses {
                 }
             }
         }
+
         let default = |ingress: &Arc<Ingress>| {
             let backend = ingress.spec.as_ref()?.default_backend.clone()?;
             Some(MatchedRule { ingress: Arc::clone(ingress), rule: None, backend })
@@ -152,6 +164,7 @@ impl Ingresses {
         let has_rules = |ingress: &Ingress| {
             ingress.spec.iter().any(|spec| spec.rules.iter().flatten().next().is_some())
         };
+
         found
             .map(|(_, found)| found)
             .or_else(|| host_rules().find_map(|(_, ingress, _)| default(ingress)))
@@ -181,14 +194,17 @@ impl Ingresses {
             .into_iter()
             .map(of_ip)
             .collect();
+
         for ingress in self.managed() {
             let current = ingress
                 .status
                 .as_ref()
                 .and_then(|status| status.load_balancer.as_ref()?.ingress.clone());
+            // Each write comes back as a watch event, so writing the same again would never end.
             if current.unwrap_or_default() == addresses {
                 continue;
             }
+
             let mut changed = (*ingress).clone();
             let balancer =
                 changed.status.get_or_insert_default().load_balancer.get_or_insert_default();

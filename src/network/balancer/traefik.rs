@@ -29,6 +29,15 @@ const CONTROLLER: &str = "traefik.io/gateway-controller";
 /// The watched resources, in the order of `gateway_informers`.
 const KINDS: [&str; 4] = ["gatewayclasses", "gateways", "httproutes", "referencegrants"];
 
+/// An index into `KINDS`.
+#[derive(Clone, Copy)]
+enum GatewayKind {
+    GatewayClass,
+    Gateway,
+    HttpRoute,
+    ReferenceGrant,
+}
+
 /// The controller, and its proxy.
 #[derive(Clone, Debug)]
 pub struct Traefik {
@@ -74,6 +83,7 @@ impl Traefik {
                 valid: (0, i64::MAX),
             }),
         };
+
         let mut publish_service = (String::new(), String::new());
         for argument in arguments {
             let (name, value) = argument.split_once('=').unwrap_or((argument, ""));
@@ -92,6 +102,7 @@ impl Traefik {
                 _ => traefik.has_access_log |= name == "--accesslog" && value != "false",
             }
         }
+
         traefik.publish_service = Some(publish_service).filter(|(_, name)| !name.is_empty());
         traefik
     }
@@ -108,6 +119,7 @@ impl Traefik {
         if !self.gateway_informers.is_empty() {
             return;
         }
+
         let kind_of = |plural: &str| {
             let definition = self
                 .definitions
@@ -117,16 +129,19 @@ impl Traefik {
             custom_kind::is_established(definition)
                 .then(|| custom_kind::kinds_of(definition).first().copied())?
         };
+
         let found: Option<Vec<Kind>> = KINDS.iter().map(|plural| kind_of(plural)).collect();
         let informers =
             found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
         self.gateway_informers = informers.collect();
-        self.gateway_informers.iter_mut().for_each(|informer| informer.start(ctx));
+        for informer in &mut self.gateway_informers {
+            informer.start(ctx);
+        }
     }
 
-    /// The objects of `KINDS[kind]`, oldest first.
-    fn list(&self, kind: usize) -> Vec<Arc<CustomObject>> {
-        let mut all: Vec<_> = self.gateway_informers[kind]
+    /// The objects of a kind, oldest first, which is how the Gateway API settles conflicts.
+    fn list(&self, kind: GatewayKind) -> Vec<Arc<CustomObject>> {
+        let mut all: Vec<_> = self.gateway_informers[kind as usize]
             .store()
             .iter()
             .filter_map(CustomObject::of)
@@ -150,7 +165,9 @@ impl Traefik {
         {
             return;
         }
-        let classes: Vec<_> = self.list(0).into_iter().filter(is_managed_class).collect();
+
+        let classes: Vec<_> =
+            self.list(GatewayKind::GatewayClass).into_iter().filter(is_managed_class).collect();
         for class in &classes {
             let condition =
                 Condition::new("Accepted", true, "Handled", "Handled by Traefik controller");
@@ -158,8 +175,9 @@ impl Traefik {
                 [condition.to_value(class.metadata.generation.unwrap_or_default(), ctx.now)];
             update_status(class, json!({"conditions": conditions}), ctx);
         }
+
         let grants: Vec<_> = self
-            .list(3)
+            .list(GatewayKind::ReferenceGrant)
             .iter()
             .map(|one| (one.metadata.namespace().to_owned(), spec(&Object::from(Arc::clone(one)))))
             .collect();
@@ -169,8 +187,9 @@ impl Traefik {
             secrets: &self.secrets,
             grants: &grants,
         };
+
         let mut gateways = Vec::new();
-        for object in self.list(1) {
+        for object in self.list(GatewayKind::Gateway) {
             let gateway_spec: GatewaySpec = spec(&Object::from(Arc::clone(&object)));
             if classes.iter().any(|class| class.metadata.name() == gateway_spec.gateway_class_name)
             {
@@ -178,10 +197,12 @@ impl Traefik {
                 gateways.push(ManagedGateway { object, listeners });
             }
         }
+
         let mut routers = Vec::new();
-        for route in self.list(2) {
+        for route in self.list(GatewayKind::HttpRoute) {
             self.load_route(&route, &mut gateways, &context, &mut routers, ctx);
         }
+
         let addresses = self
             .publish_service
             .as_ref()
@@ -192,6 +213,8 @@ impl Traefik {
             .flat_map(|one| one.certificates.iter().cloned().map(Arc::new));
         self.certificates = Arc::new(certificates.collect());
         self.routers = Arc::new(routers);
+
+        // The Gateways come last, as their status counts the routes that have attached.
         for gateway in &gateways {
             update_status(
                 &gateway.object,
@@ -216,6 +239,8 @@ impl Traefik {
         let mut resolved_refs = Condition::new("ResolvedRefs", true, "ResolvedRefs", "");
         let name = format!("{namespace}/{}", route.metadata.name()).into();
         let mut checked = CheckedRoute { name, hostnames: route_spec.hostnames, rules: Vec::new() };
+
+        // A broken backend does not reject the route: only its share of the requests fails.
         for rule in route_spec.rules {
             let errors: Vec<Option<Condition>> = rule
                 .backend_refs
@@ -226,6 +251,7 @@ impl Traefik {
             let broken = errors.iter().map(Option::is_some).collect();
             checked.rules.push((Arc::new(rule), Arc::new(broken)));
         }
+
         let mut parents = Vec::new();
         for (index, parent) in route_spec.parent_refs.iter().enumerate() {
             let Some(gateway) =
@@ -243,6 +269,7 @@ impl Traefik {
                 [&accepted, &resolved_refs].map(|one| one.to_value(generation, ctx.now));
             parents.push(json!({"parentRef": parent_ref, "controllerName": CONTROLLER, "conditions": conditions}));
         }
+
         // Preserve the entries of other controllers.
         let others =
             route.get_path("status.parents").and_then(Value::as_array).cloned().unwrap_or_default();
@@ -262,11 +289,14 @@ impl Traefik {
         let kind = kind.as_deref().unwrap_or("Service");
         let namespace = namespace.as_deref().unwrap_or(route_namespace);
         let group = group.as_deref().filter(|group| !group.is_empty()).unwrap_or("core");
+
         let unresolved = |reason, detail: String| {
             let message =
                 format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
             Some(Condition::new("ResolvedRefs", false, reason, message))
         };
+
+        // The grant is checked first, so the status does not tell what exists in another namespace.
         if !context.permits("HTTPRoute", route_namespace, (kind, namespace, name)) {
             return unresolved("RefNotPermitted", "missing ReferenceGrant".to_owned());
         }
@@ -276,6 +306,7 @@ impl Traefik {
                 format!("unsupported HTTPBackendRef {group}/{kind}/{name}"),
             );
         }
+
         let port = port.unwrap_or_default();
         match self.backends.endpoints(namespace, name, Port::Number(port.into())) {
             Err(Missing::Service) => unresolved(
@@ -318,7 +349,9 @@ impl ManagedGateway {
                 None => "NoMatchingListenerHostname",
                 Some(_) => "Accepted",
             };
+
             let is_valid = one.errors.is_empty();
+            // One listener that accepts the route is enough.
             if !accepted.status {
                 accepted = Condition::new("Accepted", reason == "Accepted" && is_valid, reason, "");
             }
@@ -337,6 +370,7 @@ impl ManagedGateway {
         let has_unresolved = |one: &CheckedListener| {
             one.errors.iter().any(|error| error.type_ == "ResolvedRefs" && !error.status)
         };
+
         let resolved_refs = if self.listeners.iter().any(has_unresolved) {
             Condition::new(
                 "ResolvedRefs",
@@ -347,6 +381,8 @@ impl ManagedGateway {
         } else {
             Condition::new("ResolvedRefs", true, "ResolvedRefs", NO_ERROR_MESSAGE)
         };
+
+        // One valid listener is enough for the Gateway to be accepted.
         let conditions = if self.listeners.iter().all(is_invalid) {
             [
                 resolved_refs,
@@ -378,6 +414,7 @@ impl ManagedGateway {
                 ),
             ]
         };
+
         json!({
             "addresses": addresses.iter().map(|ip| json!({"type": "IPAddress", "value": ip})).collect::<Vec<_>>(),
             "conditions": conditions.iter().map(|one| one.to_value(generation, now)).collect::<Vec<_>>(),
@@ -402,6 +439,7 @@ fn update_status(object: &Arc<CustomObject>, status: Value, ctx: &mut Ctx<'_>) {
     if without_timestamps(known) == without_timestamps(status.clone()) {
         return;
     }
+
     let mut changed = (**object).clone();
     changed.fields.insert("status".into(), status);
     let request =
@@ -413,10 +451,14 @@ fn without_timestamps(mut value: Value) -> Value {
     match &mut value {
         Value::Object(fields) => {
             fields.remove("lastTransitionTime");
-            fields.values_mut().for_each(|value| *value = without_timestamps(value.take()));
+            for value in fields.values_mut() {
+                *value = without_timestamps(value.take());
+            }
         }
         Value::Array(all) => {
-            all.iter_mut().for_each(|value| *value = without_timestamps(value.take()))
+            for value in all {
+                *value = without_timestamps(value.take());
+            }
         }
         _ => {}
     }
@@ -425,7 +467,9 @@ fn without_timestamps(mut value: Value) -> Value {
 
 impl Component for Traefik {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.informers_mut().for_each(|informer| informer.start(ctx));
+        for informer in self.informers_mut() {
+            informer.start(ctx);
+        }
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use sha2::{Digest, Sha512};
 
+use super::resolve::chain_for;
 use crate::endpoint::SliceIndex;
 use crate::service_table::{ServiceTable, Version, name_of};
 use podlab_client::{Component, Ctx, Incoming, Informer, Timer};
@@ -95,6 +96,7 @@ impl CoreDns {
         if text == self.text {
             return;
         }
+
         text.clone_into(&mut self.text);
         self.log_lines.push("[INFO] Reloading".to_owned());
         match parse_chains(text, resolv) {
@@ -186,14 +188,10 @@ impl CoreDns {
         now: SimTime,
     ) {
         self.usage.count(query, reply);
+
         let chains = Arc::clone(&self.chains);
-        let chain = chains
-            .iter()
-            .filter(|chain| chain.zones.iter().any(|zone| is_in_zone(&query.name, zone)));
-        let Some(chain) = chain.max_by_key(|chain| chain.zones.iter().map(String::len).max())
-        else {
-            return;
-        };
+        let Some(chain) = chain_for(&chains, &query.name) else { return };
+
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
             let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
@@ -209,6 +207,8 @@ impl CoreDns {
                 }
             }
         }
+
+        // A made-up source port, which only has to differ from line to line.
         let port = 32_768 + self.usage.questions * 7_919 % 28_000;
         if let Some((server, error)) = reply.upstream_error.filter(|_| chain.logs_errors) {
             let server_ip = server_ip.map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
@@ -218,6 +218,7 @@ impl CoreDns {
                 query.record.as_str()
             ));
         }
+
         if chain.logs_queries {
             self.log_lines.push(log_line(query, reply, port));
         }
@@ -251,6 +252,7 @@ impl CoreDns {
                     .to_owned(),
             );
         }
+
         self.stage = Stage::Serving;
         let zones = self.chains.iter().flat_map(|chain| &chain.zones);
         let zones: Vec<String> = zones.map(|zone| format!("{zone}.:53")).collect();
@@ -286,6 +288,7 @@ impl Component for CoreDns {
             );
             ctx.timer(STARTUP_TIMEOUT, STARTUP);
         }
+
         if let Some(interval) = self.chains.iter().find_map(|chain| chain.reload) {
             ctx.timer(interval, RELOAD);
         }
@@ -293,6 +296,7 @@ impl Component for CoreDns {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         match incoming {
+            // The API has not answered in time. External names can be served without it.
             Incoming::Timer(STARTUP) => return self.start_serving(),
             Incoming::Timer(RELOAD) => {
                 self.is_reload_due = true;
@@ -303,12 +307,14 @@ impl Component for CoreDns {
             }
             _ => {}
         }
+
         let informers =
             [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut());
         let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming))
         else {
             return;
         };
+
         for delta in informer.handle(incoming, ctx) {
             let object = delta.object();
             let is_deleted = delta.is_removal();
@@ -318,6 +324,7 @@ impl Component for CoreDns {
                 self.on_slice(slice, is_deleted, ctx.now);
             }
         }
+
         if self.has_synced() {
             self.start_serving();
         }
@@ -331,4 +338,20 @@ fn parse_chains(text: &str, resolv: &[IpAddr]) -> Result<Vec<Chain>, CorefileErr
 /// Hashes the raw text, whereas CoreDNS hashes the parsed tokens.
 fn digest(text: &str) -> String {
     Sha512::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_query_is_logged_by_the_block_that_answers_it() {
+        let mut server = CoreDns::default();
+        server.load("corp {\nlog\n}\n. a.long.other.zone {\n}", &[]).unwrap();
+
+        let query = Query { name: "db.corp".into(), record: RecordType::A, from: None };
+        let reply = Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
+        server.record_query(&query, &reply, None, SimTime::ZERO);
+        assert_eq!(server.take_log_lines().len(), 1);
+    }
 }

@@ -88,19 +88,30 @@ pub struct Directive {
 /// A Corefile error, worded like CoreDNS's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorefileError {
-    line: usize,
+    /// `None` if a plugin rejects a value that was parsed.
+    line: Option<usize>,
     message: String,
 }
 
 impl fmt::Display for CorefileError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "/etc/coredns/Corefile:{} - Error during parsing: {}", self.line, self.message)
+        let message = &self.message;
+        match self.line {
+            Some(line) => {
+                write!(out, "/etc/coredns/Corefile:{line} - Error during parsing: {message}")
+            }
+            None => out.write_str(message),
+        }
     }
 }
 
 impl CorefileError {
     pub(super) fn at(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into() }
+        Self { line: Some(line), message: message.into() }
+    }
+
+    pub(super) fn of_plugin(plugin: &str, message: &str) -> Self {
+        Self { line: None, message: format!("plugin/{plugin}: {message}") }
     }
 }
 
@@ -119,6 +130,7 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
             zones: zones.iter().map(|zone| parse_zone(zone)).collect(),
             plugins: Vec::new(),
         };
+
         let mut is_closed = !has_braces;
         while let Some((number, tokens)) = lines.next() {
             let Some(first) = tokens.first() else { continue };
@@ -128,6 +140,7 @@ pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
             }
             block.plugins.push(parse_directive(number, tokens, &mut lines)?);
         }
+
         if !is_closed {
             return Err(CorefileError::at(text.lines().count(), "Unexpected EOF"));
         }
@@ -145,14 +158,17 @@ fn parse_directive(
     if opens_block {
         tokens.pop();
     }
+
     let name = if tokens.is_empty() { String::new() } else { tokens.remove(0) };
     if !DIRECTIVES.contains(&&*name) {
         return Err(CorefileError::at(line, format!("Unknown directive '{name}'")));
     }
+
     let mut directive = Directive { name, args: tokens, lines: Vec::new(), line };
     if !opens_block {
         return Ok(directive);
     }
+
     loop {
         let Some((_, tokens)) = lines.next() else {
             return Err(CorefileError::at(line, "Unexpected EOF"));

@@ -1,6 +1,7 @@
 //! CoreDNS query handling: runs the plugin chain of the server block with the longest matching
 //! zone.
 
+use std::cmp::Reverse;
 use std::net::IpAddr;
 
 use podlab_engine::{SimDuration, SimTime};
@@ -19,6 +20,15 @@ const FORWARD_TRIES: usize = 2;
 /// Limits recursion through CNAMEs and `autopath`.
 const DEPTH_MAX: usize = 8;
 
+/// The first of the server blocks with the longest zone that contains the name.
+pub(super) fn chain_for<'a>(chains: &'a [Chain], name: &str) -> Option<&'a Chain> {
+    let longest_zone = |chain: &Chain| {
+        chain.zones.iter().filter(|zone| is_in_zone(name, zone)).map(String::len).max()
+    };
+    let matching = chains.iter().filter_map(|chain| Some((longest_zone(chain)?, chain)));
+    matching.min_by_key(|(length, _)| Reverse(*length)).map(|(_, chain)| chain)
+}
+
 impl CoreDns {
     /// Resolves a query without side effects; [`record_query`](Self::record_query) updates the
     /// cache, counters and log.
@@ -33,20 +43,20 @@ impl CoreDns {
         upstream: &mut dyn NameServers,
         depth: usize,
     ) -> Reply {
-        let zone_of = |chain: &Chain| {
-            chain.zones.iter().filter(|zone| is_in_zone(&query.name, zone)).map(String::len).max()
-        };
-        let best = self.chains.iter().filter_map(|chain| Some((zone_of(chain)?, chain)));
-        let best = best.reduce(|best, one| if one.0 > best.0 { one } else { best });
         // REFUSED, which resolvers take as a failure too.
         let failure = Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
-        let Some((_, chain)) = best.filter(|_| depth <= DEPTH_MAX) else { return failure };
+        let Some(chain) = chain_for(&self.chains, &query.name).filter(|_| depth <= DEPTH_MAX)
+        else {
+            return failure;
+        };
+
         if let Some((outcome, expires_at)) = self.cache.get(&(query.name.clone(), query.record))
             && *expires_at > now
             && chain.cache.is_some()
         {
             return Reply { is_cached: true, ..Reply::new(outcome.clone(), expires_at.since(now)) };
         }
+
         let mut name = query.name.clone();
         let mut rewrites = Vec::new();
         for rule in &chain.rewrites {
@@ -56,9 +66,12 @@ impl CoreDns {
                 break;
             }
         }
+
         if rewrites.is_empty() {
             return self.run_plugins(chain, query, now, upstream, depth);
         }
+
+        // The answers are renamed in reverse order, each rule undoing its own change.
         let mut reply = self.run_plugins(chain, &query.with_name(&name), now, upstream, depth);
         for (rule, original, found) in rewrites.iter().rev() {
             rule.rewrite_response(&mut reply.outcome, original, found);
@@ -77,6 +90,7 @@ impl CoreDns {
         if let Some(reply) = self.autopath(chain, query, now, upstream, depth) {
             return reply;
         }
+
         if let Some(hosts) = &chain.hosts {
             let named = hosts
                 .lines
@@ -98,7 +112,9 @@ impl CoreDns {
                 return Reply::new(outcome, SimDuration::from_secs(3_600));
             }
         }
+
         if let Some(plugin) = &chain.kubernetes {
+            // SERVFAIL and not NXDOMAIN: the name may well exist, and clients cache a denial.
             if plugin.zones.iter().any(|zone| is_in_zone(&query.name, zone)) && !self.has_synced() {
                 return Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
             }
@@ -107,6 +123,7 @@ impl CoreDns {
             };
             if let Some(outcome) = plugin.resolve(&query.name, query.record, &self.table, is_pod) {
                 return match cname_target(&outcome) {
+                    // An ExternalName Service: the server follows the CNAME itself.
                     Some(target) => {
                         let found = self.resolve_at_depth(
                             &query.with_name(target),
@@ -120,6 +137,7 @@ impl CoreDns {
                 };
             }
         }
+
         match chain.forward_for(&query.name) {
             Some(forward) => self.forward(forward, chain, query, upstream),
             None => Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO),
@@ -139,6 +157,7 @@ impl CoreDns {
         let domain = chain.kubernetes.as_ref().filter(|_| chain.autopath && depth == 0)?.domain();
         let namespace = self.namespace_of(query.from?)?;
         let bare = query.name.strip_suffix(&format!(".{namespace}.svc.{domain}"))?.to_owned();
+
         let tried =
             [query.name.clone(), format!("{bare}.svc.{domain}"), format!("{bare}.{domain}"), bare];
         for name in &tried {
@@ -164,6 +183,7 @@ impl CoreDns {
         let offset = usize::try_from(self.usage.questions).unwrap_or(0);
         let count = rule.servers.len().max(1);
         let mut upstream_error = None;
+
         for server in (0..rule.servers.len().min(FORWARD_TRIES))
             .map(|index| rule.servers[(offset + index) % count])
         {

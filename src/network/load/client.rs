@@ -122,12 +122,14 @@ impl Load {
                 );
             }
         }
+
         if !outcome.is_response() && attempt.retries > 0 {
             self.retried += u64::from(self.spec.weight());
             return NextAction::Retry(
                 self.start_attempt(attempt.first_sent_at, attempt.retries - 1),
             );
         }
+
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
         self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);
@@ -198,7 +200,9 @@ impl Load {
     #[must_use]
     pub fn since(&self, since: SimTime) -> LoadStats {
         let mut sum = LoadStats::default();
-        self.seconds.range(since.as_secs()..).for_each(|(_, stats)| sum.add(stats));
+        for (_, stats) in self.seconds.range(since.as_secs()..) {
+            sum.add(stats);
+        }
         sum
     }
 
@@ -211,11 +215,6 @@ impl Load {
     #[must_use]
     pub fn throttled(&self) -> u64 {
         self.throttled
-    }
-
-    #[deprecated(note = "renamed to `throttled`")]
-    pub fn held(&self) -> u64 {
-        self.throttled()
     }
 
     /// The number of retries.

@@ -60,21 +60,20 @@ impl EquivalenceClass {
             .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| !point.is_local()));
         let mut state = CycleState::default();
         let result = profile.pre_filter_of(non_local.complement(), &mut state, pod, snapshot);
+
         let mut absolute_scorers = Vec::new();
         let mut relative = Vec::new();
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score().filter(|point| point.is_local()) else { continue };
             if point.pre_score(&mut state, pod, snapshot, &[]) {
-                match point.is_absolute() {
-                    true => absolute_scorers.push((index, weight)),
-                    false => relative.push(RelativeScores {
-                        plugin: index,
-                        raw: Vec::new(),
-                        is_zero: true,
-                    }),
+                if point.is_absolute() {
+                    absolute_scorers.push((index, weight));
+                } else {
+                    relative.push(RelativeScores { plugin: index, raw: Vec::new(), is_zero: true });
                 }
             }
         }
+
         let local = profile
             .plugins_where(|plugin| plugin.as_filter().is_some_and(|point| point.is_local()));
         Self {
@@ -113,16 +112,22 @@ impl EquivalenceClass {
                     }
                 }
             }
+            // The log has a gap or the order of the nodes has changed, so all are evaluated.
             None => {
                 let nodes = snapshot.len();
                 self.order_epoch = snapshot.order_epoch();
                 self.verdicts = vec![FEASIBLE; nodes];
                 self.absolute_scores = vec![0; nodes];
-                self.relative.iter_mut().for_each(|one| one.raw = vec![0; nodes]);
+                for scores in &mut self.relative {
+                    scores.raw = vec![0; nodes];
+                }
                 self.dry_runs.forget_all();
-                (0..nodes).for_each(|node_index| self.evaluate_node(profile, snapshot, node_index));
+                for node_index in 0..nodes {
+                    self.evaluate_node(profile, snapshot, node_index);
+                }
             }
         }
+
         self.position = changes.position();
     }
 
@@ -130,23 +135,27 @@ impl EquivalenceClass {
         let pod = &self.pod;
         let node = snapshot.at(node_index);
         self.dry_runs.forget(node_index);
+
         let skipped = self.state.skip_filter.union(self.non_local);
-        let answer =
+        let result =
             profile.filter_except_with_nominated(skipped, &self.state, pod, node, snapshot);
-        self.verdicts[node_index] = match answer {
+        self.verdicts[node_index] = match result {
             Ok(()) => FEASIBLE,
-            Err(answer) => {
-                let known = self.patterns.iter().position(|one| *one == answer);
+            Err(result) => {
+                let known = self.patterns.iter().position(|one| *one == result);
                 let number = known.unwrap_or_else(|| {
-                    self.patterns.push(answer);
+                    self.patterns.push(result);
                     self.patterns.len() - 1
                 });
                 u16::try_from(number).unwrap_or(FEASIBLE - 1)
             }
         };
+
+        // Only feasible nodes are ever scored.
         if self.verdicts[node_index] != FEASIBLE {
             return;
         }
+
         let score = |plugin: usize| {
             profile.plugin(plugin).as_score().map_or(0, |point| point.score(&self.state, pod, node))
         };

@@ -25,7 +25,7 @@ struct NonLocalAnswers {
     /// Masks, each with its plugin and the code of its first answer.
     masks: Vec<(usize, Mask, usize)>,
     /// Filter plugins that must be run for each node.
-    asked: PluginSet,
+    per_node: PluginSet,
     state: CycleState,
 }
 
@@ -50,21 +50,25 @@ impl Algorithm {
         snapshot: &Snapshot,
         random: &mut Stream,
     ) -> Option<Result<Placement, Unplaced>> {
+        // A nominated Pod tries its node first, which the class knows nothing of.
         let is_nominated =
             !pod.nominated_node().is_empty() || snapshot.nomination_of(&pod.uid).is_some();
         if pod.demand.number == 0 || is_nominated {
             return None;
         }
+
         let (number, mut class, mut plugin_cache) = self.cache.take(profile, pod, snapshot);
         let mut topologies = std::mem::take(&mut self.cache.topologies);
         let mut context =
             BulkContext { pod, snapshot, topologies: &mut topologies, cache: &mut plugin_cache };
         let outcome = self.schedule_in_class(profile, &mut class, &mut context, pod, random);
+
         if let Some(Err(Unplaced::Unfit(_, state))) = &outcome
             && !state.is_partial
         {
             self.cache.current = Some(number);
         }
+
         self.cache.topologies = topologies;
         self.cache.put(pod, number, class, plugin_cache);
         outcome
@@ -81,17 +85,19 @@ impl Algorithm {
         if class.needs_slow_path {
             return None;
         }
+
         let snapshot = context.snapshot;
         class.update(profile, snapshot);
         let mut non_local = non_local(profile, class, context)?;
         let search = self.search_nodes(profile, class, &mut non_local, context);
         let diagnosis = diagnosis(class, &non_local, &search, snapshot.len());
+
         let feasible = search.feasible;
         Some(match feasible[..] {
             [] => {
                 let error = FitError { nodes: snapshot.len(), diagnosis };
                 let mut state = non_local.state;
-                state.is_partial = !non_local.masks.is_empty() || !non_local.asked.is_empty();
+                state.is_partial = !non_local.masks.is_empty() || !non_local.per_node.is_empty();
                 Err(Unplaced::Unfit(Box::new(error), state))
             }
             [only] => Ok(placement(snapshot, only, diagnosis, feasible)),
@@ -123,12 +129,15 @@ impl Algorithm {
         let mut feasible = std::mem::take(&mut self.buffers.feasible);
         feasible.reserve(wanted);
         let mut search = Search { feasible, codes: None, examined: 0, start, answers: Vec::new() };
-        if non_local.masks.is_empty() && non_local.asked.is_empty() {
+
+        if non_local.masks.is_empty() && non_local.per_node.is_empty() {
             let (before, after) = class.verdicts.split_at(start);
             search.collect(after, start, wanted);
             search.collect(before, 0, wanted);
         } else {
             let node_indexes = (start..nodes).chain(0..start);
+
+            // The cached verdicts stay those of the local plugins; the others are added to a copy.
             let mut codes = class.verdicts.clone();
             for node_index in node_indexes {
                 search.examined += 1;
@@ -150,6 +159,7 @@ impl Algorithm {
             }
             search.codes = Some(codes);
         }
+
         self.next_start = (self.next_start + search.examined) % nodes;
         search
     }
@@ -198,11 +208,11 @@ impl NonLocalAnswers {
         node_index: usize,
         answers: &mut Vec<(usize, Rejection)>,
     ) -> u16 {
-        if !self.asked.is_empty() {
+        if !self.per_node.is_empty() {
             let masked: usize = self.masks.iter().map(|(_, mask, _)| mask.answers.len()).sum();
             let node = context.snapshot.at(node_index);
             if let Err(answer) =
-                profile.filter_except(self.asked.complement(), &self.state, context.pod, node)
+                profile.filter_except(self.per_node.complement(), &self.state, context.pod, node)
             {
                 let number =
                     answers.iter().position(|known| *known == answer).unwrap_or_else(|| {
@@ -213,6 +223,7 @@ impl NonLocalAnswers {
                     .unwrap_or(FEASIBLE - 1);
             }
         }
+
         let mut verdicts = self.masks.iter().map(|(_, mask, first)| (mask.at(node_index), first));
         match verdicts.find(|(verdict, _)| *verdict != 0) {
             Some((verdict, first)) => {
@@ -234,15 +245,17 @@ fn non_local(
     let others = profile.plugins_where(|plugin| {
         plugin.as_bulk().is_none() && plugin.as_filter().is_some_and(|point| !point.is_local())
     });
+
     let mut state = class.state.clone();
-    let mut asked = PluginSet::default();
+    let mut per_node = PluginSet::default();
     // All plugins that must run for each node look only at volumes.
     if context.pod.demand.has_volumes {
         match profile.pre_filter_of(others, &mut state, context.pod, context.snapshot) {
-            PreFilterResult::All => asked = others.intersection(state.skip_filter.complement()),
+            PreFilterResult::All => per_node = others.intersection(state.skip_filter.complement()),
             PreFilterResult::Only(..) | PreFilterResult::Rejected(..) => return None,
         }
     }
+
     let mut masks = Vec::new();
     let mut first = class.patterns.len();
     for (index, plugin) in profile.plugins().filter(|(index, _)| bulk.contains(*index)) {
@@ -252,15 +265,23 @@ fn non_local(
             first += answers;
         }
     }
-    let is_plain = masks.is_empty() && asked.is_empty();
+
+    // A node is reported with the first plugin that rejects it. This path runs local plugins, then
+    // those for each node, then masks, which must be their order in the profile.
+    let is_plain = masks.is_empty() && per_node.is_empty();
     let first_non_local =
-        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(asked.first()).min();
+        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(per_node.first()).min();
     let is_ordered =
         class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
-            && asked.last().zip(masks.first()).is_none_or(|(asked, (plugin, ..))| asked < *plugin);
+            && per_node
+                .last()
+                .zip(masks.first())
+                .is_none_or(|(per_node, (plugin, ..))| per_node < *plugin);
+
+    // The counts behind the masks do not include nominated Pods.
     let has_nominations =
         !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
-    (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, asked, state })
+    (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, per_node, state })
 }
 
 /// Vectors that are reused for the next cycle. They have one entry per node, and new allocations
@@ -281,7 +302,8 @@ impl Clone for Buffers {
 impl Buffers {
     pub(super) fn reuse(&mut self, mut feasible: Vec<usize>, totals: Vec<i64>) {
         feasible.clear();
-        (self.feasible, self.totals) = (feasible, totals);
+        self.feasible = feasible;
+        self.totals = totals;
     }
 
     /// The weighted total score of each feasible node.
@@ -300,6 +322,7 @@ impl Buffers {
         totals.extend(
             feasible.iter().map(|node_index| class.absolute_scores[*node_index] + everywhere),
         );
+
         let raw = &mut self.raw;
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score() else { continue };
@@ -307,6 +330,7 @@ impl Buffers {
                 bulk.score(context, feasible, weight, &mut totals);
                 continue;
             }
+
             raw.clear();
             if let Some(known) = class.relative.iter().find(|one| one.plugin == index) {
                 if known.is_zero {
@@ -322,8 +346,11 @@ impl Buffers {
             } else {
                 continue;
             }
+
             point.normalize(state, raw);
-            totals.iter_mut().zip(&*raw).for_each(|(total, score)| *total += weight * score);
+            for (total, score) in totals.iter_mut().zip(&*raw) {
+                *total += weight * score;
+            }
         }
         totals
     }
@@ -350,19 +377,23 @@ fn diagnosis(
     let has_node_outcomes = nodes <= MAX_NODES_WITH_OUTCOMES || search.feasible.is_empty();
     let mut diagnosis =
         if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
+
+    // The common case: no examined node was rejected.
     if search.feasible.len() == search.examined {
         for range in search.ranges(nodes).into_iter().filter(|_| has_node_outcomes) {
             diagnosis.seen[range].fill(NodeOutcome::Feasible);
         }
         return Diagnosis { feasible: search.feasible.len(), ..diagnosis };
     }
+
     let answers = non_local
         .masks
         .iter()
         .flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
-    let asked = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
-    let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(asked).collect();
+    let per_node = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
+    let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(per_node).collect();
+
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];
     // Neighbouring nodes often have the same code, so runs of equal codes are counted at once.
@@ -375,6 +406,7 @@ fn diagnosis(
             code => counts[usize::from(code)] += length,
         }
     }
+
     let mut seen = vec![NodeOutcome::NotExamined; all.len()];
     for (code, ((plugin, rejection), count)) in
         all.into_iter().zip(counts).enumerate().filter(|(_, (_, count))| *count > 0)
@@ -389,6 +421,7 @@ fn diagnosis(
             count,
         });
     }
+
     if has_node_outcomes {
         for range in search.ranges(nodes) {
             let mut rest = &mut diagnosis.seen[range.clone()];

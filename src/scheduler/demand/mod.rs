@@ -11,6 +11,7 @@ pub mod term;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use podlab_engine::fnv;
 use podlab_model::core::{Container, PodSpec, Volume};
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
 use podlab_model::{LazyMeta, Meta, Pod, Resources};
@@ -174,11 +175,13 @@ impl Demands {
         if resized(pod).is_some() {
             return Arc::new(demand);
         }
+
         self.last += 1;
         demand.number = self.last;
         let demand = Arc::new(demand);
         self.by_hash.entry(hash).or_default().push(Arc::clone(&demand));
         self.order.push_back((hash, demand.number));
+
         if self.order.len() > MAX_DEMANDS
             && let Some((hash, number)) = self.order.pop_front()
             && let Some(all) = self.by_hash.get_mut(&hash)
@@ -194,15 +197,12 @@ impl Demands {
 
 /// A fast FNV-1a hash of namespace, labels and the requests of the first container.
 fn hash_of(pod: &Pod) -> u64 {
-    let fold = |hash: u64, text: &str| {
-        text.bytes()
-            .chain([0])
-            .fold(hash, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
-    };
-    let mut hash = fold(0xcbf2_9ce4_8422_2325, pod.metadata.namespace());
+    let fold = |hash: u64, text: &str| fnv::mix_64a(fnv::extend_64a(hash, text.as_bytes()), 0);
+    let mut hash = fold(fnv::BASIS_64, pod.metadata.namespace());
     for (key, value) in pod.metadata.label_map() {
         hash = fold(fold(hash, key), value);
     }
+
     let first = pod.spec.containers.first().and_then(|container| container.resources.as_ref());
     for (name, amount) in
         first.and_then(|resources| resources.requests.as_ref()).into_iter().flatten()

@@ -60,10 +60,9 @@ pub enum Counterfactual {
         /// Whether it is an anti-affinity term.
         is_anti: bool,
         key: String,
-        /// Without its host ports.
         nodes: Vec<Arc<str>>,
     },
-    /// The ports.
+    /// Without its host ports.
     WithoutHostPorts { ports: Vec<i32>, nodes: Vec<Arc<str>> },
     /// If another Pod is deleted.
     AfterDeleting {
@@ -104,13 +103,16 @@ impl Scheduler {
 /// What would make `pod` schedulable.
 #[must_use]
 pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Vec<Counterfactual> {
+    // A copy, so that asking leaves the scheduler as it is.
     let mut snapshot = snapshot.clone();
     snapshot.refresh();
+
     let gates: Vec<String> =
         pod.pod.spec.scheduling_gates.iter().flatten().map(|gate| gate.name.clone()).collect();
     if !gates.is_empty() {
         return vec![Counterfactual::WithoutGates { gates }];
     }
+
     let check = FitCheck::new(profile, &snapshot, pod);
     if let Some(reason) = check.pre_filter_rejection() {
         return check.without_claims(reason).into_iter().collect();
@@ -118,6 +120,7 @@ pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Ve
     if snapshot.nodes().any(|node| check.fits(node)) {
         return Vec::new();
     }
+
     let mut found: BTreeSet<Counterfactual> = BTreeSet::new();
     found.extend(check.with_smaller_requests());
     found.extend(check.with_tolerations());

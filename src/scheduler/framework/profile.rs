@@ -140,17 +140,17 @@ impl Profile {
         self.pre_filter_of(PluginSet::default().complement(), state, pod, snapshot)
     }
 
-    /// The same, but only with the plugins in `asked`.
+    /// The same, but only with the plugins in `plugins`.
     pub fn pre_filter_of(
         &self,
-        asked: PluginSet,
+        plugins: PluginSet,
         state: &mut CycleState,
         pod: &PodInfo,
         snapshot: &Snapshot,
     ) -> PreFilterResult {
         let mut only: Option<BTreeSet<Arc<str>>> = None;
         let mut by = Vec::new();
-        for (index, plugin) in self.plugins().filter(|(index, _)| asked.contains(*index)) {
+        for (index, plugin) in self.plugins().filter(|(index, _)| plugins.contains(*index)) {
             let Some(point) = plugin.as_pre_filter() else { continue };
             match point.pre_filter(state, pod, snapshot) {
                 PreFilterOutcome::Run => {}
@@ -158,6 +158,7 @@ impl Profile {
                 PreFilterOutcome::Reject(rejection) => {
                     return PreFilterResult::Rejected(index, rejection);
                 }
+                // A node must be allowed by every plugin that names nodes.
                 PreFilterOutcome::Nodes(nodes) => {
                     let common =
                         only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);
@@ -172,6 +173,7 @@ impl Profile {
                 }
             }
         }
+
         by.sort_unstable();
         only.map_or(PreFilterResult::All, |nodes| PreFilterResult::Only(nodes, by))
     }
@@ -213,9 +215,9 @@ impl Profile {
     #[must_use]
     pub fn plugins_where(&self, holds: impl Fn(&dyn Plugin) -> bool) -> PluginSet {
         let mut set = PluginSet::default();
-        self.plugins()
-            .filter(|(_, plugin)| holds(*plugin))
-            .for_each(|(index, _)| set.insert(index));
+        for (index, _) in self.plugins().filter(|(_, plugin)| holds(*plugin)) {
+            set.insert(index);
+        }
         set
     }
 
@@ -245,6 +247,7 @@ impl Profile {
         node: &NodeInfo,
         snapshot: &Snapshot,
     ) -> Result<(), (usize, Rejection)> {
+        // Room that was made for a nominated Pod is not given to one of lower priority.
         let matters =
             |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
@@ -257,6 +260,8 @@ impl Profile {
             }
             self.filter_except(skipped, &state, pod, &node)?;
         }
+
+        // A nominated Pod may never come, so an affinity must not rest on it.
         self.filter_except(skipped, state, pod, node)
     }
 

@@ -61,11 +61,13 @@ pub fn preempt(
     if let Some(text) = ineligible(context) {
         return Err(PostFilterFailure { text: text.to_owned(), is_nomination_kept: true });
     }
+
     let potential = context.diagnosis.resolvable();
     let wanted = enough(potential.len());
     let own = RefCell::default();
     let mut tried = context.dry_runs.unwrap_or(&own).borrow_mut();
     tried.resize(context.snapshot.len(), context.snapshot.budgets.epoch);
+
     let mut best: Option<(Cost, usize)> = None;
     let mut found = 0;
     let mut has_no_violation = false;
@@ -74,7 +76,7 @@ pub fn preempt(
     for node_index in after.iter().chain(before).copied() {
         if let Some(cost) = tried.cost_at(context, &mut state, node_index) {
             found += 1;
-            has_no_violation |= cost.0 == 0;
+            has_no_violation |= cost.violations == 0;
             if best.is_none_or(|(least, _)| cost < least) {
                 best = Some((cost, node_index));
             }
@@ -84,6 +86,7 @@ pub fn preempt(
             break;
         }
     }
+
     if let Some((cost, node_index)) = best
         && let Some(chosen) = tried.candidate(node_index)
     {
@@ -92,6 +95,7 @@ pub fn preempt(
             if potential.len() <= MAX_COMPARED { rivals(&tried, cost, others) } else { Vec::new() };
         return Ok(Candidate { rivals, ..chosen.clone() });
     }
+
     let refusals: Vec<&Rejection> =
         potential.iter().filter_map(|node_index| tried.rejection(*node_index)).collect();
     Err(PostFilterFailure {
@@ -119,16 +123,18 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
     if pod.pod.spec.preemption_policy.as_deref() == Some("Never") {
         return Some(NEVER);
     }
+
+    // While its victims are still terminating, a Pod must not evict more for the same room.
     let nominated = context.snapshot.node(pod.nominated_node())?;
     let index = context.snapshot.index_of(&nominated.name)?;
-    let is_hopeless = context
+    let is_unresolvable = context
         .diagnosis
         .rejection(index)
         .is_some_and(|pattern| pattern.rejection.code == Code::UnschedulableAndUnresolvable);
     let leaves = |other: &Arc<PodInfo>| {
         other.priority() < pod.priority() && is_leaving_for_another(&other.pod)
     };
-    (!is_hopeless && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
+    (!is_unresolvable && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {

@@ -67,14 +67,18 @@ impl Controller for AttachDetach {
             Object::Pod(_) | Object::Node(_) => return,
             Object::VolumeAttachment(attachment) => &attachment.spec.node_name,
             _ => {
-                return caches
-                    .all::<Pod>()
-                    .filter(|pod| desired::may_need_disks(pod))
-                    .for_each(|pod| add(pod.node_name()));
+                for pod in caches.all::<Pod>().filter(|pod| desired::may_need_disks(pod)) {
+                    add(pod.node_name());
+                }
+                return;
             }
         };
+
+        // The change may have freed a disk that another node waits for.
         add(changed);
-        self.waiting.keys().for_each(|node| add(node));
+        for node in self.waiting.keys() {
+            add(node);
+        }
     }
 
     fn reconcile(
@@ -87,12 +91,14 @@ impl Controller for AttachDetach {
         if !std::mem::replace(&mut self.is_populated, true) {
             self.populate(caches, ctx);
         }
+
         let node = caches.get::<Node>("", &key.name);
         let desired = node.map(|_| desired::volumes_of(&key.name, caches)).unwrap_or_default();
         let mut own = self.actual.remove(&key.name).unwrap_or_default();
         own.retain(|_, attachment| !attachment.is_gone(caches));
         let new: Vec<_> = desired.iter().filter(|(device, _)| !own.contains_key(*device)).collect();
         own.extend(self.grant(key, new, caches, recorder, ctx));
+
         let next: Vec<_> = own
             .iter_mut()
             .map(|(device, one)| one.advance(desired.get(device), caches, recorder, ctx))
@@ -104,11 +110,14 @@ impl Controller for AttachDetach {
         if !own.is_empty() {
             self.actual.insert(Arc::clone(&key.name), own);
         }
+
         // The kubelet must stop mounting a disk before the driver detaches it.
-        let mut plan = match node.is_some_and(|node| listed_volumes(node) != attached) {
-            true => Plan::call(patch_status(key, &json!({"volumesAttached": attached}), ctx)),
-            false => Plan::none(),
+        let mut plan = if node.is_some_and(|node| listed_volumes(node) != attached) {
+            Plan::call(patch_status(key, &json!({"volumesAttached": attached}), ctx))
+        } else {
+            Plan::none()
         };
+
         let timers = next.iter().filter_map(|next| next.wake_at).map(|at| at.since(ctx.now));
         plan.requeue_after =
             timers.chain(self.waiting.contains_key(&key.name).then_some(BUSY_RETRY)).min();
@@ -141,10 +150,11 @@ impl AttachDetach {
                 add(&object.spec.node_name, &device, State::attaching(ctx.now));
             }
         }
+
         for node in caches.all::<Node>() {
-            listed_volumes(node)
-                .iter()
-                .for_each(|volume| add(node.metadata.name(), &volume.name, State::Attached));
+            for volume in listed_volumes(node) {
+                add(node.metadata.name(), &volume.name, State::Attached);
+            }
         }
     }
 
@@ -161,6 +171,8 @@ impl AttachDetach {
         let reported = self.waiting.remove(&node.name).unwrap_or_default();
         let mut granted = Vec::new();
         for (device, desired) in new {
+            // ReadWriteOnce is a limit on nodes, not on Pods. It holds until the detach is
+            // complete.
             let holder = self
                 .actual
                 .iter()
@@ -173,6 +185,7 @@ impl AttachDetach {
                 ));
                 continue;
             };
+
             for pod in &desired.pods {
                 let waiter = (pod.metadata.uid().to_owned(), device.clone());
                 if !reported.contains(&waiter) {

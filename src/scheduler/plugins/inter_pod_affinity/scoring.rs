@@ -25,12 +25,13 @@ impl InterPodAffinity {
         let own = &pod.demand.terms;
         let others = &other.demand.terms;
         let preferences = own.preferred.iter().map(|(weight, term)| (term, *weight, other));
+        // Another Pod's required affinity for this one counts as a preference to run near it.
         let required = others.affinity.iter().map(|term| (term, self.hard_affinity_weight, pod));
         let others_preferences = others.preferred.iter().map(|(weight, term)| (term, *weight, pod));
         let all = preferences
             .chain(required.filter(|(_, weight, _)| *weight > 0))
             .chain(others_preferences);
-        all.filter(|(term, _, meant)| term.matches(&meant.pod, namespaces))
+        all.filter(|(term, _, target)| term.matches(&target.pod, namespaces))
             .map(|(term, weight, _)| (term, weight))
             .collect()
     }
@@ -53,6 +54,7 @@ impl Score for InterPodAffinity {
         if !self.has_preferences(pod, snapshot) {
             return false;
         }
+
         let has_own = !pod.demand.terms.preferred.is_empty();
         let mut scores = Domains::new();
         for node in snapshot.nodes() {
@@ -66,6 +68,7 @@ impl Score for InterPodAffinity {
                 }
             }
         }
+
         let is_any = !scores.is_empty();
         state.write(DomainScores(scores));
         is_any
@@ -84,14 +87,11 @@ impl Score for InterPodAffinity {
 
 /// The lowest score becomes 0 and the highest 100. If all are equal, they become 0.
 pub(super) fn normalize(scores: &mut [i64]) {
-    let least = scores.iter().copied().min().unwrap_or(0);
-    let most = scores.iter().copied().max().unwrap_or(0);
+    let min = scores.iter().copied().min().unwrap_or(0);
+    let max = scores.iter().copied().max().unwrap_or(0);
     for score in scores {
-        let share = if most > least {
-            100.0 * ((*score - least) as f64 / (most - least) as f64)
-        } else {
-            0.0
-        };
+        let share =
+            if max > min { 100.0 * ((*score - min) as f64 / (max - min) as f64) } else { 0.0 };
         *score = share as i64;
     }
 }
