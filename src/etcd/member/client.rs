@@ -39,6 +39,7 @@ impl<V: Value> Member<V> {
         if !self.raft.is_running() {
             return out.push(Effect::ReadReady { request, result: Err(EtcdError::Stopped) });
         }
+
         let number = self.requests.add(now, request, Kind::Read);
         self.raft.read_index(now, number, &mut self.outputs);
         self.process_outputs(now, out);
@@ -68,6 +69,7 @@ impl<V: Value> Member<V> {
         if self.raft.commit() > self.raft.applied() + APPLY_GAP_MAX {
             return Err(EtcdError::TooManyRequests);
         }
+
         let size = txn.size();
         if size > REQUEST_BYTES_MAX {
             return Err(EtcdError::RequestTooLarge);
@@ -104,6 +106,7 @@ impl<V: Value> Member<V> {
         if self.reject_if_stopped(request, out) {
             return;
         }
+
         let number = self.requests.add(now, request, Kind::Maintenance);
         self.propose_numbered(now, number, action);
         self.process_outputs(now, out);

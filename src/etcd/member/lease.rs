@@ -49,6 +49,7 @@ impl<V: Value> Member<V> {
         if self.reject_if_stopped(request, out) {
             return;
         }
+
         let number = self.requests.add(now, request, Kind::Renew(id));
         self.forward_renewal(now, number, id, out);
     }

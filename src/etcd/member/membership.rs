@@ -24,6 +24,7 @@ impl<V: Value> Member<V> {
         if let Err(error) = self.check_change(change) {
             return out.push(Effect::AdminDone { request, result: Err(error) });
         }
+
         let number = self.requests.add(now, request, Kind::Maintenance);
         self.raft.propose(now, number, Proposal::Change(change), &mut self.outputs);
         self.process_outputs(now, out);
@@ -46,6 +47,7 @@ impl<V: Value> Member<V> {
         if !self.raft.configuration().is_voter(to) {
             return Err(EtcdError::BadLeaderTransferee);
         }
+
         self.raft.transfer_leadership(now, to, &mut self.outputs);
         self.process_outputs(now, out);
         Ok(())
@@ -91,10 +93,12 @@ impl<V: Value> Member<V> {
         if self.raft.role() != Role::Leader {
             return Ok(());
         }
+
         let started = |id| {
             id == self.id() || self.raft.progress(id).is_some_and(|progress| progress.matched > 0)
         };
         let next = configuration.with_change(change);
+        // Growing from one member to two always needs the new one for a quorum, so it is exempt.
         let from_one_to_two =
             matches!(change, Change::AddVoter(_)) && configuration.voters.len() == 1;
         if !from_one_to_two && !next.has_quorum(started) {

@@ -66,6 +66,7 @@ impl<V: Value> Member<V> {
             // snapshot.
             raft.compact_log();
         }
+
         Self::from_raft(raft)
     }
 
@@ -155,6 +156,7 @@ impl<V: Value> Member<V> {
         if !self.raft.is_running() {
             return;
         }
+
         self.peers.record_message(now, from);
         match message {
             Message::Raft(message) => self.raft.receive(now, from, message, &mut self.outputs),
@@ -175,11 +177,13 @@ impl<V: Value> Member<V> {
         if !self.raft.is_running() {
             return;
         }
+
         self.raft.wake(now, &mut self.outputs);
         self.process_outputs(now, out);
         self.revoke_expired(now);
         self.retry_reads(now);
         self.process_outputs(now, out);
+
         self.expire_requests(now, out);
         if self.cancel_watches_at.take_if(|end| *end <= now).is_some() {
             out.push(Effect::WatchesCancelled);
@@ -192,6 +196,7 @@ impl<V: Value> Member<V> {
         if !self.raft.is_running() {
             return None;
         }
+
         let requests =
             self.requests.next_due(request_timeout(self.raft.settings().election_timeout));
         let due = [self.raft.next_wake(), requests, self.lessor.next_due(), self.cancel_watches_at];

@@ -16,6 +16,7 @@ pub(super) const NO_LEADER_MAX: u64 = 3;
 
 impl<V: Value> Member<V> {
     pub(super) fn process_outputs(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
+        // Handling an output can produce more, such as the proposal of an alarm.
         while !self.outputs.is_empty() {
             let mut outputs = std::mem::take(&mut self.outputs);
             for output in outputs.drain(..) {
@@ -27,6 +28,7 @@ impl<V: Value> Member<V> {
                     Output::Readable(numbers) => self.on_readable(&numbers, out),
                     Output::Configured(proposal) => self.on_configured(proposal, out),
                     Output::Restored => {
+                        // The snapshot brought the leader's quota with it.
                         self.raft.machine_mut().set_quota(self.quota);
                         self.reset_lease_timers(now);
                         out.push(Effect::SnapshotInstalled { revision: self.store().revision() });
@@ -35,6 +37,7 @@ impl<V: Value> Member<V> {
                     Output::RoleChanged => self.on_role_changed(now, out),
                 }
             }
+
             // Reuses the allocation.
             outputs.append(&mut self.outputs);
             self.outputs = outputs;
@@ -46,22 +49,27 @@ impl<V: Value> Member<V> {
         if let Some(event) = events.first() {
             out.push(Effect::Applied { revision: event.revision, events: events.into() });
         }
+
         match &result {
             Ok(ApplyResponse::Granted(id, ttl)) if self.is_leader() => {
                 self.lessor.set(*id, now + *ttl)
             }
             Ok(ApplyResponse::Revoked(id)) => self.lessor.remove(*id),
+            // The put has been applied, yet the client is told that the database is full.
             Ok(ApplyResponse::Txn(_, Puts::Some)) if !self.store().backend().fits_quota(0) => {
                 self.raise_no_space(now);
                 result = Err(EtcdError::NoSpace);
             }
             _ => {}
         }
+
+        // Every member applies the entry; only the one that took the request answers.
         if proposal.origin != self.id() {
             return;
         }
         let Some(pending) = self.requests.take(proposal.number) else { return };
         let request = pending.request;
+
         let admin_response = match result {
             Ok(ApplyResponse::Txn(response, _)) => {
                 return out.push(Effect::TxnDone { request, result: Ok(response) });
@@ -108,16 +116,20 @@ impl<V: Value> Member<V> {
             self.role = role;
             self.reset_lease_timers(now);
         }
+
         if leader == self.leader {
             return;
         }
+
         self.leader = leader;
         if leader.is_none() {
             self.cancel_watches_at =
                 Some(now + self.raft.settings().election_timeout * NO_LEADER_MAX);
             return;
         }
+
         (self.leader_elected, self.cancel_watches_at) = (now, None);
+        // The old leader will not answer these reads.
         let reads = self.requests.iter().filter(|(_, kind)| *kind == Kind::Read);
         for number in reads.map(|(number, _)| number).collect::<Vec<_>>() {
             self.fail(number, EtcdError::LeaderChanged, out);

@@ -20,9 +20,11 @@ impl SeenProposals {
             self.below += 1;
             return true;
         }
+
         if number < self.below || !self.above.insert(number) {
             return false;
         }
+
         if self.above.len() > GAP_MAX {
             self.below = self.above.first().copied().unwrap_or(self.below);
         }

@@ -18,9 +18,11 @@ impl<M: StateMachine> Raft<M> {
     ) -> bool {
         if message.term > self.term {
             match &message.body {
+                // A member that was cut off must not unseat a leader that still works.
                 Body::Vote { reason: CampaignReason::Timeout, .. } if self.has_live_leader(now) => {
                     return false;
                 }
+                // These carry a term that nobody has entered yet.
                 Body::Vote { vote_kind: VoteKind::PreVote, .. }
                 | Body::VoteReply { vote_kind: VoteKind::PreVote, granted: true } => {}
                 Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
@@ -43,6 +45,7 @@ impl<M: StateMachine> Raft<M> {
             }
             return false;
         }
+
         true
     }
 
@@ -67,10 +70,13 @@ impl<M: StateMachine> Raft<M> {
             }
         };
         let granted = can_vote && self.log.is_no_newer_than(last_term, last_index);
+
         if granted && vote_kind == VoteKind::Vote {
             self.vote = Some(from);
             self.reset_election_timer(now);
         }
+
+        // A granted pre-vote repeats the proposed term; with ours, the candidate would ignore it.
         let term = if granted { term } else { self.term };
         self.outbox
             .push((from, MessageOf::<M> { term, body: Body::VoteReply { vote_kind, granted } }));
@@ -90,6 +96,7 @@ impl<M: StateMachine> Raft<M> {
             Role::Candidate => vote_kind == VoteKind::Vote,
             _ => false,
         };
+
         if is_expected {
             self.votes.insert(from, granted);
             self.count_votes(now);
@@ -135,12 +142,14 @@ impl<M: StateMachine> Raft<M> {
     fn request_votes(&mut self, now: SimTime, vote_kind: VoteKind, reason: CampaignReason) {
         self.votes = [(self.id, true)].into();
         let term = if vote_kind == VoteKind::PreVote { self.term.next() } else { self.term };
+
         let last_index = self.log.last_index();
         let last_term = self.log.last_term();
         for to in self.configuration.voters.iter().copied().filter(|id| *id != self.id) {
             let body = Body::Vote { vote_kind, last_index, last_term, reason };
             self.outbox.push((to, MessageOf::<M> { term, body }));
         }
+
         self.count_votes(now);
     }
 
@@ -149,6 +158,8 @@ impl<M: StateMachine> Raft<M> {
         let others = self.configuration.members().filter(|id| *id != self.id);
         let due = (now + self.settings.heartbeat, now + self.settings.election_timeout);
         self.leadership = Some(LeaderState::new(others, self.log.last_index(), due));
+
+        // Entries of earlier terms can be committed only behind one of this term.
         self.log.append(self.term, Payload::Empty);
     }
 

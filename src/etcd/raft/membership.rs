@@ -17,11 +17,13 @@ impl<M: StateMachine> Raft<M> {
         if leadership.configuration_pending > self.applied {
             return;
         }
+
         let configuration = self.configuration.with_change(change);
         // The proposer may have checked the change against an older configuration.
         if configuration.voters.is_empty() {
             return;
         }
+
         let proposal = Some(ProposalId { origin, number });
         leadership.configuration_pending =
             self.log.append(self.term, Payload::Configuration { configuration, proposal });
@@ -35,13 +37,16 @@ impl<M: StateMachine> Raft<M> {
     ) {
         let was_member = self.configuration.contains(self.id);
         self.configuration = configuration;
+
         if let Some(leadership) = &mut self.leadership {
             let next = self.log.last_index() + 1;
             leadership.progress.retain(|id, _| self.configuration.contains(*id));
+            // A leader without followers runs no timers, so they start from now.
             if leadership.progress.is_empty() {
                 leadership.heartbeat_due = now;
                 leadership.quorum_check_due = now + self.settings.election_timeout;
             }
+
             for id in self.configuration.members().filter(|id| *id != self.id) {
                 // A new member counts as active until the next quorum check.
                 leadership
@@ -50,6 +55,7 @@ impl<M: StateMachine> Raft<M> {
                     .or_insert_with(|| Progress { active: true, ..Progress::probing(next) });
             }
         }
+
         if was_member && !self.configuration.contains(self.id) {
             self.become_follower(now, self.term, None);
             out.push(Output::Removed);
@@ -68,6 +74,7 @@ impl<M: StateMachine> Raft<M> {
             leadership.transferee = Some(to);
             self.maybe_send_timeout_now(to);
         }
+
         self.process_ready(now, out);
     }
 
@@ -76,6 +83,7 @@ impl<M: StateMachine> Raft<M> {
     pub fn force_new_cluster(&mut self) {
         self.crash();
         self.log.truncate(self.commit + 1);
+
         let configuration = Configuration::from_voters([self.id]);
         let payload =
             Payload::Configuration { configuration: configuration.clone(), proposal: None };

@@ -94,6 +94,7 @@ impl<M: StateMachine> Raft<M> {
             Payload::Configuration { configuration: configuration.clone(), proposal: None };
         raft.term = Term(1);
         raft.commit = raft.log.append(raft.term, payload);
+
         (raft.applied, raft.configuration) = (raft.commit, configuration);
         raft.disk = Disk::new(settings.fsync, raft.commit, raft.hard_state());
         raft
@@ -135,12 +136,15 @@ impl<M: StateMachine> Raft<M> {
         if self.running {
             return;
         }
+
         self.running = true;
         self.last_leader_contact = now;
+
         // The first election timeout is fast-forwarded by all but one heartbeat interval
         // (`InitialElectionTickAdvance`).
         let advanced = self.settings.election_timeout.saturating_sub(self.settings.heartbeat);
         self.election_due = now + self.random_timeout().saturating_sub(advanced);
+
         self.process_ready(now, out);
         if self.configuration.voters.len() == 1 && self.is_promotable() {
             self.campaign(now);
@@ -154,7 +158,9 @@ impl<M: StateMachine> Raft<M> {
         self.disk.crash();
         self.log.truncate(self.disk.stable_index + 1);
         (self.term, self.vote) = (self.disk.stable.term, self.disk.stable.vote);
+        // What has been applied was committed, even if the disk has an older commit index.
         self.commit = self.disk.stable.commit.min(self.log.last_index()).max(self.applied);
+
         (self.role, self.leader, self.leadership) = (Role::Follower, None, None);
         self.votes.clear();
         self.proposals.clear();
@@ -198,6 +204,7 @@ impl<M: StateMachine> Raft<M> {
         if !self.running {
             return;
         }
+
         if self.accepts_term(now, from, &message) {
             self.step(now, from, message, out);
         }
@@ -209,12 +216,15 @@ impl<M: StateMachine> Raft<M> {
         if !self.running {
             return;
         }
+
         if let Some(elapsed) = self.disk.finish_write(now) {
             self.after_write(elapsed, out);
         }
+        // A member that waits for its disk does nothing else.
         if self.disk.busy_until().is_none() {
             self.fire_timers(now);
         }
+
         self.process_ready(now, out);
     }
 

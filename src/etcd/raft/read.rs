@@ -64,6 +64,7 @@ impl<M: StateMachine> Raft<M> {
         if self.reads.queued.is_empty() {
             return;
         }
+
         let numbers = std::mem::take(&mut self.reads.queued);
         match self.leader {
             Some(leader) if leader == self.id => self.on_read_index(leader, numbers),
@@ -94,10 +95,13 @@ impl<M: StateMachine> Raft<M> {
         if reads.is_empty() {
             return;
         }
+
         leadership.read_round += 1;
         let round = leadership.read_round;
         let unconfirmed = |(origin, numbers)| Unconfirmed { round, index, origin, numbers };
         self.reads.unconfirmed.extend(reads.into_iter().map(unconfirmed));
+
+        // Another member may lead by now, so a quorum has to confirm this round first.
         self.send_heartbeats();
         self.confirm_reads();
     }
@@ -111,6 +115,7 @@ impl<M: StateMachine> Raft<M> {
             |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
         let quorum_round =
             self.configuration.quorum_index(|id| if id == own_id { latest } else { confirmed(id) });
+
         while let Some(read) =
             self.reads.unconfirmed.pop_front_if(|read| read.round <= quorum_round)
         {

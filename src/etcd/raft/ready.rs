@@ -57,13 +57,16 @@ impl<M: StateMachine> Raft<M> {
             self.process_queued_proposals();
             self.process_queued_reads();
             self.advance_commit();
+
             if self.leadership.is_some() {
                 self.queue_appends(now);
                 self.flush(out);
             }
+
             let applied = self.apply(now, out);
             if self.disk.needs_write(self.log.last_index(), self.hard_state()) {
                 self.disk.start_write(now, self.log.last_index(), self.hard_state());
+                // A vote or an acknowledgement must not leave before what it promises is on disk.
                 self.awaiting_fsync.append(&mut self.outbox);
                 if let Some(elapsed) = self.disk.finish_write(now) {
                     self.after_write(elapsed, out);
@@ -75,6 +78,7 @@ impl<M: StateMachine> Raft<M> {
                 }
             }
         }
+
         self.report_role_change(out);
     }
 
@@ -116,6 +120,8 @@ impl<M: StateMachine> Raft<M> {
                 }
             }
         }
+
+        // Some applied entries stay, so that a slow follower does not need a snapshot.
         if self.applied + 1
             >= self.log.first_index()
                 + self.settings.snapshot_count
@@ -123,6 +129,7 @@ impl<M: StateMachine> Raft<M> {
         {
             self.log.compact(self.applied - self.settings.catch_up_entries);
         }
+
         let readable = self.reads.take_ready(self.applied);
         if !readable.is_empty() {
             out.push(Output::Readable(readable));

@@ -16,6 +16,7 @@ impl<M: StateMachine> Raft<M> {
         if self.proposals.is_empty() {
             return;
         }
+
         match (&self.leadership, self.leader) {
             (Some(leadership), _) if leadership.transferee.is_none() => {
                 let mut proposals = std::mem::take(&mut self.proposals);
@@ -65,10 +66,13 @@ impl<M: StateMachine> Raft<M> {
             if !progress.should_send(last_index, self.commit) {
                 continue;
             }
+
             if let Some(body) = self.append_for(progress) {
                 progress.on_sent(last_index, self.commit);
                 self.send(*to, body);
             } else if progress.active {
+                // The entries are compacted. A snapshot is large, so only a member that answers
+                // gets one.
                 progress.state = ProgressState::Snapshot { index: self.applied, since: now };
                 self.send(*to, Body::Snapshot(Arc::new(self.snapshot())));
             }
@@ -104,16 +108,19 @@ impl<M: StateMachine> Raft<M> {
             // A stale append: entries up to the commit index never change.
             return self.send(leader, Body::Appended(self.commit));
         }
+
         if self.log.term_at(previous_index) != Some(previous_term) {
             let (hint_index, hint_term) =
                 self.log.find_conflict_by_term(previous_index, previous_term);
             return self.send(leader, Body::Rejected { previous_index, hint_index, hint_term });
         }
+
         let last_new = previous_index + entries.len() as Index;
         for entry in entries {
             match self.log.term_at(entry.index) {
                 Some(term) if term == entry.term => continue,
                 Some(_) => {
+                    // An earlier leader wrote this entry and never committed it.
                     assert!(entry.index > self.commit, "a committed entry would be overwritten");
                     self.log.truncate(entry.index);
                     self.disk.truncate(entry.index);
@@ -122,6 +129,8 @@ impl<M: StateMachine> Raft<M> {
             }
             self.log.push(entry);
         }
+
+        // Entries beyond those just sent may still differ from the leader's.
         self.commit = self.commit.max(commit.min(last_new));
         self.send(leader, Body::Appended(last_new));
     }
@@ -149,12 +158,15 @@ impl<M: StateMachine> Raft<M> {
         let last_index = self.log.last_index();
         let snapshot_timeout = self.settings.election_timeout;
         let Some(progress) = self.progress_mut(from) else { return };
+
         progress.on_heartbeat_reply(last_index);
         progress.read_round = progress.read_round.max(round);
+        // The member answers, but has not taken the snapshot: assume that it was lost.
         if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout)
         {
             progress.become_probe();
         }
+
         self.confirm_reads();
     }
 
@@ -167,6 +179,7 @@ impl<M: StateMachine> Raft<M> {
             |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
         let agreed =
             self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
+
         if agreed > self.commit && self.log.term_at(agreed) == Some(self.term) {
             self.commit = agreed;
             self.start_postponed_reads();
@@ -182,12 +195,14 @@ impl<M: StateMachine> Raft<M> {
         if snapshot.index <= self.commit {
             return self.send(leader, Body::Appended(self.commit));
         }
+
         if self.log.term_at(snapshot.index) == Some(snapshot.term) {
             // The log already covers the snapshot, and later entries may have been acknowledged:
             // only advance the commit index.
             self.commit = snapshot.index;
             return self.send(leader, Body::Appended(snapshot.index));
         }
+
         self.log = super::log::Log::starting_after(snapshot.index, snapshot.term);
         (self.commit, self.applied) = (snapshot.index, snapshot.index);
         self.machine = snapshot.state.clone();

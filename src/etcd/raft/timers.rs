@@ -21,6 +21,7 @@ impl<M: StateMachine> Raft<M> {
         if self.next_timer().is_none_or(|due| due > now) {
             return;
         }
+
         let Some(leadership) = &mut self.leadership else {
             if self.is_promotable() {
                 self.campaign(now)
@@ -29,6 +30,7 @@ impl<M: StateMachine> Raft<M> {
             }
             return;
         };
+
         if leadership.heartbeat_due <= now {
             leadership.heartbeat_due = now + self.settings.heartbeat;
             self.send_heartbeats();
@@ -40,6 +42,7 @@ impl<M: StateMachine> Raft<M> {
         let Some(leadership) = &self.leadership else { return };
         let round = leadership.read_round;
         let commit = self.commit;
+        // A follower may commit only what is known to match the leader's log.
         let due: Vec<_> =
             leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
         for (to, commit) in due {
@@ -54,14 +57,18 @@ impl<M: StateMachine> Raft<M> {
         if leadership.quorum_check_due > now {
             return;
         }
+
         leadership.quorum_check_due = now + self.settings.election_timeout;
+        // A transfer that has not finished by now is given up.
         leadership.transferee = None;
+
         let own_id = self.id;
         let progress = &mut leadership.progress;
         let alive = self
             .configuration
             .has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));
         progress.values_mut().for_each(|progress| progress.active = false);
+
         if !alive {
             self.become_follower(now, self.term, None);
         }

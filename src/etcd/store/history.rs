@@ -65,6 +65,7 @@ impl<V: Clone> History<V> {
             Some(directory) => (self.by_directory.get(directory), 0..0),
             None => (None, first..self.events.end()),
         };
+
         let indexed = indexed
             .into_iter()
             .flat_map(move |all| all.iter_from(all.partition_point(|at| *at < first)));
@@ -84,6 +85,7 @@ impl<V: Clone> History<V> {
         range: &KeyRange,
         revision: Revision,
     ) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
+        // Newest first, so that for each key its earliest later change is what remains.
         let later = self.range_since(range, revision.next()).rev();
         later.map(|event| (event.key.clone(), event.previous.clone())).collect()
     }

@@ -60,10 +60,12 @@ impl<V> Keyspace<V> {
             self.len += 1;
             return None;
         };
+
         let at = match position.in_leaf {
             Ok(at) => return Some(leaf.replace(at, make(Some(leaf.at(at))))),
             Err(at) => at,
         };
+
         leaf.insert(at, make(None));
         self.len += 1;
         if leaf.len() == LEAF_MAX {
@@ -80,6 +82,7 @@ impl<V> Keyspace<V> {
         let leaf = self.leaves.get_mut(number)?;
         let removed = leaf.remove(leaf.search(key).ok()?);
         self.len -= 1;
+
         match leaf.len() {
             0 => drop(self.leaves.remove(number)),
             1..LEAF_MIN => self.merge_with_next(number),

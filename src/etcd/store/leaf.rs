@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use super::key_value::{Key, KeyValue};
 
-/// A search reads every so many abbreviations, then those in between. Reads that do not depend on
-/// each other overlap in time.
+/// A search reads every `STRIDE`th abbreviation, then those in between. Unlike the reads of a
+/// binary search these do not depend on each other, so the processor can overlap them.
 const STRIDE: usize = 12;
 
 /// The start of a key, as numbers that sort as it does.
@@ -31,7 +31,7 @@ impl Head {
 pub(super) struct Leaf<V> {
     first_key: Key,
     first_key_head: Head,
-    /// All keys agree in so many bytes.
+    /// The length of the prefix that all keys share, in bytes.
     prefix_len: usize,
     entries: Arc<Vec<(u64, Arc<KeyValue<V>>)>>,
 }
@@ -45,6 +45,7 @@ impl<V> Leaf<V> {
         let entries = entries
             .into_iter()
             .map(|entry| (abbreviation(&entry.key.as_bytes()[prefix_len..]), entry));
+
         Self {
             first_key_head: Head::of(&first_key),
             first_key,
@@ -73,6 +74,7 @@ impl<V> Leaf<V> {
         let Some(wanted) = self.abbreviate(key) else {
             return Err(if *key < *self.first_key { 0 } else { self.len() });
         };
+
         let strides = self
             .entries
             .chunks_exact(STRIDE)
@@ -80,6 +82,8 @@ impl<V> Leaf<V> {
             .count();
         let stride = self.entries[strides * STRIDE..].iter().take(STRIDE);
         let start = strides * STRIDE + stride.filter(|(short, _)| *short < wanted).count();
+
+        // Only among equal abbreviations do the keys themselves have to be read.
         let equal = self.entries[start..].iter().take_while(|(short, _)| *short == wanted).count();
         let found =
             self.entries[start..start + equal].binary_search_by(|(_, entry)| (*entry.key).cmp(key));
@@ -101,11 +105,13 @@ impl<V> Leaf<V> {
 
     pub(super) fn insert(&mut self, at: usize, entry: Arc<KeyValue<V>>) {
         let Some(short) = self.abbreviate(&entry.key) else {
+            // The shared prefix gets shorter, so all abbreviations change.
             let mut all: Vec<_> = self.iter().cloned().collect();
             all.insert(at, entry);
             *self = Self::new(all);
             return;
         };
+
         if at == 0 {
             (self.first_key, self.first_key_head) = (Arc::clone(&entry.key), Head::of(&entry.key));
         }

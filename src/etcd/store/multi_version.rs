@@ -42,7 +42,7 @@ impl<V: Value> Store<V> {
     }
 
     /// The store that `etcdutl snapshot restore` makes of a snapshot. `bump` is
-    /// `--bump-revision --mark-compacted`: the revision jumps ahead by so much and everything
+    /// `--bump-revision --mark-compacted`: the revision jumps ahead by that much and everything
     /// before is compacted, so that every watcher has to start again.
     #[must_use]
     pub fn restored(snapshot: &Self, bump: Option<u64>) -> Self {
@@ -119,6 +119,8 @@ impl<V: Value> Store<V> {
         if from < self.compacted {
             return Err(EtcdError::Compacted);
         }
+
+        // A key that was last written before `from` has no events, so the search is skipped.
         let is_unchanged = matches!(range, KeyRange::Key(key) if self.get(key).is_some_and(|entry| entry.mod_revision < from));
         Ok(self.history.range_since(range, if is_unchanged { self.revision.next() } else { from }))
     }
@@ -194,6 +196,7 @@ impl<V: Value> Store<V> {
         let past_values = self.history.values_at(range, at);
         let existed = past_values.values().flatten().count();
         let exist = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
+
         let mut current =
             self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
         let mut past = past_values.values().flatten().peekable();

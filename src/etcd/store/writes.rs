@@ -29,17 +29,20 @@ impl<V: Value> Store<V> {
         if txn.has_duplicate_key() {
             return Err(EtcdError::DuplicateKey);
         }
+
         // Most transactions put the key that they compare, which is then searched once.
         let mut compared = None;
         let succeeded = txn.compare.iter().all(|compare| {
             let (_, position) = compared.insert((&compare.key, self.keys.locate(&compare.key)));
             holds(compare, self.keys.at(*position).map(Arc::as_ref))
         });
+
         let ops = if succeeded { &txn.success } else { &txn.failure };
         let unknown = |op: &Op<V>| matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none());
         if ops.iter().any(unknown) {
             return Err(EtcdError::LeaseNotFound);
         }
+
         let first = events.len();
         let responses = ops.iter().map(|op| self.execute(op, compared.take(), events)).collect();
         self.commit_revision(&events[first..]);
@@ -57,6 +60,7 @@ impl<V: Value> Store<V> {
         if revision > self.revision {
             return Err(EtcdError::FutureRevision);
         }
+
         self.free_superseded(revision);
         Ok(())
     }
@@ -78,6 +82,7 @@ impl<V: Value> Store<V> {
     /// [`EtcdError::LeaseNotFound`].
     pub fn revoke(&mut self, id: LeaseId, events: &mut Vec<Event<V>>) -> Result<(), EtcdError> {
         let lease = self.leases.revoke(id).ok_or(EtcdError::LeaseNotFound)?;
+
         let first = events.len();
         let mut keys: Vec<_> = lease.keys.iter().collect();
         keys.sort_unstable();
@@ -129,6 +134,7 @@ impl<V: Value> Store<V> {
         let revision = self.revision.next();
         self.backend.write(key.len() as u64 + value.size());
         self.backend.held_bytes += value.held_bytes();
+
         let mut written = None;
         let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
@@ -140,6 +146,7 @@ impl<V: Value> Store<V> {
             Arc::clone(written.insert(Arc::new(entry)))
         });
         let written = written.expect("the entry has been made");
+
         let key = written.key.clone();
         self.leases.move_key(&key, previous.as_ref().and_then(|previous| previous.lease), lease);
         events.push(Event {
@@ -153,8 +160,10 @@ impl<V: Value> Store<V> {
 
     fn delete(&mut self, key: &Key, events: &mut Vec<Event<V>>) -> Option<Arc<KeyValue<V>>> {
         let previous = self.keys.remove(key)?;
+        // A deletion takes space too, for its tombstone.
         self.backend.write(key.len() as u64);
         self.leases.move_key(key, previous.lease, None);
+
         let revision = self.revision.next();
         events.push(Event {
             revision,
@@ -190,6 +199,7 @@ impl<V: Value> Store<V> {
                 self.backend.free(event.key.len() as u64);
             }
         }
+
         self.compacted = revision;
         self.history.drop_before(revision);
     }
