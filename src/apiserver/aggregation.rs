@@ -25,6 +25,7 @@ pub(super) fn route(
     if !metrics::is_metrics(request.kind) {
         return Ok(None);
     }
+
     // client-go names the verb by the HTTP method.
     let resource = request.kind.group_resource();
     let verb = if request.verb == Verb::List || request.verb == Verb::Watch {
@@ -35,11 +36,13 @@ pub(super) fn route(
     let reject = |code, reason, message: &str| {
         Err(Box::new(Status::new(code, reason, format!("{message} ({verb} {resource})"))))
     };
+
     let service = lookup::<APIService>(store, "", metrics::API_SERVICE);
     let service = service.as_ref();
     let Some(target) = service.and_then(|service| service.spec.as_ref()?.service.as_ref()) else {
         return reject(404, Reason::NotFound, "the server could not find the requested resource");
     };
+
     let conditions = service
         .and_then(|service| service.status.as_ref()?.conditions.as_deref())
         .unwrap_or_default();
@@ -50,10 +53,12 @@ pub(super) fn route(
             "the server is currently unable to handle the request",
         );
     }
+
     if !matches!(request.verb, Verb::Get | Verb::List) {
         let message = "the server does not allow this method on the requested resource";
         return reject(405, Reason::MethodNotAllowed, message);
     }
+
     let or_empty = |text: &Option<String>| text.as_deref().unwrap_or_default().into();
     Ok(Some(Payload::Aggregated {
         namespace: or_empty(&target.namespace),

@@ -51,6 +51,7 @@ impl AllocationChanges {
         if self.allocated.is_empty() && self.released.is_empty() {
             return;
         }
+
         let absent = Condition::ModRevision(Revision::NONE);
         txn.compare.extend(
             self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }),
@@ -92,6 +93,7 @@ pub(super) fn allocate(
     let before = old.map(allocated_keys).unwrap_or_default();
     let mut errors = Errors::default();
     let name = service.metadata.name().to_owned();
+    // What the Service already holds is free for it.
     let is_free = |key: &Key| store.get(key).is_none() || before.contains(key);
     if let Some(spec) = &mut service.spec {
         check_families(spec, &mut errors);
@@ -104,8 +106,11 @@ pub(super) fn allocate(
     if !errors.is_empty() {
         return Err(Box::new(errors.into_status(Kind::Service, &name)));
     }
+
     let after = allocated_keys(service);
     let mut allocated = &after - &before;
+
+    // A new cluster IP brings its API objects, which are written in the same transaction.
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     let new_address =
         address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
@@ -116,6 +121,7 @@ pub(super) fn allocate(
         .filter(|(key, _)| store.get(key).is_none())
         .collect();
     allocated.extend(objects.keys().cloned());
+
     Ok(AllocationChanges {
         allocated: allocated.into_iter().collect(),
         objects,
@@ -143,11 +149,13 @@ fn allocated_keys(service: &Service) -> BTreeSet<Key> {
 
 /// The cluster is single-stack IPv4. Source: `alloc.go`, `initIPFamilyFields`.
 fn check_families(spec: &ServiceSpec, errors: &mut Errors) {
+    // A headless Service without a selector gets no address, so it may name any family.
     let is_headless_without_selector = spec.cluster_ip.as_deref() == Some("None")
         && spec.selector.as_ref().is_none_or(|selector| selector.is_empty());
     if is_headless_without_selector {
         return;
     }
+
     if let Some(policy) =
         spec.ip_family_policy.as_deref().filter(|policy| *policy == "RequireDualStack")
     {
@@ -157,6 +165,7 @@ fn check_families(spec: &ServiceSpec, errors: &mut Errors) {
             "this cluster is not configured for dual-stack services",
         );
     }
+
     for (index, family) in
         spec.ip_families.iter().flatten().enumerate().filter(|(_, family)| *family != "IPv4")
     {
@@ -199,15 +208,19 @@ fn allocate_cluster_ip(
         }
         return;
     }
+
+    // All draws are made up front, so that their number does not depend on what is taken.
     let random_offset =
         |random: &mut Stream| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2);
     let mut choices: Vec<u64> = (0..RANDOM_ATTEMPTS).map(|_| random_offset(random)).collect();
+
     // Fall back to a linear search, with the static band last.
     let free = |offset: &u64| is_free(&storage_key::cluster_ip(&address_at(*offset)));
     let chosen = choices
         .drain(..)
         .find(free)
         .or_else(|| (STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND).find(free));
+
     match chosen.map(address_at) {
         Some(address) => {
             spec.cluster_ips = Some(vec![address.clone()]);
@@ -229,6 +242,7 @@ fn allocate_node_ports(
 ) {
     let needs_node_ports = spec.needs_node_ports();
     let spec_may_have_ports = spec.may_have_node_ports();
+
     let mut own_ports = BTreeSet::new();
     for (index, port) in spec.ports.iter_mut().flatten().enumerate() {
         let field = format!("spec.ports[{index}].nodePort");
@@ -236,6 +250,7 @@ fn allocate_node_ports(
         if given != 0 && !spec_may_have_ports {
             errors.forbidden(&field, "may not be used when `type` is 'ClusterIP'");
         } else if given != 0 {
+            // Two ports may have the same number if their protocols differ.
             let shared = !own_ports.insert((given, port.protocol.clone()));
             check_requested_port(given, shared, &field, is_free, errors);
         } else if needs_node_ports {
@@ -252,6 +267,7 @@ fn allocate_node_ports(
             }
         }
     }
+
     if spec.needs_health_check() {
         allocate_health_check_port(spec, is_free, random, errors);
     }

@@ -74,6 +74,7 @@ impl Converter<'_> {
                     self.random,
                 ));
             };
+
             let response = result
                 .as_ref()
                 .map_err(|error| format!("failed: {}", error.trim_start_matches(CALL_FAILED)));
@@ -88,6 +89,7 @@ impl Converter<'_> {
                     Status::new(500, Reason::Unknown, message)
                 })?;
         }
+
         relabel(object, kind);
         Ok(())
     }
@@ -99,6 +101,7 @@ impl Converter<'_> {
             Kind::Custom(kind) if kind.definition().conversion.is_some() => kind,
             _ => return Ok(()),
         };
+
         let stored = lookup::<CustomResourceDefinition>(self.store, "", &kind.definition_name())
             .and_then(|definition| {
                 let version = definition.spec.versions.iter().find(|version| version.storage)?;
@@ -140,10 +143,12 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
         }
         (_, message) => return Err(format!("failed: {message}")),
     }
+
     let objects = response["convertedObjects"].as_array().map(Vec::as_slice).unwrap_or_default();
     let [value] = objects else {
         return Err(format!("returned {} objects, expected 1", objects.len()));
     };
+
     let kind = Kind::Custom(to);
     for (name, field, expected) in
         [("groupVersion", "apiVersion", &*kind.api_version()), ("kind", "kind", kind.name())]
@@ -155,6 +160,7 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
             ));
         }
     }
+
     let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())
         .map_err(|error| format!("returned invalid metadata: {error}"))?;
     let before = original.meta();
@@ -170,6 +176,7 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
             ));
         }
     }
+
     (object.metadata.labels, object.metadata.annotations) = (after.labels, after.annotations);
     Ok(object.into())
 }

@@ -24,6 +24,7 @@ pub(super) fn resolve_kind(
     store: &Store<Stored>,
 ) -> Result<(), Box<Status>> {
     let Kind::Custom(requested) = request.kind else { return Ok(()) };
+    // The kinds of the metrics API are custom kinds without a definition.
     if metrics::is_metrics(request.kind) {
         request.kind = metrics::kinds()
             .iter()
@@ -32,6 +33,7 @@ pub(super) fn resolve_kind(
             .unwrap_or(request.kind);
         return Ok(());
     }
+
     let found = lookup::<CustomResourceDefinition>(store, "", &requested.definition_name());
     let found = found.as_ref();
     let served = found.filter(|definition| is_established(definition)).and_then(|definition| {
@@ -45,6 +47,7 @@ pub(super) fn resolve_kind(
             "the server could not find the requested resource",
         )));
     };
+
     if request.verb == Verb::Create
         && found.is_some_and(|definition| definition.metadata.is_terminating())
     {
@@ -55,6 +58,7 @@ pub(super) fn resolve_kind(
         };
         return Err(Box::new(Status::forbidden(request.kind, name, reason)));
     }
+
     request.kind = Kind::Custom(kind);
     if let Body::Object(object) | Body::StatusOf(object) = &mut request.body {
         conversion::relabel(object, request.kind);

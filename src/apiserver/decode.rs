@@ -69,14 +69,17 @@ pub(super) fn manifest(
     {
         return Err(kind_mismatch(kind, given));
     }
+
     canonicalize_quantities(kind, &mut value)
         .map_err(|()| cannot_be_handled(kind, INVALID_QUANTITY))?;
     omit_empty::strip(kind, &mut value);
+
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)
         .map_err(|error| cannot_be_handled(kind, &super::go_json::unmarshal_error(kind, &error)))?;
     unknown.sort();
     unknown.dedup();
+
     let errors = strict_errors(&unknown, options);
     match options.field_validation {
         FieldValidation::Strict if !errors.is_empty() => {
@@ -88,6 +91,7 @@ pub(super) fn manifest(
         FieldValidation::Warn => warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
     }
+
     Ok(object)
 }
 
@@ -97,16 +101,20 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
     for (position, path) in options.field_order.iter().enumerate() {
         positions.entry(path).or_default().push(position);
     }
+
     let error = |what: &str, path: &str, occurrence: usize| {
         (
             positions.get(path).and_then(|all| all.get(occurrence)).copied(),
             format!("{what} field \"{path}\""),
         )
     };
+
+    // Errors are listed in the order of the document; a duplicate counts where it is repeated.
     let mut errors: Vec<_> =
         options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
     errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
     errors.sort_by_key(|(position, _)| *position);
+
     let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {
         (all @ [_, ..], FieldValidation::Strict) => {
             vec![format!("yaml: unmarshal errors:\n  {}", all.join("\n  "))]

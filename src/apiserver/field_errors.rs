@@ -202,11 +202,13 @@ impl Errors {
             [only] => only.clone(),
             _ => format!("[{}]", texts.join(", ")),
         };
+
         let mut status = Status::new(
             422,
             Reason::Invalid,
             format!("{group_kind} \"{name}\" is invalid: {summary}"),
         );
+
         let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
         let name = name.to_owned();
         let group = group.to_owned();

@@ -15,6 +15,7 @@ pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
     if error.path.is_empty() && !error.message.starts_with("invalid type") {
         return error.message.clone();
     }
+
     let found = found_type(&error.message);
     let expected = expected_type(&error.message);
     let path = without_map_keys(kind, &without_indices(&error.path));
@@ -37,6 +38,7 @@ pub(super) fn conversion_error(error: &DecodeError) -> String {
         "number" => "int64",
         other => other,
     };
+
     match error.message.rsplit("expected ").next().unwrap_or_default() {
         "a sequence" => format!("cannot restore slice from {found}"),
         "a map" => format!("cannot restore map from {found}"),

@@ -1,5 +1,5 @@
-//! The place of one stored object. It changes how the object is held, but never what it is, so
-//! servers and checkpoints share it.
+//! A cell that holds one stored object, plain or packed. Only the representation ever changes,
+//! never the value, so servers and checkpoints can share the cell.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -69,10 +69,13 @@ impl ObjectCell {
         if matches!(&state.form, Form::Packed(packed) if packed.kind() != Kind::Event) {
             state.form = Form::Plain(state.form.copy());
         }
+
+        // The revision is known only once etcd has applied the write.
         if let (Form::Plain(object), Revision::NONE) = (&mut state.form, state.revision) {
             state.revision = revision;
             object.set_revision(revision.0);
         }
+
         let mut object = state.form.copy();
         // Another fork of the world may have applied the same value at another revision.
         if state.revision != revision {

@@ -57,6 +57,7 @@ impl ServerOptions {
         if let Some(name) = NOT_MODELLED.iter().find(|name| flags.last(name).is_some()) {
             return Err(format!("--{name} is not modelled by podlab"));
         }
+
         let modes = flags.modes(modes)?;
         Ok(Self {
             limits: flags.limits()?,
@@ -132,7 +133,9 @@ impl Flags<'_> {
                 quoted.join(" ")
             ));
         }
+
         let modes = if given.is_empty() { default.to_vec() } else { given };
+        // A mode and its file must be given together.
         for (mode, flag, file) in [
             (Mode::Abac, "authorization-policy-file", "policy"),
             (Mode::Webhook, "authorization-webhook-config-file", "config"),
@@ -150,6 +153,7 @@ impl Flags<'_> {
                 _ => {}
             }
         }
+
         Ok(modes)
     }
 
@@ -159,6 +163,7 @@ impl Flags<'_> {
         else {
             return Ok(None);
         };
+
         Ok(Some(webhook::Config {
             authorized_ttl: self
                 .duration("authorization-webhook-cache-authorized-ttl", config.authorized_ttl)?,
@@ -178,6 +183,7 @@ impl Flags<'_> {
             has_fairness: self.parsed("enable-priority-and-fairness", default.has_fairness)?,
             ..default
         };
+
         if limits.has_fairness && limits.total() == 0 {
             return Err("invalid configuration: MaxRequestsInFlight=0 and MaxMutatingRequestsInFlight=0; they must add up to something positive".into());
         }

@@ -12,9 +12,9 @@ use crate::stored::Stored;
 
 /// With fewer keys in etcd, the memory is not worth the time.
 pub(crate) const KEYS_MIN: usize = 1_000;
-/// So many objects wait, because other servers read a change a little later.
+/// This many objects always stay unpacked, because other servers read a change a little later.
 const LENGTH_MIN: usize = 32;
-/// An object that an informer still holds would have to be copied. It waits for so long, unless
+/// An object that an informer still holds would have to be copied. It waits this long, unless
 /// there are too many.
 const WAIT_MAX: SimDuration = SimDuration::from_millis(20);
 const LENGTH_MAX: usize = 2_048;
@@ -35,6 +35,7 @@ impl PackQueue {
         if store.key_count() < KEYS_MIN {
             return;
         }
+
         for event in events {
             self.push(event.previous.as_ref().map(|entry| &entry.value), now);
             if let Some(written) = event.current.as_ref().map(|entry| &entry.value) {
@@ -42,6 +43,7 @@ impl PackQueue {
                 self.push(written.ownership().submitted_object(), now);
             }
         }
+
         while self.waiting.len() > LENGTH_MIN {
             let (since, value) = &self.waiting[0];
             let cell = value.cell().expect("only objects wait");

@@ -13,7 +13,7 @@ use crate::managed_fields::{Ownership, Writer};
 
 /// Cache capacity; larger than the number of owners that create Pods at the same time.
 const OWNERS_MAX: usize = 256;
-/// The same for metadata, which differs between the zones of one owner, and for the texts of
+/// Cache capacity for metadata, which differs between the zones of one owner, and for the texts of
 /// Events.
 const VALUES_MAX: usize = 2_048;
 
@@ -26,7 +26,7 @@ pub(super) struct PodInterner {
     last_binding: Option<Binding>,
     metadata: FastMap<u64, Arc<ObjectMeta>>,
     event_texts: FastSet<Arc<str>>,
-    /// That of the last Event of each manager.
+    /// The ownership of the last Event of each manager.
     event_owners: FastMap<Arc<str>, Ownership>,
 }
 
@@ -52,10 +52,13 @@ impl PodInterner {
         if pod.metadata.compact().is_some() {
             return;
         }
+
         if self.metadata.len() >= VALUES_MAX {
             self.metadata.clear();
         }
+
         Arc::make_mut(pod).metadata.make_compact(|common| {
+            // The hash only finds a candidate; it is compared in full before it is shared.
             let key = fast_map::Hasher::default().hash_one((
                 &common.generate_name,
                 &common.labels,
@@ -73,6 +76,7 @@ impl PodInterner {
             *text = Arc::clone(known);
             return;
         }
+
         if self.event_texts.len() >= VALUES_MAX {
             self.event_texts.clear();
         }
@@ -128,6 +132,7 @@ impl SpecsByOwner {
         {
             return Arc::clone(known);
         }
+
         if self.0.len() >= OWNERS_MAX {
             self.0.clear();
         }

@@ -72,6 +72,7 @@ pub(super) fn value<'o>(object: &'o Object, field: &str) -> Option<Cow<'o, str>>
         "metadata.namespace" => return Some(object.namespace().into()),
         _ => {}
     }
+
     match object {
         Object::Pod(pod) => pod_field(pod, field),
         Object::Event(event) => event_field(event, field),

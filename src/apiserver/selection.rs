@@ -29,6 +29,7 @@ impl Selection {
             None | Some("") => Selector::everything(),
             Some(text) => Selector::parse(text).map_err(|error| bad_request(error.to_string()))?,
         };
+
         let mut fields = FieldSelector::default();
         if let Some(text) =
             request.options.field_selector.as_deref().filter(|text| !text.is_empty())
@@ -41,6 +42,7 @@ impl Selection {
         if !request.name.is_empty() {
             fields.require("metadata.name", &request.name);
         }
+
         Ok(Self { kind: request.kind, namespace: Arc::clone(&request.namespace), labels, fields })
     }
 
@@ -109,6 +111,7 @@ impl Selection {
         if !conversion::is_needed(object, self.kind) {
             return self.fields.matches(|field| selectable_fields::value(object, field));
         }
+
         let mut served = object.clone();
         conversion::relabel(&mut served, self.kind);
         conversion::has_webhook(self.kind) || self.matches_fields(&served)

@@ -25,6 +25,7 @@ const LABELS: [(&str, &str); 2] = [
 pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Object> {
     let namespace = service.metadata.namespace();
     let name = service.metadata.name();
+
     // Derived, so that a repeated attempt gives the same UIDs.
     let mut random = Seed(service.metadata.revision()).stream(service.metadata.uid());
     let mut named = |name: &str| {
@@ -32,6 +33,7 @@ pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Obj
         registry::fill_for_create(&mut metadata, now, &mut random);
         metadata
     };
+
     let labels = Some(LABELS.map(|(key, value)| (key.to_owned(), value.to_owned())).into());
     let parent_ref = ParentReference {
         group: None,
@@ -46,6 +48,7 @@ pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Obj
         }
         .into(),
     ];
+
     if (namespace, name) == ("default", "kubernetes") {
         objects.push(default_range(named(DEFAULT_RANGE), now).into());
     }

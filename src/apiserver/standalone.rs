@@ -45,6 +45,7 @@ impl Standalone {
             watch_events: Vec::new(),
             closed_watches: Vec::new(),
         };
+
         standalone.drive(|server, ctx| server.start(ctx));
         for object in bootstrap_objects(&[]) {
             standalone.create(object);
@@ -89,12 +90,14 @@ impl Standalone {
             cause: CauseId::NONE,
             request,
         };
+
         self.drive(|server, ctx| server.handle(inbound, ctx));
         // Advance the clock for delayed requests, such as a Pod waiting for its ServiceAccount.
         while !self.outcomes.iter().any(|(answered, _)| *answered == call_id) {
             let Some(at) = self.server.next_wake() else { break };
             self.advance(at);
         }
+
         let index = self.outcomes.iter().position(|(answered, _)| *answered == call_id);
         let outcome = index.map(|index| self.outcomes.remove(index).1);
         (call_id, outcome.unwrap_or_else(|| Err(Box::new(Status::no_connection("no answer")))))

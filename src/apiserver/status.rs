@@ -194,6 +194,7 @@ impl Status {
             (_, "") => format!("{resource}{dot}{group} is forbidden: {detail}"),
             _ => format!("{resource}{dot}{group} \"{name}\" is forbidden: {detail}"),
         };
+
         let name = name.to_owned();
         let group = group.to_owned();
         let kind = resource.to_owned();
@@ -239,6 +240,7 @@ impl Status {
         if !self.message.is_empty() {
             value["message"] = json!(self.message);
         }
+
         // A successful deletion has no code. Source: `registry/generic/registry/store.go`,
         // `finalizeDelete`.
         if self.code != 200 {
@@ -247,6 +249,7 @@ impl Status {
         if !self.reason.as_str().is_empty() {
             value["reason"] = json!(self.reason.as_str());
         }
+
         if let Some(details) = &self.details {
             if let Some(token) = &details.continue_token {
                 value["metadata"] = json!({"continue": token});
@@ -260,6 +263,7 @@ impl Status {
                 value["details"] = details.to_value();
             }
         }
+
         value
     }
 }
@@ -276,6 +280,7 @@ impl Details {
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             value[field] = json!(text);
         }
+
         if !self.causes.is_empty() {
             let cause = |one: &FieldCause| json!({"reason": one.reason, "message": one.message, "field": one.field});
             value["causes"] = self.causes.iter().map(cause).collect();

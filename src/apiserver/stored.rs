@@ -17,7 +17,7 @@ use super::object_cell::ObjectCell;
 
 /// The estimated size of an allocation or deletion record, in bytes.
 const RECORD_SIZE: u64 = 64;
-/// That of an Event.
+/// The estimated size of an Event, in bytes.
 const EVENT_SIZE: u64 = 500;
 
 /// A value in etcd. Cloning it copies a pointer.
@@ -67,6 +67,7 @@ impl Stored {
             }
             _ => (RECORD_SIZE, 0),
         };
+
         let content = match record {
             Record::Object(object) => Content::Object(ObjectCell::new(object)),
             Record::Allocation(holder) => Content::Allocation(Box::new(holder)),

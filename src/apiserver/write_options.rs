@@ -39,6 +39,7 @@ impl WriteOptions<'_> {
             Verb::Delete | Verb::DeleteCollection => "DeleteOptions",
             Verb::Get | Verb::List | Verb::Watch => return Ok(()),
         };
+
         if name == "DeleteOptions" {
             self.check_propagation(&mut errors);
             self.check_dry_run(&mut errors);
@@ -49,6 +50,7 @@ impl WriteOptions<'_> {
                 errors.unsupported("fieldValidation", self.field_validation, &VALIDATIONS);
             }
         }
+
         if errors.is_empty() {
             return Ok(());
         }

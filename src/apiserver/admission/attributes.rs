@@ -86,17 +86,21 @@ impl<'a> Attributes<'a> {
         let user = &request.user;
         let resource =
             json!({"group": info.group, "version": info.version, "resource": info.plural});
+
         let mut fields = json!({
             "kind": kind, "resource": resource, "requestKind": kind, "requestResource": resource,
             "operation": self.operation, "userInfo": {"username": user.name, "groups": user.groups},
             "dryRun": request.options.dry_run, "options": self.options(),
         });
+
         if !user.uid.is_empty() {
             fields["userInfo"]["uid"] = (*user.uid).into();
         }
         if !user.extra.is_empty() {
             fields["userInfo"]["extra"] = json!(user.extra);
         }
+
+        // Empty fields are left out, as `omitempty` does.
         let texts = [
             ("name", self.name()),
             ("namespace", &request.namespace),
@@ -105,12 +109,15 @@ impl<'a> Attributes<'a> {
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             fields[field] = text.into();
         }
+
+        // A Namespace counts as being in itself.
         if request.kind == Kind::Namespace {
             fields["namespace"] = self.name().into();
         }
         if let Some(subresource) = fields.get("subResource").cloned() {
             fields["requestSubResource"] = subresource;
         }
+
         fields
     }
 
@@ -122,6 +129,7 @@ impl<'a> Attributes<'a> {
             _ if self.request.verb == Verb::Patch => ("PatchOptions", &self.request.options),
             _ => ("UpdateOptions", &self.request.options),
         };
+
         let mut fields = Map::new();
         fields.insert("kind".into(), kind.into());
         fields.insert("apiVersion".into(), "meta.k8s.io/v1".into());
@@ -131,6 +139,7 @@ impl<'a> Attributes<'a> {
         if let Some(manager) = &options.field_manager {
             fields.insert("fieldManager".into(), (**manager).into());
         }
+
         if let Body::Delete(delete) = &self.request.body {
             if let Some(seconds) = delete.grace_period_seconds {
                 fields.insert("gracePeriodSeconds".into(), seconds.into());
@@ -139,6 +148,7 @@ impl<'a> Attributes<'a> {
                 fields.insert("propagationPolicy".into(), format!("{propagation:?}").into());
             }
         }
+
         Value::Object(fields)
     }
 

@@ -12,7 +12,7 @@ use crate::managed_fields::{Ownership, same_meta};
 use crate::request::{Request, User};
 use crate::{registry, storage_key};
 
-/// More than the owners that create Pods at the same time.
+/// Cache capacity; larger than the number of owners that create Pods at the same time.
 const TEMPLATES_MAX: usize = 64;
 
 /// Most writes are of these kinds. Admission reads none of them for a Pod without a node.
@@ -26,9 +26,9 @@ pub(crate) fn is_frequent_key(key: &str) -> bool {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AdmissionCache {
-    /// They exist and are not terminating. With whether they have a ResourceQuota.
+    /// The namespaces that exist and are not terminating, and whether each has a ResourceQuota.
     pub(super) active_namespaces: FastMap<Arc<str>, bool>,
-    /// By `generateName`.
+    /// The last admitted Pod for each `generateName`.
     templates: FastMap<String, AdmittedPod>,
 }
 
@@ -67,22 +67,26 @@ impl AdmissionCache {
         let after = &pod.admitted;
         let has_new_token = before.per_pod_spec().token_volume().is_none()
             && after.per_pod_spec().token_volume().is_some();
-        // The condition of a gated Pod has a time.
+
+        // A gated Pod cannot be repeated: its condition carries the time of its creation.
         if !has_new_token
             || after.status.conditions.is_some()
             || !same_meta(&before.metadata, &after.metadata)
         {
             return;
         }
+
+        // Starting over is cheaper than tracking which template was used last.
         if self.templates.len() >= TEMPLATES_MAX {
             self.templates.clear();
         }
+
         self.templates
             .insert(before.metadata.common().generate_name.clone().unwrap_or_default(), pod);
     }
 
-    /// If an equal Pod has been admitted, makes the same of this one, with the same draws from
-    /// `random`.
+    /// If an equal Pod has been admitted, gives this one the same result, with the draws from
+    /// `random` that a full admission would make.
     pub(crate) fn admit_again(
         &mut self,
         pod: &mut Arc<Pod>,
@@ -93,6 +97,8 @@ impl AdmissionCache {
         let (_, prefix, known) =
             self.templates.get_full_mut(pod.metadata.common().generate_name.as_deref()?)?;
         let metadata = known.admitted.metadata.compact()?;
+
+        // A controller reuses its user and spec, so comparing pointers rules out most misses.
         let is_equal = Arc::ptr_eq(&known.user, &request.user)
             && Arc::ptr_eq(&known.submitted.spec, &pod.spec);
         if !is_equal
@@ -101,12 +107,15 @@ impl AdmissionCache {
         {
             return None;
         }
+
+        // The draws come in the order of a full admission: token volume, UID, name.
         let pod = Arc::make_mut(pod);
         (pod.spec, pod.status) =
             (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
         pod.set_token_volume(
             [TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat(),
         );
+
         let uid = random.uuid();
         pod.metadata = metadata.sibling(&registry::generate_name(prefix, random), &uid, now).into();
         known.ownership = known.ownership.created_again(now);

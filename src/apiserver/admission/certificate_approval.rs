@@ -14,6 +14,7 @@ pub(crate) fn validate_approval(
     ctx: &AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
     let signer = &request.spec.signer_name;
+    // The right may be granted for one signer, or for all signers of its domain.
     let whole_domain = format!("{}/*", signer.split('/').next().unwrap_or_default());
     let may_approve = |name: &str| {
         let attributes = Attributes::resource(
@@ -28,6 +29,7 @@ pub(crate) fn validate_approval(
     if may_approve(signer) || may_approve(&whole_domain) {
         return Ok(());
     }
+
     let reason = format!("user not permitted to approve requests with signerName {signer:?}");
     Err(Box::new(Status::forbidden(ctx.request.kind, &ctx.request.name, &reason)))
 }

@@ -17,6 +17,7 @@ pub(super) fn admit(ingress: &mut Ingress, ctx: &AdmissionCtx<'_>) {
     if has_class || ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION).is_some() {
         return;
     }
+
     let classes = lookup_all::<IngressClass>(ctx.store, "");
     let default =
         newest_default(classes.iter().map(|class| &class.metadata), &[IS_DEFAULT_ANNOTATION]);

@@ -17,9 +17,11 @@ const IS_DEFAULT_ANNOTATIONS: [&str; 2] = [
 
 pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {
     let spec = claim.spec.get_or_insert_default();
+    // An empty name is a choice too: it asks for a volume without a class.
     if spec.storage_class_name.is_some() {
         return;
     }
+
     let classes = lookup_all::<StorageClass>(ctx.store, "");
     spec.storage_class_name =
         newest_default(classes.iter().map(|class| &class.metadata), &IS_DEFAULT_ANNOTATIONS);

@@ -43,6 +43,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
             requests.extend(item.default_request.clone().unwrap_or_default());
             limits.extend(item.default.clone().unwrap_or_default());
         }
+
         let mut notes = Vec::new();
         let spec = pod.spec_mut();
         for container in &mut spec.containers {
@@ -51,6 +52,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
         for container in spec.init_containers.iter_mut().flatten() {
             apply_defaults(container, "init container", &requests, &limits, &mut notes);
         }
+
         if !notes.is_empty() {
             let text = format!("LimitRanger plugin set: {}", notes.join("; "));
             pod.metadata.annotations.get_or_insert_default().insert(ANNOTATION.into(), text);
@@ -68,8 +70,10 @@ fn apply_defaults(
     let resources = container.resources.get_or_insert_default();
     let set_requests = merge(resources.requests.get_or_insert_default(), requests);
     let set_limits = merge(resources.limits.get_or_insert_default(), limits);
+    // A list that got no default stays unset.
     resources.requests = resources.requests.take().filter(|all| !all.is_empty());
     resources.limits = resources.limits.take().filter(|all| !all.is_empty());
+
     for (set, field) in [(set_requests, "request"), (set_limits, "limit")] {
         if !set.is_empty() {
             notes.push(format!(
@@ -100,6 +104,7 @@ pub(super) fn validate(object: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Bo
             Object::PersistentVolumeClaim(claim) => check_claim(claim, &range, &mut errors),
             _ => return Ok(()),
         }
+
         let reason = match errors.as_slice() {
             [] => continue,
             [one] => one.clone(),
@@ -122,6 +127,7 @@ fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
             check(item, &requests, &limits, errors);
         }
     }
+
     for item in items_of_type(range, "Pod") {
         let total =
             |pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>| total(spec, pick);
@@ -143,10 +149,12 @@ fn total(
         let Ok(amount) = Quantity::parse(&amount.0) else { continue };
         sums.entry(name).and_modify(|sum| *sum += amount).or_insert(amount);
     }
+
     for (name, amount) in spec.init_containers.iter().flatten().flat_map(amounts) {
         let Ok(amount) = Quantity::parse(&amount.0) else { continue };
         sums.entry(name).and_modify(|most| *most = (*most).max(amount)).or_insert(amount);
     }
+
     sums.into_iter().map(|(name, sum)| (name, WireQuantity(sum.to_string()))).collect()
 }
 
@@ -160,6 +168,7 @@ fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut V
         for (name, minimum) in item.min.iter().flatten() {
             check_min(&item.type_, name, minimum, requests.get(name), None, errors);
         }
+
         for (name, maximum) in item.max.iter().flatten() {
             let prefix = format!("maximum {name} usage per {} is {}", item.type_, maximum.0);
             match requests.get(name) {
@@ -247,10 +256,12 @@ fn check_ratio(
     let request = milli(request);
     let limit = milli(limit);
     let ratio = milli(Some(ratio));
+
     if request == 0 {
         errors.push(format!("{prefix}, but no request is specified or request is 0"));
     } else if limit == 0 {
         errors.push(format!("{prefix}, but no limit is specified or limit is 0"));
+    // The ratio is in thousandths; cross-multiplying keeps the comparison in integers.
     } else if i128::from(limit) * 1_000 > i128::from(ratio) * i128::from(request) {
         let millionths = i128::from(limit) * 1_000_000 / i128::from(request);
         errors.push(format!(

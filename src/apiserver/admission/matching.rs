@@ -62,21 +62,25 @@ impl Rule<'_> {
         let info = attrs.request.kind.info();
         let is_served =
             |(group, version): (&str, &str)| has(self.groups, group) && has(self.versions, version);
+        // With `matchPolicy: Equivalent`, any version that serves the kind will do.
         let is_version = match is_exact {
             true => is_served((info.group, info.version)),
             false => info.served().any(is_served),
         };
+
         let is_resource = self.resources.iter().any(|wanted| {
             let (resource, subresource) = wanted.split_once('/').unwrap_or((wanted, ""));
             (resource == "*" || resource == info.plural)
                 && (subresource == "*" || subresource == attrs.subresource())
         });
+
         let is_scope = match self.scope {
             "Namespaced" => attrs.request.kind.is_namespaced(),
             "Cluster" => !attrs.request.kind.is_namespaced(),
             _ => true,
         };
         let is_name = self.names.is_empty() || self.names.iter().any(|name| name == attrs.name());
+
         is_scope && has(self.operations, attrs.operation) && is_version && is_resource && is_name
     }
 }
@@ -98,6 +102,7 @@ pub(super) fn matches_resources(
     let any = |rules: &Option<Vec<NamedRuleWithOperations>>| {
         rules.iter().flatten().any(|rule| Rule::from(rule).matches(attrs, is_exact))
     };
+    // A binding without rules does not narrow down what its policy matches.
     let is_included =
         wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
     is_included
@@ -121,13 +126,16 @@ pub(super) fn matches_namespace_selector(
     if wanted.is_none() || selector.is_empty() {
         return true;
     }
+
     if attrs.request.kind == Kind::Namespace {
         let namespace_object = if attrs.object.is_null() { &attrs.old } else { &attrs.object };
         return selector.matches(&labels_of(namespace_object));
     }
+
     if !attrs.request.kind.is_namespaced() {
         return true;
     }
+
     lookup::<Namespace>(store, "", &attrs.request.namespace)
         .is_some_and(|namespace| selector.matches(namespace.metadata.label_map()))
 }
@@ -162,6 +170,7 @@ pub(super) fn matches_conditions(
             Err(error) => errors.push(error),
         }
     }
+
     match errors.as_slice() {
         [] => Ok(true),
         [one] => Err(one.clone()),

@@ -77,6 +77,7 @@ pub(super) fn mutate(
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
+
     mutate_by_policies(object, old, ctx, built_in)?;
     webhook::mutate(object, old, ctx, built_in)
 }
@@ -105,6 +106,7 @@ fn mutate_built_in(
     if ctx.request.subresource != Subresource::None {
         return Ok(());
     }
+
     match (object, old) {
         (Object::Pod(pod), None) => {
             let pod = Arc::make_mut(pod);
@@ -137,6 +139,7 @@ fn mutate_built_in(
         (Object::PriorityClass(class), _) => priority::validate_class(class, ctx)?,
         _ => {}
     }
+
     Ok(())
 }
 
@@ -146,6 +149,7 @@ pub(super) fn validate(
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
+    // The resources of an existing Pod change only by a resize.
     let limit_ranges_apply = match (object, old) {
         (Object::Pod(_), old) => old.is_none() || ctx.request.subresource == Subresource::Resize,
         (Object::PersistentVolumeClaim(_), old) => !old.is_some_and(|old| old.is_terminating()),
@@ -154,12 +158,14 @@ pub(super) fn validate(
     if limit_ranges_apply {
         limit_ranger::validate(object, ctx)?;
     }
+
     pod_security::validate(object, old, ctx)?;
     if let (Object::PersistentVolumeClaim(claim), Some(Object::PersistentVolumeClaim(old))) =
         (object, old)
     {
         persistent_volume_claim_resize::validate(claim, old, ctx)?;
     }
+
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
@@ -212,8 +218,10 @@ pub(super) fn validate_subresource(
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
+
     let (new, before) = new_and_old();
     let attrs = Attributes::for_subresource(ctx.request, new, before);
+    // Mutating webhooks see a connection too, but can only deny it.
     if ctx.request.subresource.is_upgraded() {
         webhook::consult_mutating(&attrs, old, ctx)?;
     }

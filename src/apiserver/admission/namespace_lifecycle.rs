@@ -24,15 +24,19 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
     if ctx.cache.as_ref().is_some_and(|cache| cache.is_active(&request.namespace)) {
         return Ok(());
     }
+
     let Some(namespace) = lookup::<Namespace>(ctx.store, "", &request.namespace) else {
         return Err(Box::new(Status::not_found(Kind::Namespace, &request.namespace)));
     };
+
+    // Updates still pass in a terminating namespace: finalizers have to be removed there.
     let phase = namespace.status.as_ref().and_then(|status| status.phase.as_deref());
     let is_new = is_create(request) && request.subresource == Subresource::None;
     let is_terminating = namespace.metadata.is_terminating() || phase == Some("Terminating");
     if is_new && is_terminating {
         return Err(Box::new(terminating_error(object, request)));
     }
+
     if let Some(cache) = ctx.cache.as_mut().filter(|_| !is_terminating) {
         let has_quotas =
             ctx.store.count(&storage_key::range(Kind::ResourceQuota, &request.namespace)) > 0;
@@ -56,6 +60,8 @@ fn terminating_error(object: &Object, request: &Request) -> Status {
         "unable to create new content in namespace {namespace} because it is being terminated"
     );
     let mut status = Status::forbidden(request.kind, name, &detail);
+
+    // Controllers recognise this rejection by its cause, and do not retry.
     if let Some(details) = &mut status.details {
         details.causes.push(FieldCause {
             reason: "NamespaceTerminating".into(),

@@ -17,12 +17,14 @@ pub(super) fn validate(
     if requested_storage(claim) <= requested_storage(old) {
         return Ok(());
     }
+
     let forbidden = |reason| {
         Err(Box::new(Status::forbidden(Kind::PersistentVolumeClaim, claim.metadata.name(), reason)))
     };
     if old.status.as_ref().and_then(|status| status.phase.as_deref()) != Some("Bound") {
         return forbidden("Only bound persistent volume claims can be expanded");
     }
+
     let class =
         old.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
     match lookup::<StorageClass>(ctx.store, "", class) {

@@ -16,14 +16,17 @@ pub(super) fn validate(
 ) -> Result<(), Box<Status>> {
     let Object::Pod(pod) = object else { return Ok(()) };
     let node = pod.node_name();
+    // The generation changes only with the spec.
     if node.is_empty() || object.meta().generation == old.meta().generation {
         return Ok(());
     }
+
     let forbidden =
         |reason: String| Err(Box::new(Status::forbidden(object.kind(), object.name(), &reason)));
     let Some(node_object) = lookup::<Node>(ctx.store, "", node) else {
         return forbidden(format!("node {node:?} not found"));
     };
+
     let allocatable =
         Resources::of(node_object.status.as_ref().and_then(|status| status.allocatable.as_ref()));
     let requested = pod_requests(&pod.spec);
@@ -41,5 +44,6 @@ pub(super) fn validate(
     if details.is_empty() {
         return Ok(());
     }
+
     forbidden(format!("node didn't have enough allocatable resources: {}", details.join("; ")))
 }

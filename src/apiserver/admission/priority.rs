@@ -36,6 +36,8 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
             None => (0, None, None),
         },
     };
+
+    // A Pod may repeat the priority of its class, but not choose another.
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
         let reason = format!(
             "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
@@ -43,6 +45,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         );
         return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
     }
+
     let spec = pod.spec_mut();
     spec.priority = Some(value);
     spec.preemption_policy
@@ -62,6 +65,7 @@ pub(super) fn validate_class(
     {
         return Ok(());
     }
+
     match default_class(ctx).filter(|default| default.metadata.name() != class.metadata.name()) {
         None => Ok(()),
         Some(default) => {

@@ -54,6 +54,7 @@ impl Scope<'_> {
         if self.name != "VolumeAttributesClass" {
             return false;
         }
+
         let desired =
             claim.spec.as_ref().and_then(|spec| spec.volume_attributes_class_name.as_deref());
         let status = claim.status.as_ref();
@@ -67,6 +68,7 @@ impl Scope<'_> {
             .flatten()
             .filter(|name| !name.is_empty())
             .peekable();
+
         if names.peek().is_none() {
             return self.selects(None);
         }
@@ -91,6 +93,7 @@ fn uses_cross_namespace_affinity(pod: &Pod) -> bool {
         term.namespaces.as_ref().is_some_and(|names| !names.is_empty())
             || term.namespace_selector.is_some()
     };
+
     let pod_affinity = affinity.pod_affinity.as_ref();
     let anti_affinity = affinity.pod_anti_affinity.as_ref();
     let required = pod_affinity
@@ -105,6 +108,7 @@ fn uses_cross_namespace_affinity(pod: &Pod) -> bool {
     let preferred_anti = anti_affinity
         .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
         .into_iter();
+
     required.chain(required_anti).flatten().any(is_cross_namespace)
         || preferred
             .chain(preferred_anti)

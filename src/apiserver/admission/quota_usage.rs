@@ -32,10 +32,12 @@ pub fn usage_of(object: &Object) -> Usage {
     let mut usage = Usage::new();
     let kind = object.kind();
     usage.insert(format!("count/{}", kind.group_resource()), Quantity::from_value(1));
+
     if let Object::Pod(pod) = object {
         pod_usage(pod, &mut usage);
         return usage;
     }
+
     if LEGACY_COUNT_KINDS.contains(&kind) {
         usage.insert(kind.plural().into(), Quantity::from_value(1));
     }
@@ -152,6 +154,7 @@ fn claim_usage(claim: &PersistentVolumeClaim, usage: &mut Usage) {
     if let Some(storage) = storage {
         usage.insert("requests.storage".into(), storage);
     }
+
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
         let class_resource = |what: &str| format!("{class}.storageclass.storage.k8s.io/{what}");
         usage.insert(class_resource("persistentvolumeclaims"), Quantity::from_value(1));

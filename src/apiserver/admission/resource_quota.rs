@@ -36,14 +36,17 @@ pub(crate) fn charges(
     {
         return Ok(Vec::new());
     }
+
     let quotas = lookup_all::<ResourceQuota>(ctx.store, &ctx.request.namespace);
     if quotas.is_empty() {
         return Ok(Vec::new());
     }
+
     let usage = usage_of(object);
     let before = old.map(usage_of).unwrap_or_default();
     let mut charges = Vec::new();
     for quota in quotas.iter().filter(|quota| applies(quota, object)) {
+        // The status counts, not the spec: until the controller has filled it in, usage is unknown.
         let hard = quota.status.as_ref().and_then(|status| status.hard.as_ref());
         let Some(hard) = hard.filter(|hard| !hard.is_empty()) else {
             if limits_any(quota, &usage) {
@@ -58,7 +61,10 @@ pub(crate) fn charges(
             }
             continue;
         };
+
         check_required(quota, hard, object)?;
+
+        // An update is charged only for what it adds. The controller gives back what it frees.
         let mut delta = limited_usage(Some(hard), &usage);
         for (resource, amount) in &mut delta {
             if let Some(before) = before.get(resource) {
@@ -72,6 +78,7 @@ pub(crate) fn charges(
             charges.push(charge);
         }
     }
+
     Ok(charges)
 }
 
@@ -87,6 +94,7 @@ pub(crate) fn apply_charge(
     let status = charged.status.get_or_insert_default();
     let hard = status.hard.clone().unwrap_or_default();
     let used = status.used.get_or_insert_default();
+
     let mut exceeded = Vec::new();
     for (resource, delta) in &charge.delta {
         let current = amount(used, resource).unwrap_or(Quantity::ZERO);
@@ -98,9 +106,11 @@ pub(crate) fn apply_charge(
         }
         used.insert(resource.clone(), WireQuantity(total.to_string()));
     }
+
     if exceeded.is_empty() {
         return Ok(charged);
     }
+
     let list = |pick: fn(&(&String, Quantity, Quantity, Quantity)) -> Quantity| {
         exceeded.iter().map(|one| format!("{}={}", one.0, pick(one))).collect::<Vec<_>>().join(",")
     };
@@ -150,6 +160,7 @@ fn check_required(
     if missing.is_empty() {
         return Ok(());
     }
+
     let details = missing.iter_mut().map(|(resource, containers)| {
         containers.sort_unstable();
         format!("{resource} for: {}", containers.join(","))

@@ -26,6 +26,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
     let Some(class) = lookup::<RuntimeClass>(ctx.store, "", &class) else {
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));
     };
+
     let spec = pod.spec_mut();
     let fixed = class.overhead.as_ref().and_then(|overhead| overhead.pod_fixed.clone());
     spec.overhead = match (spec.overhead.take(), fixed) {
@@ -33,6 +34,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         (Some(given), Some(fixed)) if given != fixed => return Err(forbidden(OVERHEAD_MISMATCH)),
         (_, fixed) => fixed,
     };
+
     let Some(scheduling) = &class.scheduling else { return Ok(()) };
     for (key, wanted) in scheduling.node_selector.iter().flatten() {
         let selector = spec.node_selector.get_or_insert_default();
@@ -43,6 +45,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         }
         selector.insert(key.clone(), wanted.clone());
     }
+
     for toleration in scheduling.tolerations.iter().flatten() {
         let all = spec.tolerations.get_or_insert_default();
         if !all.contains(toleration) {

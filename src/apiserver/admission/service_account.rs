@@ -27,6 +27,7 @@ const MODE: i32 = 0o644;
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    // A mirror Pod only reports what a kubelet runs from a file, so its spec is left alone.
     let is_mirror = pod
         .metadata
         .common()
@@ -36,23 +37,28 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
     if is_mirror {
         return Ok(());
     }
+
     let pod_name = display_name(&pod.metadata).to_owned();
     let namespace = &ctx.request.namespace;
     let spec = pod.spec_mut();
     let name = spec.service_account_name.get_or_insert_with(|| DEFAULT.into()).clone();
     let name = if name.is_empty() { DEFAULT.to_owned() } else { name };
     spec.service_account_name = Some(name.clone());
+    // `serviceAccount` is the deprecated alias of `serviceAccountName`.
     spec.service_account = Some(name.clone());
+
     let Some(account) = lookup::<ServiceAccount>(ctx.store, namespace, &name) else {
         let reason = format!(
             "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found"
         );
         return Err(Box::new(Status::forbidden(Kind::Pod, &pod_name, &reason)));
     };
+
     if should_automount(spec, &account) {
         mount_token(spec, ctx.random);
         pod.extract_token_volume();
     }
+
     let spec = pod.spec_mut();
     if spec.image_pull_secrets.as_ref().is_none_or(Vec::is_empty)
         && account.image_pull_secrets.is_some()
@@ -83,10 +89,12 @@ fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
     let name = existing.clone().unwrap_or_else(|| {
         format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH))
     });
+
     let mut used = false;
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
         used |= mount(container, &name);
     }
+
     if used && existing.is_none() {
         let volumes = spec.volumes.get_or_insert_default();
         // `Volume` is large and there are many Pods, so avoid spare capacity.
@@ -97,9 +105,11 @@ fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
 
 fn mount(container: &mut Container, volume: &str) -> bool {
     let mounts = container.volume_mounts.get_or_insert_default();
+    // A container's own mount at that path wins.
     if mounts.iter().any(|mount| mount.mount_path == MOUNT_PATH) {
         return false;
     }
+
     mounts.reserve_exact(1);
     mounts.push(VolumeMount {
         name: volume.to_owned(),
@@ -116,6 +126,7 @@ fn token_volume(name: String) -> Volume {
         expiration_seconds: Some(TOKEN_SECONDS),
         ..ServiceAccountTokenProjection::default()
     };
+
     let certificate =
         KeyToPath { key: "ca.crt".into(), path: "ca.crt".into(), ..KeyToPath::default() };
     let roots = ConfigMapProjection {
@@ -123,6 +134,7 @@ fn token_volume(name: String) -> Volume {
         items: Some(vec![certificate]),
         ..ConfigMapProjection::default()
     };
+
     let field = ObjectFieldSelector {
         api_version: Some("v1".into()),
         field_path: "metadata.namespace".into(),
@@ -132,6 +144,7 @@ fn token_volume(name: String) -> Volume {
         field_ref: Some(field),
         ..DownwardAPIVolumeFile::default()
     };
+
     let sources = vec![
         VolumeProjection { service_account_token: Some(token), ..VolumeProjection::default() },
         VolumeProjection { config_map: Some(roots), ..VolumeProjection::default() },

@@ -28,6 +28,7 @@ pub(crate) fn impersonate(
     authorizer: Authorize<'_>,
 ) -> Result<Arc<User>, Box<Status>> {
     let mut first_error = None;
+    // The empty mode is the plain verb `impersonate`.
     for mode in [constrained_mode(target), ""] {
         let attempt = ModeCheck { mode, target, request_attrs, authorizer };
         match attempt.check() {
@@ -61,15 +62,18 @@ struct ModeCheck<'a> {
 
 impl ModeCheck<'_> {
     fn check(&self) -> Result<User, Box<Status>> {
+        // A constrained mode needs a right for this very request, besides that for the user.
         if !self.mode.is_empty() {
             let verb = format!("impersonate-on:{}:{}", self.mode, self.request_attrs.verb);
             (self.authorizer)(&Attributes { verb: &verb, ..*self.request_attrs })?;
         }
+
         let mut user = self.target.clone();
         self.authorize_name(&mut user)?;
         if !user.uid.is_empty() {
             self.authorize(GROUP, "uids", "", &user.uid)?;
         }
+
         let group = if self.mode.is_empty() { "" } else { GROUP };
         for one in &self.target.groups {
             if !self.mode.is_empty() && **one == *User::MASTERS {
@@ -86,9 +90,11 @@ impl ModeCheck<'_> {
             }
             self.authorize(group, "groups", "", one)?;
         }
+
         for (key, values) in &self.target.extra {
             values.iter().try_for_each(|value| self.authorize(GROUP, "userextras", key, value))?;
         }
+
         add_authentication_group(&mut user);
         Ok(user)
     }
@@ -101,12 +107,14 @@ impl ModeCheck<'_> {
             }
             return self.authorize_in(group, "serviceaccounts", "", namespace, name);
         }
+
         if let Some(node) =
             self.target.name.strip_prefix("system:node:").filter(|_| !self.mode.is_empty())
         {
             user.groups = vec!["system:nodes".into()];
             return self.authorize(group, "nodes", "", node);
         }
+
         self.authorize(group, "users", "", &self.target.name)
     }
 

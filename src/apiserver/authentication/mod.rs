@@ -39,9 +39,12 @@ pub(super) fn authenticate(
     if !options.allows_anonymous && *user.name == *User::ANONYMOUS {
         return Err(Box::new(Status::unauthorized()));
     }
+
+    // A user with a name was identified by the client certificate.
     if !user.name.is_empty() {
         return Ok(Arc::clone(user));
     }
+
     if let Some(user) = bearer.and_then(|token| options.token_file.user(token)) {
         return Ok(Arc::clone(user));
     }

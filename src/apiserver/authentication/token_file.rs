@@ -23,6 +23,7 @@ impl TokenFile {
                     columns.len()
                 ));
             };
+
             let listed = rest.iter().take(1).flat_map(|groups| groups.split(','));
             let groups: Vec<&str> = listed.chain([User::AUTHENTICATED]).collect();
             if !token.is_empty() {

@@ -56,6 +56,7 @@ impl Tokens {
         let spec = token_request.spec.get_or_insert_default();
         let ttl = *spec.expiration_seconds.get_or_insert(DEFAULT_TTL_SECONDS);
         validate_ttl(ttl)?;
+
         let account = find(Kind::ServiceAccount, &request.namespace, &request.name, store)?;
         let bound = spec
             .bound_object_ref
@@ -65,20 +66,24 @@ impl Tokens {
         if spec.audiences.as_ref().is_none_or(Vec::is_empty) {
             spec.audiences = Some(vec![ISSUER.to_owned()]);
         }
+
         let issued = time::timestamp(now).as_second();
         let mut private = json!({"namespace": request.namespace,
             "serviceaccount": {"name": request.name, "uid": account.uid()}});
         let mut expires = issued + ttl;
         if let Some(bound) = &bound {
             bound.add_claims(&mut private, store);
+            // An automounted token outlives its stated expiry, for clients that never reload it.
             let is_automounted = bound.field == "pod" && ttl == AUTOMOUNT_TTL_SECONDS;
             if is_automounted && spec.audiences.as_deref() == Some(&[ISSUER.to_owned()]) {
                 private["warnafter"] = json!(expires);
                 expires = issued + EXTENDED_TTL_SECONDS;
             }
         }
+
         let claims = json!({"aud": spec.audiences, "exp": expires, "iat": issued, "iss": ISSUER, "jti": random.uuid(),
             PRIVATE_CLAIM: private, "nbf": issued, "sub": user_name(&request.namespace, &request.name)});
+
         token_request.metadata.name = Some(request.name.to_string());
         token_request.metadata.namespace = Some(request.namespace.to_string());
         token_request.metadata.uid = Some(account.uid().to_owned());
@@ -103,10 +108,12 @@ impl Tokens {
         if claims["iss"] == LEGACY_ISSUER {
             return Ok((legacy_user(token, &claims, store)?, wanted.to_vec()));
         }
+
         let seconds = time::timestamp(now).as_second();
         if claims["exp"].as_i64().is_none_or(|expires| expires <= seconds) {
             return Err("[invalid bearer token, service account token has expired]".into());
         }
+
         let matched: Vec<String> = claims["aud"]
             .as_array()
             .into_iter()
@@ -122,6 +129,7 @@ impl Tokens {
                 go_list(&json!(wanted))
             ));
         }
+
         Ok((user_from_claims(&claims, store)?, matched))
     }
 }
@@ -154,6 +162,7 @@ fn validate_ttl(ttl: i64) -> Result<(), Box<Status>> {
             "may not specify a duration larger than 2^32 seconds",
         );
     }
+
     if errors.is_empty() {
         Ok(())
     } else {
@@ -197,6 +206,7 @@ impl BoundObject {
                 return Err(Box::new(Status::bad_request(message)));
             }
         };
+
         let name = reference.name.as_deref().unwrap_or_default();
         let object = find(kind, &request.namespace, name, store)?;
         if let Some(pod) = Pod::of(&object) {
@@ -209,6 +219,7 @@ impl BoundObject {
                 return Err(Box::new(Status::bad_request(message)));
             }
         }
+
         let uid = object.uid();
         if let Some(given) =
             reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid)
@@ -219,6 +230,7 @@ impl BoundObject {
             );
             return Err(Box::new(Status::conflict(kind, name, &reason)));
         }
+
         reference.uid = Some(uid.to_owned());
         Ok(Self { field, object })
     }
@@ -247,6 +259,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         (created <= claims["iat"].as_i64()?).then(|| account.uid().to_owned())
     });
     let uid = uid.unwrap_or_default();
+
     let still_exists = |kind: Kind, name: &str, uid: &str| {
         let object = find(kind, &namespace, name, store).ok();
         object.is_some_and(|object| object.uid() == uid)
@@ -254,6 +267,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     if !still_exists(Kind::ServiceAccount, &name, &uid) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
     }
+
     let mut groups = groups_of(&namespace);
     groups.push(User::AUTHENTICATED.into());
     let mut user = User {
@@ -262,6 +276,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         uid: uid.as_str().into(),
         ..User::default()
     };
+
     let mut add_extra = |key: &str, value: &str| {
         drop(user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]))
     };
@@ -282,6 +297,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
             add_extra(&format!("{field}-uid"), &uid);
         }
     }
+
     Ok(user)
 }
 
@@ -296,10 +312,12 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
     if stored.is_none_or(|stored| stored.0 != token.as_bytes()) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
     }
+
     let account = find(Kind::ServiceAccount, namespace, name, store).ok();
     if account.is_none_or(|account| account.uid() != uid) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
     }
+
     let mut groups = groups_of(namespace);
     groups.push(User::AUTHENTICATED.into());
     Ok(User { name: user_name(namespace, name).into(), groups, uid: uid.into(), ..User::default() })

@@ -71,6 +71,7 @@ impl Line {
                 json_error::describe(text, &error).1
             )
         })?;
+
         let decode = |value: &Value| Self::deserialize(value).map_err(|error| error.to_string());
         let mut line =
             match (value["apiVersion"].as_str(), value["kind"].as_str().unwrap_or("Policy")) {
@@ -84,6 +85,8 @@ impl Line {
                     ));
                 }
             };
+
+        // A wildcard subject means every authenticated user, not anonymous ones.
         if line.user == "*" || line.group == "*" {
             (line.user, line.group) = (String::new(), User::AUTHENTICATED.into());
         }
@@ -117,6 +120,7 @@ impl Line {
         if self.readonly && !attributes.is_read_only() {
             return false;
         }
+
         if attributes.is_resource() {
             return matches(&self.namespace, attributes.namespace)
                 && matches(&self.resource, attributes.resource)

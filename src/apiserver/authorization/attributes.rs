@@ -37,17 +37,20 @@ impl<'a> Attributes<'a> {
     pub fn from_request(request: &'a Request, user: &'a User) -> Self {
         let info = request.kind.info();
         let fields = request.options.field_selector.as_deref().unwrap_or_default();
+        // A list or watch of a single name is covered by a rule for that name.
         let name = if request.name.is_empty() {
             required_value(fields, "metadata.name")
         } else {
             &request.name
         };
+
         // A Namespace counts as being in itself, so that a RoleBinding can grant access to it.
         let namespace = match request.kind {
             Kind::Namespace => name,
             kind if kind.is_namespaced() => &request.namespace,
             _ => "",
         };
+
         Self {
             user,
             verb: request.verb.as_str(),
@@ -128,6 +131,7 @@ impl<'a> Attributes<'a> {
         } else {
             format!("User \"{user}\" cannot {verb} path \"{}\"", self.path)
         };
+
         if !reason.is_empty() {
             message.push_str(": ");
             message.push_str(reason);

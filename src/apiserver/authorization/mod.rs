@@ -175,14 +175,19 @@ impl Authorizer {
         if self.allowed.get(&address).is_some_and(|(_, allowed)| allowed.contains(&action)) {
             return Ok(());
         }
+
         let attributes = Attributes::from_request(request, user);
+        // Kubelets are mostly allowed by the Node mode, so they do not cause the index to be built.
         if self.index.is_none()
             && self.options.modes.contains(&Mode::Rbac)
             && node::node_identity(user).is_none()
         {
             self.index = Some(self.index(store));
         }
+
         self.authorize(&attributes, store)?;
+
+        // A webhook's answers expire, so nothing is cached while there is one.
         if self.options.webhook.is_none() && self.is_unconditional(&attributes) {
             if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
@@ -193,6 +198,7 @@ impl Authorizer {
                 .1
                 .push(action);
         }
+
         Ok(())
     }
 
@@ -229,6 +235,7 @@ impl Authorizer {
         if attributes.user.is_in(User::MASTERS) {
             return (Decision::Allow, String::new());
         }
+
         let mut reasons = Vec::new();
         for mode in &self.options.modes {
             let Opinion { decision, reason, .. } = self.opinion(*mode, attributes, store);
@@ -237,6 +244,7 @@ impl Authorizer {
             }
             reasons.extend(Some(reason).filter(|reason| !reason.is_empty()));
         }
+
         (Decision::NoOpinion, reasons.join("\n"))
     }
 
@@ -315,6 +323,7 @@ impl Authorizer {
         {
             return Ok(());
         }
+
         rbac::escalation::check(object, old, request, self, store)
     }
 }

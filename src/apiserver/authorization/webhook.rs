@@ -36,11 +36,13 @@ impl Config {
         let cluster = documents
             .first()
             .map_or(&Value::Null, |document| &document.value["clusters"][0]["cluster"]);
+
         let url = cluster["server"]
             .as_str()
             .ok_or_else(|| format!("invalid configuration: no server found in {path}"))?;
         let ca_bundle = serde_json::from_value(cluster["certificate-authority-data"].clone())
             .map_err(|error| format!("error loading config file \"{path}\": {error}"))?;
+
         let client =
             WebhookClientConfig { ca_bundle, service: service_of(url), url: Some(url.to_owned()) };
         Ok(Self { client, authorized_ttl: AUTHORIZED_TTL, unauthorized_ttl: UNAUTHORIZED_TTL })
@@ -67,6 +69,7 @@ pub(super) fn review_spec(attributes: &Attributes<'_>) -> Value {
         *attributes;
     let mut spec =
         json!({"user": user.name, "groups": user.groups, "uid": user.uid, "extra": user.extra});
+
     if attributes.is_resource() {
         spec["resourceAttributes"] = json!({"verb": verb, "group": group, "resource": resource,
             "subresource": subresource, "namespace": namespace, "name": name});
@@ -96,6 +99,7 @@ impl Answer {
             _ if status["allowed"] == true => (Decision::Allow, config.authorized_ttl),
             _ => (Decision::NoOpinion, config.unauthorized_ttl),
         };
+
         let error =
             result.as_ref().err().map(|error| error.trim_start_matches(CALL_FAILED).to_owned());
         Self {
@@ -125,6 +129,7 @@ impl Answers {
         if self.0.len() >= ANSWERS_MAX {
             self.0.clear();
         }
+
         self.0
             .extend(results.map(|(spec, result)| (spec.clone(), Answer::new(result, config, now))));
     }

@@ -42,11 +42,13 @@ pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
             ..PriorityClass::default()
         })
     }));
+
     objects.push(api_service().into());
     if !servers.is_empty() {
         objects.push(api_endpoints(servers).into());
         objects.push(api_slice(servers).into());
     }
+
     objects.extend(policy::objects().iter().cloned());
     objects
 }
@@ -79,6 +81,7 @@ fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
         ports: Some(vec![port]),
         ..EndpointSubset::default()
     };
+
     let metadata = api_meta(&[("endpointslice.kubernetes.io/skip-mirror", "true")]);
     Endpoints { metadata, subsets: Some(vec![subset]) }
 }
@@ -95,6 +98,7 @@ fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
         protocol: Some("TCP".into()),
         ..discovery::EndpointPort::default()
     };
+
     EndpointSlice {
         metadata: api_meta(&[("kubernetes.io/service-name", API_SERVICE_NAME)]),
         address_type: "IPv4".into(),
@@ -119,5 +123,6 @@ fn api_service() -> Service {
         ports: Some(vec![port]),
         ..ServiceSpec::default()
     };
+
     Service { metadata: api_meta(&labels), spec: Some(spec), status: None }
 }

@@ -80,6 +80,8 @@ impl Policy {
         for role in self.cluster_roles {
             objects.push(role.cluster_role().into());
         }
+
+        // Each controller has a ServiceAccount of its name, bound to its role.
         for mut role in self.controllers {
             let account = std::mem::take(&mut role.name);
             role.name = format!("{CONTROLLER_ROLE_PREFIX}{account}");
@@ -94,11 +96,13 @@ impl Policy {
             bindings.push(BindingEntry { name, namespace: None, role: None, subjects });
             objects.push(role.cluster_role().into());
         }
+
         objects.extend(self.roles.into_iter().map(|role| Object::from(role.role())));
         let bindings = self.cluster_role_bindings.into_iter().chain(bindings);
         objects.extend(bindings.map(|binding| Object::from(binding.cluster_binding())));
         objects
             .extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
+
         let driver_roles: Vec<Object> =
             self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
         let driver_bindings =
@@ -106,6 +110,7 @@ impl Policy {
         objects.extend(
             driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata),
         );
+
         objects
     }
 }
@@ -119,6 +124,7 @@ impl RoleEntry {
                 .get_or_insert_default()
                 .insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
         }
+
         let aggregation_rule = self.aggregates.map(|target| {
             let labels = [(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".to_owned())].into();
             let selector = LabelSelector { match_labels: Some(labels), ..LabelSelector::default() };

@@ -83,11 +83,13 @@ impl Accept {
             "application/yaml" => Encoding::Yaml,
             _ => return None,
         };
+
         let parameters: Vec<&str> = parts.collect();
         let value = |name: &str| {
             parameters.iter().find_map(|one| one.strip_prefix(name)?.strip_prefix('='))
         };
         let is_meta = value("g") == Some("meta.k8s.io") && value("v") == Some("v1");
+
         let representation = match value("as") {
             None => Representation::Object,
             Some("Table") if is_meta => Representation::Table,

@@ -123,8 +123,10 @@ fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
         .map_err(|_| Box::new(Status::bad_request("yaml: control characters are not allowed")))?;
     let documents = yaml::read("body", &text)
         .map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
+
     let first = documents.into_iter().next();
     for duplicate in first.iter().flat_map(|document| &document.duplicates) {
+        // The last segment of the JSON pointer, unescaped.
         let key = duplicate
             .pointer
             .rsplit('/')
@@ -136,6 +138,7 @@ fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
             format!("line {}: key {key:?} already set in map", duplicate.again.start.line).into(),
         );
     }
+
     first
         .map(|document| document.value)
         .ok_or_else(|| Box::new(Status::bad_request("Object 'Kind' is missing in ''")))
@@ -178,6 +181,7 @@ fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, 
         query.validate_write_options(Verb::Delete)?;
         return Ok(Body::Delete(query.delete_options()?));
     }
+
     let value = parse_value(content_type, bytes)?;
     let dry_run_values = value["dryRun"].as_array().into_iter().flatten();
     let options = WriteOptions {
@@ -187,11 +191,13 @@ fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, 
         ..WriteOptions::default()
     };
     options.check(Verb::Delete)?;
+
     Ok(Body::Delete(delete_options(&value)))
 }
 
 /// `metav1.DeleteOptions`.
 fn delete_options(value: &Value) -> DeleteOptions {
+    // `orphanDependents` is the deprecated form of `propagationPolicy`.
     let orphans = value["orphanDependents"]
         .as_bool()
         .map(|orphan| if orphan { "Orphan" } else { "Background" });
@@ -220,6 +226,7 @@ fn scale(value: &Value) -> Result<Body, Box<Status>> {
             json!({"metadata": {"resourceVersion": revision}, "spec": {"replicas": replicas}});
         return Ok(Body::Patch(PatchType::Merge, scale));
     }
+
     i32::try_from(replicas)
         .map(Body::Scale)
         .map_err(|_| Box::new(Status::bad_request("spec.replicas is out of range")))

@@ -35,15 +35,19 @@ pub fn parse(path: &str) -> Option<ResourcePath> {
         ["apis", group, version, rest @ ..] => (*group, *version, rest),
         _ => return None,
     };
+
     let mut found = ResourcePath {
         group: group.to_owned(),
         version: version.to_owned(),
         ..ResourcePath::default()
     };
+
     if let ["watch", more @ ..] = rest {
         found.is_watch = true;
         rest = more;
     }
+
+    // `namespaces/NAME`, with or without `status` or `finalize`, is the Namespace itself.
     if let ["namespaces", namespace, more @ ..] = rest
         && !more.is_empty()
         && !matches!(more, ["status" | "finalize"])
@@ -51,6 +55,7 @@ pub fn parse(path: &str) -> Option<ResourcePath> {
         found.namespace = (*namespace).to_owned();
         rest = more;
     }
+
     let (resource, more) = rest.split_first()?;
     found.resource = (*resource).to_owned();
     if let [name, more @ ..] = more {
@@ -60,6 +65,7 @@ pub fn parse(path: &str) -> Option<ResourcePath> {
             found.rest = more.join("/");
         }
     }
+
     (!found.resource.is_empty()).then_some(found)
 }
 

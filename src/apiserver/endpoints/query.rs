@@ -69,6 +69,7 @@ impl Query {
         if !matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             self.validate_write_options(verb)?;
         }
+
         let field_validation = match self.get("fieldValidation").unwrap_or_default() {
             "Ignore" => FieldValidation::Ignore,
             "Strict" => FieldValidation::Strict,
@@ -85,6 +86,7 @@ impl Query {
                 Box::new(Status::bad_request(why))
             })?),
         };
+
         Ok(Options {
             label_selector: self.text("labelSelector"),
             field_selector: self.text("fieldSelector"),

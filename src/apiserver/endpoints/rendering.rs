@@ -100,6 +100,7 @@ impl Rendering {
         if let Some(remaining) = list.remaining {
             meta["remainingItemCount"] = json!(remaining);
         }
+
         match self.representation {
             Representation::Object => {
                 let items: Vec<Value> = list
@@ -158,11 +159,13 @@ impl Rendering {
         if event.kind == WatchEventKind::Bookmark {
             return json!({"type": "BOOKMARK", "object": self.bookmark(event)});
         }
+
         let event_type = match event.kind {
             WatchEventKind::Added => "ADDED",
             WatchEventKind::Modified => "MODIFIED",
             _ => "DELETED",
         };
+
         let object = match self.representation {
             Representation::Table => {
                 let meta = json!({"resourceVersion": event.revision.to_string()});
@@ -180,6 +183,7 @@ impl Rendering {
         if let Some(annotations) = &event.object.meta().annotations {
             meta["annotations"] = json!(annotations);
         }
+
         match self.representation {
             Representation::Table => {
                 json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,

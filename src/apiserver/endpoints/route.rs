@@ -58,12 +58,14 @@ impl Route {
         if accept.encoding == Encoding::Json {
             accept.encoding = Encoding::json(&self.query, &self.user_agent);
         }
+
         let include = IncludeObjectPolicy::parse(self.query.get("includeObject"));
         let info = kind.info();
         let is_requested = |(group, version): &(&str, &str)| {
             *group == self.target.group && *version == self.target.version
         };
         let version = info.served().find(is_requested).unwrap_or((info.group, info.version));
+
         let rendering = Rendering {
             kind,
             version,
@@ -79,16 +81,18 @@ impl Route {
         kind: Kind,
         verb: Verb,
         subresource: Subresource,
-
         content_type: &str,
         bytes: &[u8],
     ) -> Result<Request, Box<Status>> {
         let mut options = self.query.options(verb)?;
         let mut body =
             body::read(verb, subresource, &self.query, content_type, bytes, &mut options)?;
+        // A deletion may carry its options in the body, and then those of the query do not count.
         if matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             options.dry_run = body::is_dry_run(content_type, bytes).unwrap_or(options.dry_run);
         }
+
+        // A watch of one object is a watch of the collection with a selector for its name.
         let mut name = self.target.name.clone();
         if verb == Verb::Watch && !name.is_empty() {
             let given = options
@@ -99,10 +103,12 @@ impl Route {
             options.field_selector = Some(format!("metadata.name={name}{given}").into());
             name.clear();
         }
+
         if let (Verb::Create, Body::Manifest(value)) = (verb, &mut body) {
             self.fill_namespace(kind, value);
         }
         self.apply_version(kind, &mut body);
+
         Ok(Request {
             user: Arc::clone(&self.credentials.user),
             bearer: self.credentials.bearer.clone(),

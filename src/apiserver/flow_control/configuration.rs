@@ -74,11 +74,13 @@ impl Configuration {
             });
             return Some(Self { schemas: None, levels: levels.collect() });
         }
+
         if limits == Limits::default()
             && store.iter(&storage_key::range(Kind::FlowSchema, "")).next().is_none()
         {
             return None;
         }
+
         let levels = in_force::<PriorityLevelConfiguration>(store);
         let specs = in_force::<FlowSchema>(store)
             .into_iter()
@@ -86,7 +88,10 @@ impl Configuration {
         let mut schemas: Vec<_> = specs
             .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
             .collect();
+        // The sort is stable, so schemas of equal precedence stay in order of their names.
         schemas.sort_by_key(|(_, spec)| spec.matching_precedence);
+
+        // The seats are divided among the limited levels by their shares.
         let limited = levels
             .iter()
             .filter_map(|(name, level)| Some((name, level.spec.as_ref()?.limited.as_ref()?)));
@@ -95,6 +100,7 @@ impl Configuration {
         let levels = limited
             .map(|(name, level)| (Arc::clone(name), capacity(level, limits.total(), shares)))
             .collect();
+
         Some(Self { schemas: Some(schemas), levels })
     }
 
@@ -103,9 +109,12 @@ impl Configuration {
         let level = |name: &str| self.levels.get_key_value(name).map(|(name, _)| Arc::clone(name));
         let Some(schemas) = &self.schemas else {
             let level = level(if request.is_read_only() { READ_ONLY } else { MUTATING })?;
+            // The plain limits spare watches, and administrators, who must be able to end an
+            // overload.
             let is_limited = request.verb != "watch" && !request.user.is_in(User::MASTERS);
             return is_limited.then(|| Flow { schema: Arc::default(), level, id: String::new() });
         };
+
         let (name, spec) = schemas
             .iter()
             .find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))?;
@@ -115,6 +124,7 @@ impl Configuration {
                 Some("ByNamespace") => request.namespace,
                 _ => "",
             };
+
         Some(Flow {
             level: level(&spec.priority_level_configuration.name)?,
             schema: Arc::clone(name),
@@ -183,6 +193,7 @@ fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
         "" => rule.cluster_scope == Some(true),
         namespace => has(rule.namespaces.as_deref().unwrap_or_default(), namespace),
     };
+
     is_in_scope
         && has(&rule.verbs, request.verb)
         && has(&rule.api_groups, request.group)

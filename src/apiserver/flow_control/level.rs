@@ -80,10 +80,13 @@ impl Level {
         flow: &str,
         now: SimTime,
     ) -> bool {
+        // Nothing may overtake a request that is waiting.
         if self.waiting() == 0 && self.has_room_for(work) {
             self.executing.push(Entry { inbound, work, until: now + work.duration });
             return true;
         }
+
+        // Shuffle sharding: a heavy flow can fill only the queues of its own hand.
         let length =
             |number: &u64| self.queues.get(number).map_or(0, |queue| queue.waiting.len() as u64);
         let shortest = self.hand(flow).into_iter().min_by_key(length);
@@ -92,10 +95,12 @@ impl Level {
             self.rejected += 1;
             return false;
         };
+
         let queue = self.queues.entry(number).or_default();
         // An idle queue earns no credit.
         queue.virtual_start = queue.virtual_start.max(self.virtual_time);
         queue.waiting.push_back(Entry { inbound, work, until: now + WAIT_LIMIT });
+
         self.dispatch(now);
         true
     }
@@ -109,11 +114,13 @@ impl Level {
     pub(super) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Option<Work>)> {
         let finished = self.executing.extract_if(.., |entry| entry.until <= now);
         let mut due: Vec<_> = finished.map(|entry| (entry.inbound, Some(entry.work))).collect();
+
         for queue in self.queues.values_mut() {
             let expired = queue.waiting.partition_point(|entry| entry.until <= now);
             self.rejected += expired as u64;
             due.extend(queue.waiting.drain(..expired).map(|entry| (entry.inbound, None)));
         }
+
         self.dispatch(now);
         due
     }

@@ -119,6 +119,7 @@ impl FlowControl {
         if !self.is_current {
             self.reload(store, now);
         }
+
         let request = &inbound.request;
         // Long-running requests such as exec are not limited.
         let configuration =
@@ -128,11 +129,13 @@ impl FlowControl {
         else {
             return Ok(Some(inbound));
         };
+
         let level = self.levels.get_mut(&flow.level).expect("every limited level has been loaded");
         let work = Work::estimate(request, store, self.limits, level.seats());
         let usage = self.usage.entry(Arc::clone(&request.user.name)).or_default();
         usage.schema = flow.schema;
         usage.last_list = work.objects.unwrap_or(usage.last_list);
+
         if level.offer(inbound, work, &flow.id, now) {
             return Ok(None);
         }

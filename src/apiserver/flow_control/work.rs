@@ -41,11 +41,13 @@ impl Work {
         let objects = (request.verb == Verb::List && request.kind.is_stored())
             .then(|| objects_read(request, store));
         let count = objects.unwrap_or(0);
+
         let most = if limits.has_fairness {
             (level_seats * LEVEL_PERCENT_MAX).div_ceil(100).min(SEATS_MAX)
         } else {
             1
         };
+
         let each =
             if request.kind == Kind::Pod { limits.micros_per_pod } else { MICROS_PER_OBJECT };
         let duration = SimDuration::from_micros(BASE_MICROS + count * u64::from(each));

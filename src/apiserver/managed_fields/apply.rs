@@ -43,9 +43,11 @@ pub(crate) fn apply(
     request: ApplyRequest<'_>,
 ) -> Result<(Value, Managers), Box<Status>> {
     request.validate_configuration()?;
+
     let shape = request.target().shape();
     let before = live.map_or_else(|| zero_value(shape), |live| to_go_value(live, shape));
     let raw = live.map_or_else(|| Value::Object(serde_json::Map::new()), Object::to_value);
+
     let mut managers = managers;
     if managers.is_empty() && live.is_some() {
         managers = managers.after_update(
@@ -56,8 +58,11 @@ pub(crate) fn apply(
             Some(entry_time(request.now)),
         );
     }
+
     let outcome = request.try_merge(&raw, &before, managers.clone(), request.force);
     let outcome = match outcome {
+        // kubectl may take over what it applied client-side before, so that switching to
+        // server-side apply causes no conflicts.
         Err(conflicts) if request.manager == KUBECTL => {
             match live
                 .and_then(|live| client_side_applied_fields(live, &before, shape, request.kind))
@@ -73,10 +78,12 @@ pub(crate) fn apply(
         }
         outcome => outcome,
     };
+
     let (mut object, managers) = outcome.map_err(|conflicts| conflict_status(&conflicts))?;
     if request.manager == KUBECTL {
         update_last_applied(&mut object, request.configuration);
     }
+
     Ok((object, managers))
 }
 
@@ -95,6 +102,7 @@ impl ApplyRequest<'_> {
                 "error decoding patch: Object 'Kind' is missing",
             )));
         }
+
         let gvk = |version: &str, kind: &str| {
             let version =
                 if version.contains('/') { version.to_owned() } else { format!("/{version}") };
@@ -112,6 +120,7 @@ impl ApplyRequest<'_> {
         {
             return Err(Box::new(Status::bad_request("metadata.managedFields must be nil")));
         }
+
         let conversion_error = |detail: String| {
             let meta = |field: &str| {
                 self.configuration["metadata"][field].as_str().unwrap_or_default().to_owned()
@@ -121,6 +130,8 @@ impl ApplyRequest<'_> {
             let message = format!("failed to create typed patch object ({object_id}): {detail}");
             Box::new(Status::new(500, Reason::Unknown, message))
         };
+
+        // First against the merge schema, then against the Go types.
         validate(self.configuration, self.target().shape()).map_err(conversion_error)?;
         let (_, unknown) =
             decode::patched(self.kind, self.configuration.clone()).map_err(|error| {
@@ -128,6 +139,7 @@ impl ApplyRequest<'_> {
                 let formatted = typed_path(self.configuration, &error.path, self.target().shape());
                 conversion_error(format!("{formatted}: {}", type_mismatch(&error.message, found)))
             })?;
+
         let errors: Vec<_> = unknown
             .iter()
             .map(|path| {
@@ -154,16 +166,19 @@ impl ApplyRequest<'_> {
         let shape = self.target().shape();
         let applier = target.manager(self.manager, Operation::Apply);
         let last = managers.0.get(&applier).cloned();
+        // The applier owns exactly what it applies now, whatever it owned before.
         let fields = gather(self.configuration, shape).recursive_difference(&target.reset_fields());
         let time = last.as_ref().and_then(|last| last.time.clone());
         managers.0.insert(
             applier.clone(),
             OwnedFields { fields, api_version: target.kind.api_version(), time },
         );
+
         let mut merged = merge(raw, self.configuration, shape);
         if let Some(last) = last.filter(|last| !last.fields.is_empty()) {
             merged = prune(&merged, &managers, &last.fields, shape);
         }
+
         let mut after = merged.clone();
         shape.fill_zero_values(&mut after);
         let mut current = before.clone();
@@ -175,19 +190,23 @@ impl ApplyRequest<'_> {
                 here.extend(after.get(field).map(|value| (field.to_owned(), value.clone())));
             }
         }
+
         let compared =
             Comparison::between(&current, &after, shape).excluding(&target.reset_fields());
         let conflicts = managers.take_over(&compared, Some(&applier), force, target.kind);
         if !conflicts.is_empty() {
             return Err(conflicts);
         }
+
         if let Some(applier_entry) = managers.0.get_mut(&applier) {
             applier_entry.fields = strip_unmanaged(&applier_entry.fields);
+            // An apply that changes nothing keeps its time, so that it causes no write.
             if current != after {
                 applier_entry.time = Some(entry_time(self.now));
             }
         }
         managers.0.retain(|_, owned| !owned.fields.is_empty());
+
         Ok((merged, managers))
     }
 }
@@ -203,7 +222,10 @@ fn prune(merged: &Value, managers: &Managers, last: &FieldSet, shape: MergeSchem
         .values()
         .fold(FieldSet::default(), |all, one| all.union(&one.fields))
         .with_declared_ancestors(shape);
+
+    // Of what the manager applied last time, put back what somebody still owns.
     let pruned = remove(merged, &everything.difference(&fields_of(&pruned).union(&owned)), shape);
+    // Also put back what went with it but was not part of that apply.
     remove(merged, &everything.difference(&fields_of(&pruned)).intersection(&last), shape)
 }
 
@@ -220,6 +242,7 @@ fn client_side_applied_fields(
     if applied["apiVersion"].as_str() != Some(&kind.api_version()) {
         return None;
     }
+
     let compared = Comparison::between(&applied, live_value, shape);
     let fields = gather(&applied, shape);
     Some(
@@ -238,6 +261,7 @@ fn update_last_applied(object: &mut Value, configuration: &Value) {
     if !has_annotation {
         return;
     }
+
     let mut applied = configuration.clone();
     if let Some(annotations) = applied["metadata"]["annotations"].as_object_mut() {
         annotations.remove(LAST_APPLIED);

@@ -36,6 +36,7 @@ fn message(conflicts: &[Conflict]) -> String {
             format_path(&only.path)
         );
     }
+
     let mut by_manager: BTreeMap<&Manager, Vec<String>> = BTreeMap::new();
     for conflict in conflicts {
         by_manager
@@ -43,6 +44,7 @@ fn message(conflicts: &[Conflict]) -> String {
             .or_default()
             .push(format!("- {}", format_path(&conflict.path)));
     }
+
     let blocks = by_manager.into_iter().map(|(manager, paths)| {
         format!("conflicts with {}:\n{}", format_manager(manager), paths.join("\n"))
     });

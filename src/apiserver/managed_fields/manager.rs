@@ -87,6 +87,7 @@ impl Managers {
                 Some("Update") => Operation::Update,
                 _ => return Err("operation must be `Apply` or `Update`".into()),
             };
+
             let api_version = text(&entry.api_version);
             if api_version.is_empty() {
                 return Err("apiVersion must not be empty".into());
@@ -100,6 +101,7 @@ impl Managers {
                     ));
                 }
             }
+
             let fields = entry
                 .fields_v1
                 .as_ref()
@@ -114,10 +116,12 @@ impl Managers {
                 },
                 subresource: text(&entry.subresource),
             };
+
             managers
                 .0
                 .insert(manager, OwnedFields { fields, api_version, time: entry.time.clone() });
         }
+
         Ok(managers)
     }
 
@@ -133,6 +137,7 @@ impl Managers {
             subresource: non_empty(&manager.subresource),
             time: owned.time.clone(),
         };
+
         let mut entries: Vec<_> = self.0.iter().map(entry).collect();
         let seconds =
             |entry: &ManagedFieldsEntry| entry.time.as_ref().map_or(0, |time| time.0.as_second());
@@ -161,7 +166,7 @@ impl Managers {
 
     /// Drops entries whose API version is not served.
     pub(super) fn drop_unknown_versions(&mut self, kind: Kind) {
-        // podlab has no conversion, so all versions of a custom kind have the same fields.
+        // Field sets are not converted, so those of every version of a custom kind stay.
         let is_custom = matches!(kind, Kind::Custom(_));
         self.0.retain(|_, owned| {
             is_custom || kind.info().matches_gvk(&owned.api_version, kind.name())
@@ -176,6 +181,7 @@ impl Managers {
         let mut updaters: Vec<_> =
             updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
         updaters.sort();
+
         let mut count = updaters.len();
         let mut first: BTreeMap<String, Manager> = BTreeMap::new();
         for (_, manager) in updaters {
@@ -183,10 +189,14 @@ impl Managers {
                 return;
             }
             let Some(owned) = self.0.get(&manager).cloned() else { continue };
+
+            // Fields of different API versions cannot be merged, so each version has its own
+            // bucket.
             let Some(oldest) = first.get(&owned.api_version) else {
                 first.insert(owned.api_version.clone(), manager);
                 continue;
             };
+
             let bucket = Manager {
                 name: ANCIENT_CHANGES.into(),
                 operation: Operation::Update,
@@ -198,6 +208,7 @@ impl Managers {
             {
                 self.0.insert(bucket.clone(), before);
             }
+
             self.0.remove(&manager);
             let merged = self.0.entry(bucket).or_default();
             merged.fields = merged.fields.union(&owned.fields);

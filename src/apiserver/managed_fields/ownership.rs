@@ -73,6 +73,7 @@ impl Ownership {
     pub(crate) fn after_create(writer: Writer, sent: &Object, interner: &mut PodInterner) -> Self {
         let to = (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, None, interner));
         let created = Self::default().with_record(writer, None, to);
+
         // An object with no fields set has no manager. Only kinds that are likely to be empty are
         // checked.
         let may_be_empty = matches!(
@@ -110,12 +111,14 @@ impl Ownership {
     ) -> Self {
         // An object without managers stays untracked until its first apply.
         let Some(node) = &self.0 else { return Self::default() };
+
         let to = match sent {
             Submitted::Subresource => None,
             Submitted::Final => Some(Snapshot::Next),
             Submitted::Preliminary(sent) => (!is_stored_as_sent(sent.kind()))
                 .then(|| Snapshot::capture(sent, Some(sent), interner)),
         };
+
         let depth_max =
             if old.kind() == Kind::Node { NODE_CHAIN_DEPTH_MAX } else { CHAIN_DEPTH_MAX };
         match &**node {
@@ -239,6 +242,7 @@ impl Ownership {
         if self.0.is_none() {
             return object;
         }
+
         let entries = self.managers(&object).encode();
         let mut object = object;
         object.meta_mut().managed_fields = (!entries.is_empty()).then_some(entries);

@@ -51,6 +51,7 @@ impl Snapshot {
         let Object::Pod(pod) = object else {
             return Self::Object(Stored::new(Record::Object(object.clone()), CauseId::NONE));
         };
+
         let meta =
             next.filter(|next| !same_meta(object, *next)).map(|_| Box::new(pod.metadata.clone()));
         let spec = match next {
@@ -59,6 +60,7 @@ impl Snapshot {
         };
         let status = interner.intern_status(&pod.status);
         let own = pod.per_pod_spec().clone();
+
         Self::Pod(Arc::new(PodSnapshot { meta, spec, status, own }))
     }
 

@@ -112,6 +112,7 @@ impl Managers {
             Comparison::between(old, new, target.shape()).excluding(&target.reset_fields());
         // Updates never conflict.
         let _no_conflicts = self.take_over(&compared, None, true, target.kind);
+
         let fields = strip_unmanaged(&compared.modified.union(&compared.added));
         if !fields.is_empty() {
             let owned = self.0.entry(target.manager(name, Operation::Update)).or_default();
@@ -122,6 +123,7 @@ impl Managers {
                 time,
             };
         }
+
         self.cap_updaters();
         self
     }
@@ -146,6 +148,7 @@ impl Managers {
         if !force && !conflicts.is_empty() {
             return conflicts;
         }
+
         for (_, owned) in self.0.iter_mut().filter(|(manager, _)| Some(*manager) != applier) {
             owned.fields = owned.fields.difference(&changed).difference(&compared.removed);
         }

@@ -96,6 +96,7 @@ impl Strategy for ValidatingAdmissionPolicy {
             }
             Some(_) => {}
         }
+
         let mut declared =
             Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
@@ -111,18 +112,21 @@ impl Strategy for ValidatingAdmissionPolicy {
                 errors.required(format_args!("{field}.name"), "");
             }
         }
+
         // A variable may refer to earlier ones.
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             let field = format_args!("spec.variables[{index}].expression");
             let actual = validate_expression_type(&one.expression, None, &declared, field, errors);
             declared.variables.insert(one.name.as_str(), actual.unwrap_or_else(|| "dyn".into()));
         }
+
         let validations = spec.validations.as_deref().unwrap_or_default();
         if validations.is_empty() && spec.audit_annotations.as_ref().is_none_or(Vec::is_empty) {
             let detail = "validations or auditAnnotations must contain at least one item";
             errors.required("spec.validations", detail);
             errors.required("spec.auditAnnotations", detail);
         }
+
         for (index, one) in validations.iter().enumerate() {
             let field = format!("spec.validations[{index}]");
             if one.expression.trim().is_empty() {
@@ -146,6 +150,7 @@ impl Strategy for ValidatingAdmissionPolicy {
                 );
             }
         }
+
         for (index, one) in spec.audit_annotations.iter().flatten().enumerate() {
             let field = format_args!("spec.auditAnnotations[{index}].valueExpression");
             validate_expression_type(&one.value_expression, None, &declared, field, errors);
@@ -179,6 +184,7 @@ impl Strategy for MutatingAdmissionPolicy {
         if spec.mutations.as_ref().is_none_or(Vec::is_empty) {
             errors.required("spec.mutations", "mutations must contain at least one item");
         }
+
         let policies = &["Never", "IfNeeded"];
         validate_one_of(
             spec.reinvocation_policy.as_deref(),
@@ -186,6 +192,7 @@ impl Strategy for MutatingAdmissionPolicy {
             "spec.reinvocationPolicy",
             errors,
         );
+
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
             let types = &["ApplyConfiguration", "JSONPatch"];
             validate_one_of(
@@ -194,6 +201,7 @@ impl Strategy for MutatingAdmissionPolicy {
                 format_args!("spec.mutations[{index}].patchType"),
                 errors,
             );
+
             let (field, source) = match one.patch_type.as_str() {
                 "ApplyConfiguration" => (
                     "applyConfiguration",
@@ -202,6 +210,7 @@ impl Strategy for MutatingAdmissionPolicy {
                 "JSONPatch" => ("jsonPatch", one.json_patch.as_ref().map(|it| &it.expression)),
                 _ => continue,
             };
+
             let path = format!("spec.mutations[{index}].{field}");
             match source {
                 None => errors.required(
@@ -219,6 +228,7 @@ impl Strategy for MutatingAdmissionPolicy {
                 }
             }
         }
+
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             validate_expression(
                 &one.expression,
@@ -250,6 +260,7 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
         if spec.policy_name.is_empty() {
             errors.required("spec.policyName", "");
         }
+
         let actions = &spec.validation_actions;
         if actions.is_empty() {
             errors.required("spec.validationActions", "at least one validation action is required");
@@ -262,6 +273,7 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
                 errors,
             );
         }
+
         if ["Deny", "Warn"].iter().all(|action| actions.iter().any(|one| one == action)) {
             let detail = "must not contain both Deny and Warn (repeating the same validation failure information in the API \
                           response and headers serves no purpose)";

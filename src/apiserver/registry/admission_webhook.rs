@@ -44,6 +44,7 @@ macro_rules! webhooks {
                         errors.invalid(format_args!("{field}.name"), webhook.name.as_str(), detail);
                     }
                     errors.all_invalid(format_args!("{field}.name"), &webhook.name, faults);
+
                     validate_rules(webhook.rules.as_deref(), &field, errors);
                     let policies = ["Fail", "Ignore"];
                     let policy = webhook.failure_policy.as_deref();
@@ -53,6 +54,7 @@ macro_rules! webhooks {
                         format_args!("{field}.failurePolicy"),
                         errors,
                     );
+
                     let policies = ["Equivalent", "Exact"];
                     validate_one_of(
                         webhook.match_policy.as_deref(),
@@ -60,6 +62,7 @@ macro_rules! webhooks {
                         format_args!("{field}.matchPolicy"),
                         errors,
                     );
+
                     if webhook.side_effects.is_empty() {
                         let detail = "must specify one of None, NoneOnDryRun";
                         errors.required(format_args!("{field}.sideEffects"), detail);
@@ -72,22 +75,26 @@ macro_rules! webhooks {
                             errors,
                         );
                     }
+
                     if let Some(seconds) =
                         webhook.timeout_seconds.filter(|seconds| !(1..=30).contains(seconds))
                     {
                         let detail = "the timeout value must be between 1 and 30 seconds";
                         errors.invalid(format_args!("{field}.timeoutSeconds"), seconds, detail);
                     }
+
                     if webhook.client_config.url.is_some()
                         == webhook.client_config.service.is_some()
                     {
                         let detail = "exactly one of url or service is required";
                         errors.required(format_args!("{field}.clientConfig"), detail);
                     }
+
                     for (index, one) in webhook.match_conditions.iter().flatten().enumerate() {
                         let at = format_args!("{field}.matchConditions[{index}].expression");
                         super::admission_policy::validate_expression(&one.expression, at, errors);
                     }
+
                     validate_versions(&webhook.admission_review_versions, &field, errors);
                 }
             }
@@ -132,6 +139,7 @@ fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mu
             ("apiVersions", "API versions", &rule.api_versions),
             ("resources", "", &rule.resources),
         ];
+
         for (name, description, list) in parts {
             let field = format!("{field}.rules[{index}].{name}");
             let list = list.as_deref().unwrap_or_default();

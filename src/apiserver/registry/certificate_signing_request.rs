@@ -73,12 +73,14 @@ impl Strategy for CertificateSigningRequest {
                 "PEM block type must be CERTIFICATE REQUEST",
             );
         }
+
         if spec.usages.as_ref().is_none_or(Vec::is_empty) {
             errors.required("spec.usages", "usages must be provided");
         }
         for (index, usage) in spec.usages.iter().flatten().enumerate() {
             validate_one_of(Some(usage), &USAGES, format_args!("spec.usages[{index}]"), errors);
         }
+
         if spec.signer_name.is_empty() {
             errors.required("spec.signerName", "");
         } else if !spec.signer_name.contains('/') {
@@ -86,6 +88,7 @@ impl Strategy for CertificateSigningRequest {
                 "must be a fully qualified domain and path of the form 'example.com/signer-name'";
             errors.invalid("spec.signerName", spec.signer_name.as_str(), detail);
         }
+
         if let Some(seconds) =
             spec.expiration_seconds.filter(|seconds| *seconds < EXPIRATION_SECONDS_MIN)
         {
@@ -112,6 +115,7 @@ pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User
     spec.username = Some(user.name.to_string());
     spec.uid = Some(user.uid.to_string()).filter(|uid| !uid.is_empty());
     spec.groups = Some(texts(&user.groups)).filter(|groups| !groups.is_empty());
+
     let extra = user.extra.iter().map(|(key, values)| (key.to_string(), texts(values)));
     spec.extra =
         Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
@@ -135,6 +139,7 @@ pub(crate) fn update_approval(
     for condition in &mut conditions {
         populate_timestamps(condition, &before, now);
     }
+
     let mut errors = Errors::default();
     metadata::validate_update(&sent.metadata, &old.metadata, &mut errors);
     validate_conditions(&conditions, &before, &mut errors);
@@ -143,6 +148,7 @@ pub(crate) fn update_approval(
             errors.into_status(Kind::CertificateSigningRequest, old.metadata.name()),
         ));
     }
+
     let mut result = old.clone();
     result.metadata.clone_from(&sent.metadata);
     result.status.get_or_insert_default().conditions =
@@ -182,6 +188,7 @@ fn validate_conditions(
         if new[..index].iter().any(|one| one.type_ == type_) {
             errors.duplicate(format_args!("{FIELD}[{index}].type"), type_);
         }
+
         let states: &[&str] = if PERMANENT_CONDITIONS.contains(&type_) {
             &["True"]
         } else {
@@ -197,12 +204,15 @@ fn validate_conditions(
                 errors,
             );
         }
+
         if matches!(type_, "Approved" | "Denied")
             && decision.replace(type_).is_some_and(|other| other != type_)
         {
             errors.invalid(FIELD, type_, "Approved and Denied conditions are mutually exclusive");
         }
     }
+
+    // A decision is final: it cannot be taken back by leaving it out.
     let has = |conditions: &[CertificateSigningRequestCondition], type_: &str| {
         conditions.iter().any(|condition| condition.type_ == type_)
     };

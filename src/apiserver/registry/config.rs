@@ -17,6 +17,7 @@ impl Strategy for ConfigMap {
 
     fn validate(&self, errors: &mut Errors) {
         let mut size = 0;
+        // `data` and `binaryData` become files of one directory, so they share keys and size limit.
         for (key, value) in self.data.iter().flatten() {
             errors.all_invalid(format_args!("data[{key}]"), key, names::config_map_key(key));
             if self.binary_data.as_ref().is_some_and(|binary| binary.contains_key(key)) {
@@ -32,6 +33,7 @@ impl Strategy for ConfigMap {
             errors.all_invalid(format_args!("binaryData[{key}]"), key, names::config_map_key(key));
             size += value.0.len();
         }
+
         if size > SIZE_MAX {
             // Go prints the empty field path as `[]`.
             errors.too_long("[]", SIZE_MAX);
@@ -42,6 +44,7 @@ impl Strategy for ConfigMap {
         if old.immutable != Some(true) {
             return;
         }
+
         if self.immutable != Some(true) {
             errors.forbidden("immutable", IMMUTABLE);
         }
@@ -76,6 +79,7 @@ impl Strategy for Secret {
             errors.all_invalid(format_args!("data[{key}]"), key, names::config_map_key(key));
             size += value.0.len();
         }
+
         if size > SIZE_MAX {
             errors.too_long("data", SIZE_MAX);
         }
@@ -86,9 +90,11 @@ impl Strategy for Secret {
         if self.type_ != old.type_ {
             errors.invalid("type", self.type_.clone().unwrap_or_default(), "field is immutable");
         }
+
         if old.immutable != Some(true) {
             return;
         }
+
         if self.immutable != Some(true) {
             errors.forbidden("immutable", IMMUTABLE);
         }
@@ -111,6 +117,7 @@ impl ValidateSecretType for Secret {
                 errors.required(format_args!("data[{key}]"), "");
             }
         };
+
         match self.type_.as_deref().unwrap_or_default() {
             "kubernetes.io/tls" => require(&["tls.crt", "tls.key"]),
             "kubernetes.io/ssh-auth" => require(&["ssh-privatekey"]),

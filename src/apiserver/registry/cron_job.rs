@@ -60,12 +60,15 @@ impl Strategy for CronJob {
         if let Some(zone) = spec.time_zone.as_deref() {
             validate_time_zone(zone, errors);
         }
+
         validate_one_of(
             spec.concurrency_policy.as_deref(),
             &["Allow", "Forbid", "Replace"],
             "spec.concurrencyPolicy",
             errors,
         );
+
+        // Each Job gets a selector of its own, so the template may not have one.
         let job = spec.job_template.spec.clone().unwrap_or_default();
         job::validate_spec(&job, "spec.jobTemplate.spec", errors);
         if let Some(selector) = &job.selector {
@@ -82,6 +85,7 @@ impl Strategy for CronJob {
                 &["nil", "false"],
             );
         }
+
         validate_non_negative(
             spec.successful_jobs_history_limit,
             "spec.successfulJobsHistoryLimit",
@@ -92,6 +96,7 @@ impl Strategy for CronJob {
             "spec.failedJobsHistoryLimit",
             errors,
         );
+
         let name = self.metadata.name();
         if name.len() > NAME_LENGTH_MAX {
             errors.invalid(
@@ -109,6 +114,7 @@ fn validate_time_zone(zone: &str, errors: &mut Errors) {
     if zone.is_empty() {
         return errors.invalid(FIELD, zone, "timeZone must be nil or non-empty string");
     }
+
     if zone.eq_ignore_ascii_case("Local") {
         let detail =
             "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones";

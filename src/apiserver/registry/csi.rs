@@ -94,6 +94,7 @@ impl Strategy for VolumeAttachment {
         if self.spec.attacher.is_empty() {
             errors.required("spec.attacher", "");
         }
+
         let source = &self.spec.source;
         if source.persistent_volume_name.is_none() && source.inline_volume_spec.is_none() {
             errors.required(
@@ -107,6 +108,7 @@ impl Strategy for VolumeAttachment {
                 "must specify non empty persistentVolumeName",
             );
         }
+
         if self.spec.node_name.is_empty() {
             errors.required("spec.nodeName", "");
         }

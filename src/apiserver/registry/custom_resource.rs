@@ -74,6 +74,7 @@ impl Strategy for CustomObject {
             }
             fields
         };
+
         compared_fields(self) != compared_fields(old)
     }
 }
@@ -83,10 +84,12 @@ pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors:
     let (Some(status), Some(inner)) = (object.fields.get("status"), field(schema, "status")) else {
         return;
     };
+
     // The status is validated on its own, so paths inside the messages are relative to it.
     let mut found = Errors::default();
     schema_validation::check(status, inner, &mut found);
     errors.append_under("status", found);
+
     if can_evaluate_rules(schema, errors) {
         custom_rules::check(&object.to_value(), None, schema, errors);
         custom_rules::check_transition(&object.to_value(), &old.to_value(), schema, errors);

@@ -55,6 +55,7 @@ fn walk(
             evaluate_rule(rule, value, old, schema, path, errors);
         }
     }
+
     match value {
         Value::Object(fields) => {
             for (name, value) in fields {
@@ -87,6 +88,7 @@ fn walk(
                 .flatten()
                 .map(|it| (key(it), it))
                 .collect();
+
             for (index, element) in elements.iter().enumerate() {
                 if let Some(old) = before.get(&key(element)) {
                     walk(element, Some(old), schema, &format!("{path}[{index}]"), errors);
@@ -114,6 +116,7 @@ fn evaluate_rule(
             scope.with_schema("oldSelf", old, schema)
         };
     }
+
     let type_ = schema.type_.as_deref().unwrap_or("object");
     match cel::evaluate_bool(&rule.rule, &scope) {
         Ok(true) => return,
@@ -122,12 +125,14 @@ fn evaluate_rule(
             return errors.invalid(path.to_owned(), type_, evaluation_error_message(&error, rule));
         }
     }
+
     let detail = failure_message(rule, &scope);
     let at = match rule.field_path.as_deref() {
         Some(inner) => child_path(path, inner.trim_start_matches('.')),
         None if path.is_empty() => "<nil>".to_owned(),
         None => path.to_owned(),
     };
+
     match rule.reason.as_deref() {
         Some("FieldValueForbidden") => errors.forbidden(at, &detail),
         Some("FieldValueRequired") => errors.required(at, &detail),
@@ -145,6 +150,7 @@ fn failure_message(rule: &ValidationRule, scope: &Scope) -> String {
     if !text.is_empty() && !text.contains('\n') {
         return text.to_owned();
     }
+
     match rule.message.as_deref().map(str::trim).filter(|message| !message.is_empty()) {
         Some(message) => message.to_owned(),
         None => format!("failed rule: {}", rule.rule.trim()),

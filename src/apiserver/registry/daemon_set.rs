@@ -31,6 +31,7 @@ impl Strategy for DaemonSet {
             rolling.max_unavailable.get_or_insert(IntOrString::Int(1));
             rolling.max_surge.get_or_insert(IntOrString::Int(0));
         }
+
         spec.revision_history_limit.get_or_insert(10);
         pod_template::set_defaults(&mut spec.template);
     }
@@ -45,6 +46,9 @@ impl Strategy for DaemonSet {
 
     fn prepare_for_update(&mut self, old: &Self) {
         self.status.clone_from(&old.status);
+
+        // The annotation counts changes of the template only; the generation counts all of the
+        // spec.
         let template = |set: &Self| set.spec.as_ref().map(|spec| spec.template.clone());
         let before: i64 = old
             .metadata
@@ -52,6 +56,7 @@ impl Strategy for DaemonSet {
             .and_then(|text| text.parse().ok())
             .unwrap_or(0);
         let generation = before.wrapping_add(i64::from(template(self) != template(old)));
+
         let annotations = self.metadata.annotations.get_or_insert_default();
         annotations.insert(TEMPLATE_GENERATION.into(), generation.to_string());
     }
@@ -64,6 +69,7 @@ impl Strategy for DaemonSet {
         let Some(spec) = &self.spec else { return };
         pod_template::validate("daemonset", &spec.selector, Some(&spec.template), errors);
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+
         if let Some(strategy) = &spec.update_strategy {
             let kind = strategy.type_.as_deref().unwrap_or_default();
             let rolling = strategy.rolling_update.as_ref();
@@ -83,6 +89,7 @@ impl Strategy for DaemonSet {
                 }
             }
         }
+
         validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
     }
 
@@ -101,8 +108,11 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
     let unavailable_field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
     let surge_field = "spec.updateStrategy.rollingUpdate.maxSurge";
+
     validate_int_or_percent(unavailable, unavailable_field, errors);
     validate_int_or_percent(surge, surge_field, errors);
+
+    // Exactly one of the two must be zero: a node either surges or goes without its Pod.
     match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0))
     {
         (0, 0) => errors.required(unavailable_field, "cannot be 0 when maxSurge is 0"),
@@ -113,6 +123,7 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
             "may not be set when maxUnavailable is non-zero",
         ),
     }
+
     validate_at_most_100_percent(unavailable, unavailable_field, errors);
     validate_at_most_100_percent(surge, surge_field, errors);
 }

@@ -18,12 +18,14 @@ impl Strategy for Deployment {
         spec.replicas.get_or_insert(1);
         spec.revision_history_limit.get_or_insert(10);
         spec.progress_deadline_seconds.get_or_insert(600);
+
         let strategy = spec.strategy.get_or_insert_default();
         if strategy.type_.get_or_insert_with(|| "RollingUpdate".into()) == "RollingUpdate" {
             let rolling = strategy.rolling_update.get_or_insert_default();
             rolling.max_unavailable.get_or_insert_with(|| IntOrString::String("25%".into()));
             rolling.max_surge.get_or_insert_with(|| IntOrString::String("25%".into()));
         }
+
         pod_template::set_defaults(&mut spec.template);
     }
 
@@ -46,6 +48,7 @@ impl Strategy for Deployment {
         if let Some(strategy) = &spec.strategy {
             validate_strategy(strategy, errors);
         }
+
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
         validate_non_negative(
@@ -53,6 +56,7 @@ impl Strategy for Deployment {
             "spec.progressDeadlineSeconds",
             errors,
         );
+
         if let Some(deadline) = spec.progress_deadline_seconds
             && deadline <= spec.min_ready_seconds.unwrap_or(0)
         {
@@ -71,6 +75,7 @@ impl Strategy for Deployment {
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
+        // Annotations count too, because the controller copies them to the ReplicaSet.
         self.spec != old.spec || self.metadata.annotations != old.metadata.annotations
     }
 }
@@ -105,11 +110,14 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
     let unavailable = rolling.max_unavailable.as_ref().unwrap_or(&zero);
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
     let field = "spec.strategy.rollingUpdate.maxUnavailable";
+
     validate_int_or_percent(unavailable, field, errors);
     validate_int_or_percent(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
+    // With both at zero, a rollout could never take a step.
     if int_or_percent_value(unavailable) == Some(0) && int_or_percent_value(surge) == Some(0) {
         errors.invalid(field, to_json(unavailable), "may not be 0 when `maxSurge` is 0");
     }
+
     validate_at_most_100_percent(unavailable, field, errors);
 }
 

@@ -39,6 +39,7 @@ impl Strategy for EndpointSlice {
                 errors,
             );
         }
+
         validate_ports(self.ports.as_deref().unwrap_or_default(), Path::new("ports"), errors);
         let endpoints = self.endpoints.as_deref().unwrap_or_default();
         validate_endpoints(endpoints, &self.address_type, Path::new("endpoints"), errors);
@@ -63,6 +64,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
     if exceeds(ports.len(), PORTS_MAX, list, errors) {
         return;
     }
+
     let mut seen = BTreeSet::new();
     for (index, port) in ports.iter().enumerate() {
         let field = list.index(index);
@@ -73,6 +75,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
         if !seen.insert(name) {
             errors.duplicate(field.child("name"), name);
         }
+
         validate_one_of(
             port.protocol.as_deref(),
             &["SCTP", "TCP", "UDP"],
@@ -89,6 +92,7 @@ fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, erro
     if exceeds(endpoints.len(), ENDPOINTS_MAX, list, errors) {
         return;
     }
+
     for (index, endpoint) in endpoints.iter().enumerate() {
         let field = list.index(index);
         let addresses = field.child("addresses");
@@ -99,6 +103,7 @@ fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, erro
         for (index, address) in endpoint.addresses.iter().enumerate() {
             validate_address(address, family, addresses, index, errors);
         }
+
         if let Some(hostname) = endpoint.hostname.as_deref() {
             errors.all_invalid(field.child("hostname"), hostname, names::dns1123_label(hostname));
         }
@@ -117,6 +122,7 @@ fn validate_address(
     if !matches!(family, "IPv4" | "IPv6") {
         return;
     }
+
     if address.parse::<IpAddr>().is_ok_and(|address| address.is_ipv4() != (family == "IPv4")) {
         errors.invalid(list, address, format_args!("must be an {family} address"));
     }

@@ -27,6 +27,7 @@ impl Strategy for Endpoints {
             }
             validate_addresses(ready, &format!("{field}.addresses"), errors);
             validate_addresses(unready, &format!("{field}.notReadyAddresses"), errors);
+
             let ports = subset.ports.as_deref().unwrap_or_default();
             for (index, port) in ports.iter().enumerate() {
                 let field = format!("{field}.ports[{index}]");
@@ -39,6 +40,7 @@ impl Strategy for Endpoints {
                         names::dns1123_label(name),
                     ),
                 }
+
                 validate_port_number(port.port, format_args!("{field}.port"), errors);
                 let protocols = ["SCTP", "TCP", "UDP"];
                 validate_one_of(

@@ -35,6 +35,7 @@ impl Strategy for FlowSchema {
             let detail = format!("must not be greater than {PRECEDENCE_MAX}");
             errors.invalid("spec.matchingPrecedence", precedence, detail);
         }
+
         if spec.priority_level_configuration.name.is_empty() {
             errors.required(
                 "spec.priorityLevelConfiguration.name",
@@ -54,6 +55,7 @@ impl Strategy for PriorityLevelConfiguration {
             exempt.nominal_concurrency_shares.get_or_insert(0);
             exempt.lendable_percent.get_or_insert(0);
         }
+
         let Some(limited) = &mut spec.limited else { return };
         limited.nominal_concurrency_shares.get_or_insert(DEFAULT_SHARES);
         limited.lendable_percent.get_or_insert(0);

@@ -38,6 +38,7 @@ impl Strategy for HorizontalPodAutoscaler {
             }]);
         }
         spec.metrics.iter_mut().flatten().for_each(canonicalize_target);
+
         let Some(behavior) = &mut spec.behavior else { return };
         // Once `behavior` is set, both directions get default rules.
         let up = behavior.scale_up.get_or_insert_default();
@@ -71,6 +72,7 @@ impl Strategy for HorizontalPodAutoscaler {
             let detail = "must be greater than or equal to `minReplicas`";
             errors.invalid("spec.maxReplicas", spec.max_replicas, detail);
         }
+
         let target = &spec.scale_target_ref;
         validate_reference(target, Path::new("spec.scaleTargetRef"), errors);
         // ReplicationController is the only scalable kind of the core group.
@@ -82,16 +84,20 @@ impl Strategy for HorizontalPodAutoscaler {
                 "apiVersion must specify API group",
             );
         }
+
         let metrics = Path::new("spec.metrics");
         for (index, metric) in spec.metrics.iter().flatten().enumerate() {
             validate_metric(metric, metrics.index(index), errors);
         }
+
+        // Without Pods there are no per-Pod metrics, so nothing would scale up again.
         let allows_zero =
             |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
         if min == 0 && !spec.metrics.iter().flatten().any(allows_zero) {
             let detail = "must specify at least one Object or External metric to support scaling to zero replicas";
             errors.forbidden(metrics, detail);
         }
+
         let behavior = Path::new("spec.behavior");
         for (name, rules) in spec
             .behavior
@@ -133,12 +139,14 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
         }
         _ => {}
     }
+
     validate_one_of(
         rules.select_policy.as_deref(),
         &["Disabled", "Max", "Min"],
         field.child("selectPolicy"),
         errors,
     );
+
     let list = field.child("policies");
     if rules.policies.as_ref().is_none_or(Vec::is_empty) {
         errors.required(list, "must specify at least one Policy");
@@ -190,6 +198,7 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
     if metric.type_.is_empty() {
         errors.required(field.child("type"), "must specify a metric source type");
     }
+
     let given = [
         ("object", metric.object.is_some()),
         ("external", metric.external.is_some()),
@@ -199,9 +208,11 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
     ];
     let given: Vec<_> =
         given.iter().filter(|(_, is_given)| *is_given).map(|(name, _)| *name).collect();
+    // Only the first source is validated; any other is an error in itself.
     if let Some(first) = given.first() {
         validate_source(metric, first, field.child(first), errors);
     }
+
     validate_one_of(Some(&metric.type_), &METRIC_TYPES, field.child("type"), errors);
     let expected = lower_camel(&metric.type_);
     if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&expected.as_str()) {
@@ -210,6 +221,7 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
             "must populate information for the given metric source",
         );
     }
+
     if given.len() > 1 {
         for other in given.iter().filter(|name| **name != expected) {
             errors.forbidden(field.child(other), "must populate the given metric source only");
@@ -264,6 +276,7 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
             let of_container =
                 metric.container_resource.as_ref().map(|source| (&source.name, &source.target));
             let Some((name, given)) = of_pod.or(of_container) else { return };
+
             if name.is_empty() {
                 errors.required(field.child("name"), "must specify a resource name");
             }
@@ -290,6 +303,7 @@ fn validate_target(target: &MetricTarget, field: Path<'_>, errors: &mut Errors) 
         let detail = "must be either Utilization, Value, or AverageValue";
         errors.invalid(field.child("type"), target.type_.as_str(), detail);
     }
+
     for (name, amount) in [("value", &target.value), ("averageValue", &target.average_value)] {
         if let Some(amount) = amount
             && Quantity::parse(&amount.0).is_ok_and(|quantity| quantity.sign() <= 0)

@@ -46,12 +46,14 @@ impl Strategy for Ingress {
                 "either `defaultBackend` or `rules` must be specified",
             );
         }
+
         if let Some(default) = &spec.default_backend {
             validate_backend(default, "spec.defaultBackend", errors);
         }
         for (index, rule) in rules.iter().enumerate() {
             validate_rule(rule, &format!("spec.rules[{index}]"), errors);
         }
+
         for (index, tls) in spec.tls.iter().flatten().enumerate() {
             for (at, host) in tls.hosts.iter().flatten().enumerate() {
                 errors.all_invalid(
@@ -65,6 +67,7 @@ impl Strategy for Ingress {
                 errors.all_invalid(field, secret, names::dns1123_subdomain(secret));
             }
         }
+
         if let Some(class) = &spec.ingress_class_name {
             errors.all_invalid("spec.ingressClassName", class, names::dns1123_subdomain(class));
         }
@@ -90,6 +93,7 @@ fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
         }
         errors.all_invalid(format_args!("{field}.host"), host, host_errors(host));
     }
+
     let Some(http) = &rule.http else { return };
     if http.paths.is_empty() {
         errors.required(format_args!("{field}.http.paths"), "");
@@ -124,6 +128,7 @@ fn validate_path(path: &HTTPIngressPath, field: &str, errors: &mut Errors) {
         }
         other => errors.unsupported(format_args!("{field}.pathType"), other, &PATH_TYPES),
     }
+
     validate_backend(&path.backend, &format!("{field}.backend"), errors);
 }
 
@@ -186,6 +191,7 @@ impl Strategy for IngressClass {
             let detail = "must be a domain-prefixed path (such as \"acme.io/foo\")";
             errors.invalid("spec.controller", controller.as_str(), detail);
         }
+
         let Some(parameters) = spec.parameters else { return };
         for (name, _) in [("kind", &parameters.kind), ("name", &parameters.name)]
             .into_iter()
@@ -193,6 +199,7 @@ impl Strategy for IngressClass {
         {
             errors.required(format_args!("spec.parameters.{name}"), "");
         }
+
         validate_one_of(
             parameters.scope.as_deref(),
             &["Cluster", "Namespace"],

@@ -287,6 +287,7 @@ impl JsonWriter {
         self.current_line.push(open);
         self.depth += 1;
         let mut is_empty = true;
+
         for one in items {
             if !is_empty {
                 self.current_line.push(',');
@@ -295,6 +296,7 @@ impl JsonWriter {
             self.start_line();
             item(self, one);
         }
+
         self.depth -= 1;
         if !is_empty {
             self.start_line();
@@ -306,6 +308,7 @@ impl JsonWriter {
         let Some((_, fields)) = STRUCTS.iter().find(|(known, _)| *known == name) else {
             return self.write_value(value);
         };
+
         self.write_delimited(
             '{',
             '}',
@@ -369,7 +372,9 @@ fn json_name(go_name: &str) -> String {
         "StorageOS" => return "storageos".into(),
         _ => {}
     }
+
     let capitals = go_name.bytes().take_while(u8::is_ascii_uppercase).count();
+    // Of several capitals, the last one begins the next word.
     let lowered =
         if capitals == go_name.len() { capitals } else { capitals.saturating_sub(1).max(1) };
     go_name[..lowered].to_ascii_lowercase() + &go_name[lowered..]

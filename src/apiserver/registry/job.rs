@@ -29,37 +29,44 @@ impl Strategy for Job {
 
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
+        // With only `parallelism` set, `completions` stays unset: the Job is a work queue.
         if spec.completions.is_none() && spec.parallelism.is_none() {
             spec.completions = Some(1);
         }
         spec.parallelism.get_or_insert(1);
+
         spec.backoff_limit.get_or_insert(if spec.backoff_limit_per_index.is_some() {
             i32::MAX
         } else {
             6
         });
+
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
         spec.manual_selector.get_or_insert(false);
         let replacement =
             if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
         spec.pod_replacement_policy.get_or_insert_with(|| replacement.into());
+
         let rules = spec.pod_failure_policy.iter_mut().flat_map(|policy| &mut policy.rules);
         for condition in rules.flat_map(|rule| rule.on_pod_conditions.iter_mut().flatten()) {
             condition.status.get_or_insert_with(|| "True".into());
         }
+
         pod_template::set_defaults(&mut spec.template);
         default_labels(self);
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(JobStatus::default());
+
         let uid = self.metadata.uid().to_owned();
         let name = self.metadata.name().to_owned();
         let spec = self.spec.get_or_insert_default();
         if spec.manual_selector != Some(true) {
             generate_selector(spec, &uid, &name);
         }
+
         default_labels(self);
     }
 
@@ -77,6 +84,7 @@ impl Strategy for Job {
         if spec.selector.is_none() {
             errors.required("spec.selector", "");
         }
+
         let none = Default::default();
         let labels =
             spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
@@ -93,6 +101,8 @@ impl Strategy for Job {
         const IMMUTABLE: &str = "field is immutable";
         let allows_template_update = allows_template_update(old);
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
+
+        // An Indexed Job can be resized, if `completions` and `parallelism` change together.
         let is_elastic =
             new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
         if new.completions != old.completions && !is_elastic {
@@ -104,9 +114,11 @@ impl Strategy for Job {
             };
             errors.invalid("spec.completions", json!(new.completions), detail);
         }
+
         if new.selector != old.selector {
             errors.invalid("spec.selector", json!(new.selector), IMMUTABLE);
         }
+
         if allows_template_update {
             if with_mutable_fields(&old.template, &new.template).spec != new.template.spec {
                 let rendered = internal_form::template_spec_json(&new.template);
@@ -119,6 +131,7 @@ impl Strategy for Job {
                 IMMUTABLE,
             );
         }
+
         if new.completion_mode != old.completion_mode {
             errors.invalid("spec.completionMode", json!(new.completion_mode), IMMUTABLE);
         }
@@ -157,6 +170,7 @@ fn allows_template_update(job: &Job) -> bool {
             .flatten()
             .any(|one| one.type_ == "Suspended" && one.status == "True")
     };
+
     is_suspended
         && status.active.unwrap_or(0) == 0
         && (status.start_time.is_none() || has_suspended_condition())
@@ -176,9 +190,11 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
         }
         spec.affinity
             .take_if(|affinity| new.affinity.is_none() && *affinity == Affinity::default());
+
         spec.node_selector.clone_from(&new.node_selector);
         spec.tolerations.clone_from(&new.tolerations);
         spec.scheduling_gates.clone_from(&new.scheduling_gates);
+
         copy_resources(&mut spec.containers, &new.containers);
         copy_resources(
             spec.init_containers.as_deref_mut().unwrap_or_default(),
@@ -215,6 +231,7 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     ] {
         labels.insert(key.to_owned(), value.to_owned());
     }
+
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
     selector.match_labels.get_or_insert_default().insert(CONTROLLER_UID.into(), uid.to_owned());
 }
@@ -231,6 +248,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     validate_non_negative(spec.ttl_seconds_after_finished, &at("ttlSecondsAfterFinished"), errors);
     validate_non_negative(spec.backoff_limit_per_index, &at("backoffLimitPerIndex"), errors);
     validate_non_negative(spec.max_failed_indexes, &at("maxFailedIndexes"), errors);
+
     if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
         errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
     }
@@ -241,6 +259,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             "must be a domain-prefixed path (such as \"acme.io/foo\")",
         );
     }
+
     validate_one_of(
         spec.completion_mode.as_deref(),
         &["Indexed", "NonIndexed"],
@@ -260,6 +279,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             }
         }
     }
+
     pod_failure_policy::validate(spec, Path::new(field).child("podFailurePolicy"), errors);
     if let Some(policy) =
         spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed"))
@@ -270,6 +290,8 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             "requires indexed completion mode",
         );
     }
+
+    // A failure policy needs the final state of a Pod, so it is not replaced earlier.
     let policies: &[&str] = if spec.pod_failure_policy.is_some() {
         &["Failed"]
     } else {
@@ -281,6 +303,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
         at("podReplacementPolicy"),
         errors,
     );
+
     pod_template::validate_template(&spec.template, &at("template"), errors);
     validate_restart_policy(
         &spec.template,
@@ -294,6 +317,7 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
     if spec.completions.is_none() {
         errors.required(at("completions"), "when completion mode is Indexed");
     }
+
     if let Some(parallelism) =
         spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX)
     {

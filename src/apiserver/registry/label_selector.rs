@@ -12,6 +12,7 @@ pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors
     if let Some(labels) = &selector.match_labels {
         super::metadata::validate_labels(field.child("matchLabels"), labels, errors);
     }
+
     let list = field.child("matchExpressions");
     for (index, expression) in selector.match_expressions.iter().flatten().enumerate() {
         let field = list.index(index);
@@ -32,6 +33,7 @@ pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors
                 errors.invalid(field.child("operator"), other, "not a valid selector operator")
             }
         }
+
         errors.all_invalid(field.child("key"), &expression.key, names::label_key(&expression.key));
         for (index, value) in values.iter().enumerate() {
             errors.all_invalid(

@@ -16,11 +16,14 @@ impl Strategy for LimitRange {
     fn set_defaults(&mut self) {
         let Some(spec) = &mut self.spec else { return };
         for item in spec.limits.iter_mut().filter(|item| item.type_ == "Container") {
+            // The default limit falls back to `max`, and the default request to the limit, then
+            // `min`.
             let default = item.default.get_or_insert_default();
             fill_missing(default, item.max.as_ref());
             let request = item.default_request.get_or_insert_default();
             fill_missing(request, Some(default));
             fill_missing(request, item.min.as_ref());
+
             for empty in [&mut item.default, &mut item.default_request] {
                 empty.take_if(|amounts| amounts.is_empty());
             }
@@ -42,6 +45,7 @@ impl Strategy for LimitRange {
                     errors.invalid(format_args!("{field}.type"), item.type_.as_str(), detail);
                 }
             }
+
             if !seen.insert(&item.type_) {
                 errors.duplicate(format_args!("{field}.type"), item.type_.as_str());
             }
@@ -67,6 +71,7 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
             }
         }
     }
+
     if item.type_ == "PersistentVolumeClaim" {
         let has = |amounts: &Option<ResourceList>| {
             amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"))
@@ -77,6 +82,7 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
             errors.required(format_args!("{field}.limits"), detail);
         }
     }
+
     let all =
         [&item.max, &item.min, &item.default, &item.default_request, &item.max_limit_request_ratio];
     let resources: BTreeSet<&String> = all.into_iter().flatten().flat_map(BTreeMap::keys).collect();
@@ -94,6 +100,7 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
     let max = amount(&item.max);
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
+
     // Lower bound, upper bound, and the field and value that the error reports.
     let ordered = [
         (("min value", &min), ("max value", &max), "min", &min),
@@ -108,6 +115,7 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
         (("min value", &min), ("default value", &default), "default", &min),
         (("default value", &default), ("max value", &max), "default", &max),
     ];
+
     for (low, high, at, reported) in ordered {
         if let ((one, Some(least)), (other, Some(most)), Some(reported)) = (low, high, reported)
             && parse_quantity(least) > parse_quantity(most)
@@ -116,6 +124,7 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
             errors.invalid(format_args!("{field}.{at}[{resource}]"), reported.0.as_str(), detail);
         }
     }
+
     if let Some(ratio) = amount(&item.max_limit_request_ratio) {
         validate_ratio(
             &ratio,
@@ -139,6 +148,7 @@ fn validate_ratio(
     if number < Quantity::from_value(1) {
         errors.invalid(field, ratio.0.as_str(), format!("ratio {} is less than 1", ratio.0));
     }
+
     let (Some(min), Some(max)) = (min.and_then(parse_quantity), max.and_then(parse_quantity))
     else {
         return;

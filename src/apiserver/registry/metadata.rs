@@ -31,6 +31,7 @@ pub(super) fn drop_empty(object: &mut Object) {
     if !has_empty(object.common()) {
         return;
     }
+
     let meta = object.meta_mut();
     meta.labels.take_if(|all| all.is_empty());
     meta.annotations.take_if(|all| all.is_empty());
@@ -47,6 +48,7 @@ pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut 
     meta.self_link = None;
     meta.resource_version = None;
     meta.managed_fields = None;
+
     if meta.name().is_empty()
         && let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty())
     {
@@ -70,6 +72,7 @@ pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
     } else {
         errors.all_invalid("metadata.name", meta.name(), S::validate_name(meta.name()));
     }
+
     if object.kind().is_namespaced() {
         if meta.namespace().is_empty() {
             errors.required("metadata.namespace", "");
@@ -81,12 +84,14 @@ pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
             );
         }
     }
+
     validate_labels_and_annotations(meta, errors);
     validate_owners(meta, errors);
     validate_finalizers(meta, errors);
 }
 
 pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut Errors) {
+    // Otherwise a deletion could be held up for ever.
     if old.deletion_timestamp.is_some() {
         let added: Vec<_> = new
             .finalizers
@@ -103,7 +108,8 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
             errors.forbidden("metadata.finalizers", &detail);
         }
     }
-    // What is stored has been checked.
+
+    // The stored labels and annotations are known to be valid.
     if new.labels != old.labels || new.annotations != old.annotations {
         validate_labels_and_annotations(new, errors);
     }
@@ -113,6 +119,7 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
 
 fn validate_labels_and_annotations(meta: &ObjectMeta, errors: &mut Errors) {
     validate_labels("metadata.labels", meta.label_map(), errors);
+
     let mut size = 0;
     for (key, value) in meta.annotations.iter().flatten() {
         size += key.len() + value.len();
@@ -158,6 +165,7 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
         for (name, value, detail) in required.into_iter().filter(|(_, value, _)| value.is_empty()) {
             errors.invalid(format_args!("{FIELD}.{name}"), value.as_str(), detail);
         }
+
         if (owner.api_version.as_str(), owner.kind.as_str()) == ("v1", "Event") {
             errors.invalid_preformatted(
                 FIELD,
@@ -165,6 +173,7 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
                 "/v1, Kind=Event is disallowed from being an owner",
             );
         }
+
         if owner.controller != Some(true) {
             continue;
         }
@@ -206,6 +215,7 @@ fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
         }
         errors.all_invalid(&field, finalizer, messages);
     }
+
     if meta.has_finalizer("orphan") && meta.has_finalizer("foregroundDeletion") {
         let all = serde_json::to_value(finalizers).unwrap_or_default();
         let detail = "finalizer orphan and foregroundDeletion cannot be both set";

@@ -163,6 +163,7 @@ pub(super) fn apply_defaults(object: &mut Object) {
             Arc::make_mut(typed).set_defaults();
         }
     }
+
     metadata::drop_empty(object);
     each!(object, typed => apply(typed));
 }
@@ -203,6 +204,7 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
         typed.prepare_for_create(now);
         typed.meta_mut().generation = S::HAS_GENERATION.then_some(1);
     }
+
     each!(object, typed => prepare(typed, now));
 }
 
@@ -210,17 +212,21 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
 pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
+        // `make_mut` would copy the object for nothing.
         if S::IS_STORED_AS_SENT && typed.meta().generation == old.meta().generation {
             return;
         }
+
         let typed = Arc::make_mut(typed);
         typed.prepare_for_update(old);
+
         let generation = old.meta().generation;
         typed.meta_mut().generation = generation;
         if S::HAS_GENERATION && typed.spec_differs(old) {
             typed.meta_mut().generation = Some(generation.unwrap_or(0) + 1);
         }
     }
+
     each!(object, typed => prepare(typed, old));
 }
 
@@ -230,6 +236,7 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         let Some(old) = S::of(old) else { return };
         let mut result = S::clone(old);
         result.take_status(sent);
+
         let result_kind = result.kind();
         let from = sent.meta();
         let to = result.meta_mut();
@@ -239,8 +246,10 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         }
         to.annotations.clone_from(&from.annotations);
         to.finalizers.clone_from(&from.finalizers);
+
         *sent = Arc::new(result);
     }
+
     if !shares_spec(object, old) || object.meta() != old.meta() {
         each!(object, typed => keep(typed, old));
     }
@@ -274,6 +283,7 @@ pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<S
             typed.validate(errors);
         }
     }
+
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
     into_result(errors, object)
@@ -291,6 +301,7 @@ fn into_result(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
     if errors.is_empty() {
         return Ok(());
     }
+
     let meta = object.meta();
     let name = if meta.name().is_empty() {
         meta.generate_name.as_deref().unwrap_or_default()
@@ -315,7 +326,7 @@ pub(super) fn same_content(one: &Object, other: &Object) -> bool {
     }
     match (one, other) {
         (Object::Pod(one), Object::Pod(other)) => pod::same_content(one, other),
-        // These mostly differ in their last field.
+        // These usually differ in their last field, which `==` would reach last.
         (Object::Deployment(one), Object::Deployment(other)) if one.status != other.status => false,
         (Object::ReplicaSet(one), Object::ReplicaSet(other)) if one.status != other.status => false,
         (Object::Lease(one), Object::Lease(other)) if one.spec != other.spec => false,

@@ -24,10 +24,13 @@ impl Strategy for Namespace {
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
+        // A generated name is not known yet when defaults are set.
         let name = self.metadata.name().to_owned();
         self.metadata.labels.get_or_insert_default().insert(NAME_LABEL.into(), name);
+
         self.status =
             Some(NamespaceStatus { phase: Some("Active".into()), ..NamespaceStatus::default() });
+
         let finalizers = self.spec.get_or_insert_default().finalizers.get_or_insert_default();
         if !finalizers.iter().any(|one| one == FINALIZER) {
             finalizers.push(FINALIZER.into());
@@ -35,6 +38,7 @@ impl Strategy for Namespace {
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
+        // The finalizers in the spec change only through the `finalize` subresource.
         self.spec.clone_from(&old.spec);
         self.status.clone_from(&old.status);
     }

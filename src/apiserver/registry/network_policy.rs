@@ -27,17 +27,21 @@ impl Strategy for NetworkPolicy {
         for port in incoming.chain(outgoing) {
             port.protocol.get_or_insert_with(|| "TCP".into());
         }
+
+        // A policy always restricts ingress by default, but egress only if it has egress rules.
         let has_egress = spec.egress.as_ref().is_some_and(|rules| !rules.is_empty());
         spec.policy_types.get_or_insert_with(|| {
             let types = if has_egress { &["Ingress", "Egress"][..] } else { &["Ingress"] };
             types.iter().map(|one| (*one).to_owned()).collect()
         });
+
         spec.pod_selector.get_or_insert_default();
     }
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         label_selector::validate(spec.pod_selector.as_ref(), Path::new("spec.podSelector"), errors);
+
         for (index, rule) in spec.ingress.iter().flatten().enumerate() {
             let field = format!("spec.ingress[{index}]");
             validate_ports(rule.ports.as_deref(), &field, errors);
@@ -48,6 +52,7 @@ impl Strategy for NetworkPolicy {
             validate_ports(rule.ports.as_deref(), &field, errors);
             validate_peers(rule.to.as_deref(), &format!("{field}.to"), errors);
         }
+
         for (index, type_) in spec.policy_types.iter().flatten().enumerate() {
             validate_one_of(
                 Some(type_),
@@ -68,6 +73,7 @@ fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut
             format_args!("{field}.protocol"),
             errors,
         );
+
         match &port.port {
             Some(IntOrString::Int(number)) => {
                 super::pod_spec::validate_port_number(
@@ -108,6 +114,7 @@ fn validate_peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut
             path.child("namespaceSelector"),
             errors,
         );
+
         let selects = peer.pod_selector.is_some() || peer.namespace_selector.is_some();
         match &peer.ip_block {
             Some(block) => {
@@ -133,6 +140,7 @@ fn validate_ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
             names::cidr(&block.cidr),
         );
     };
+
     for (index, except) in block.except.iter().flatten().enumerate() {
         let field = format!("{field}.except[{index}]");
         match except.parse::<IpNet>() {

@@ -13,6 +13,7 @@ use super::{Strategy, internal_form};
 impl Strategy for Node {
     fn set_defaults(&mut self) {
         sync_pod_cidrs(self.spec.get_or_insert_default());
+
         let status = self.status.get_or_insert_default();
         if status.allocatable.is_none() {
             status.allocatable.clone_from(&status.capacity);
@@ -40,6 +41,7 @@ impl Strategy for Node {
             Path::new("metadata.taints"),
             errors,
         );
+
         let ranges = match spec.pod_cidrs.as_deref() {
             Some(ranges) if !ranges.is_empty() => ranges,
             _ => spec.pod_cidr.as_slice(),
@@ -57,6 +59,7 @@ impl Strategy for Node {
             let detail = "node updates may not change podCIDR except from \"\" to valid";
             errors.forbidden("spec.podCIDRs", detail);
         }
+
         let provider = |node: &Self| {
             node.spec.as_ref().and_then(|spec| spec.provider_id.clone()).unwrap_or_default()
         };
@@ -87,6 +90,7 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
         errors.all_invalid(field.child("key"), &taint.key, names::label_key(&taint.key));
         let value = taint.value.as_deref().unwrap_or_default();
         errors.all_invalid(field.child("value"), value, names::label_value(value));
+
         if taint.effect.is_empty() {
             errors.required(field.child("effect"), "");
         } else {
@@ -97,6 +101,7 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
                 errors,
             );
         }
+
         if !seen.insert((&taint.key, &taint.effect)) {
             let rendered = internal_form::to_json("Taint", taint);
             errors.duplicate_preformatted(

@@ -78,6 +78,7 @@ impl Strategy for PersistentVolume {
             errors,
         );
         validate_capacity(spec, field.child("capacity"), errors);
+
         let policy = spec.persistent_volume_reclaim_policy.as_deref();
         validate_one_of(
             policy,
@@ -85,6 +86,7 @@ impl Strategy for PersistentVolume {
             "spec.persistentVolumeReclaimPolicy",
             errors,
         );
+
         if let Some(affinity) = &spec.node_affinity {
             let field = field.child("nodeAffinity");
             match &affinity.required {
@@ -93,16 +95,19 @@ impl Strategy for PersistentVolume {
                     .required(field.child("required"), "must specify required node constraints"),
             }
         }
+
         if let Some(path) = &spec.host_path {
             validate_no_backsteps(&path.path, field.child("hostPath").child("path"), errors);
         }
         validate_source(spec, errors);
+        // Recycling deletes every file of the volume.
         if policy == Some("Recycle")
             && spec.host_path.as_ref().is_some_and(|path| is_root(&path.path))
         {
             let detail = "may not be 'recycle' for a hostPath mount of '/'";
             errors.forbidden("spec.persistentVolumeReclaimPolicy", detail);
         }
+
         if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
             errors.all_invalid("spec.storageClassName", class, names::dns1123_subdomain(class));
         }
@@ -121,6 +126,7 @@ impl Strategy for PersistentVolume {
                 format!("spec.persistentvolumesource is immutable after creation\n{difference}");
             errors.forbidden("spec.persistentvolumesource", &detail);
         }
+
         if new.volume_mode != old.volume_mode {
             errors.invalid(
                 "volumeMode",
@@ -128,6 +134,8 @@ impl Strategy for PersistentVolume {
                 "field is immutable",
             );
         }
+
+        // Node affinity may be added, but not changed once it is set.
         if old.node_affinity.is_some() && new.node_affinity != old.node_affinity {
             let rendered = new
                 .node_affinity
@@ -155,6 +163,7 @@ pub(super) fn validate_access_modes(
     for mode in modes {
         validate_one_of(Some(mode), &ACCESS_MODES, field, errors);
     }
+
     let is_once_pod = |mode: &String| mode == "ReadWriteOncePod";
     if modes.iter().any(is_once_pod) && !modes.iter().all(is_once_pod) {
         errors.forbidden(field, "may not use ReadWriteOncePod with other access modes");
@@ -171,6 +180,7 @@ fn validate_capacity(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut 
             if capacity.is_empty() { serde_json::Value::Null } else { serde_json::json!(capacity) };
         errors.unsupported_value(field, &given, &["storage"]);
     }
+
     for (resource, amount) in &capacity {
         if Quantity::parse(&amount.0).is_ok_and(|quantity| quantity.sign() <= 0) {
             errors.invalid(field.key(resource), amount.0.as_str(), "must be greater than zero");
@@ -186,6 +196,7 @@ fn validate_source(spec: &PersistentVolumeSpec, errors: &mut Errors) {
     if sources.is_empty() {
         errors.required("spec", "must specify a volume type");
     }
+
     let mut given = SOURCES.iter().filter(|name| sources.contains_key(**name));
     if given.next() == Some(&"local") && spec.node_affinity.is_none() {
         errors.required("spec.nodeAffinity", "Local volume requires node affinity");

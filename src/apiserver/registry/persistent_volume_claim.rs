@@ -45,6 +45,8 @@ impl Strategy for PersistentVolumeClaim {
         let (Some(new), Some(old_spec)) = (&self.spec, &old.spec) else { return };
         let is_bound =
             self.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
+
+        // Reset what may change to its old value; any difference that remains is forbidden.
         let mut masked = new.clone();
         // `volumeName` may be set once.
         if old_spec.volume_name.as_ref().is_none_or(String::is_empty) {
@@ -55,6 +57,8 @@ impl Strategy for PersistentVolumeClaim {
         if old_spec.storage_class_name.is_none() && !is_bound {
             masked.storage_class_name.clone_from(&old_spec.storage_class_name);
         }
+
+        // Only a bound claim can be resized or given other attributes.
         if is_bound {
             if let Some(requests) =
                 masked.resources.as_mut().and_then(|resources| resources.requests.as_mut())
@@ -71,10 +75,12 @@ impl Strategy for PersistentVolumeClaim {
                     .clone_from(&old_spec.volume_attributes_class_name);
             }
         }
+
         if masked != *old_spec {
             let difference = internal_form::diff("PersistentVolumeClaimSpec", old_spec, &masked);
             errors.forbidden("spec", &format!("{SPEC_IMMUTABLE}\n{difference}"));
         }
+
         if shrinks_below_capacity(self, old) {
             errors.forbidden(
                 "spec.resources.requests.storage",
@@ -102,6 +108,7 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
         path.child("accessModes"),
         errors,
     );
+
     match requested_storage(spec) {
         None => errors.required(format_args!("{field}.resources[storage]"), ""),
         Some(text) => {
@@ -114,6 +121,7 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
             }
         }
     }
+
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
         errors.all_invalid(path.child("storageClassName"), class, names::dns1123_subdomain(class));
     }

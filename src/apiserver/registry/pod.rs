@@ -30,16 +30,19 @@ impl Strategy for Pod {
             resources::default_requests(container);
         }
         pod_spec::set_defaults(spec);
+
         spec.ephemeral_containers
             .iter_mut()
             .flatten()
             .for_each(pod_subresources::default_ephemeral_container);
         spec.enable_service_links.get_or_insert(true);
+
         sync_pod_ips(&mut self.status);
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {
         pod_spec::fill_in_label_keys(self);
+
         let qos_class = Some(qos::class_of(&self.spec).to_owned());
         let mut status =
             PodStatus { phase: Some("Pending".into()), qos_class, ..PodStatus::default() };
@@ -64,6 +67,7 @@ impl Strategy for Pod {
         let spec = whole.as_deref().unwrap_or(&self.spec);
         pod_spec::validate(spec, Path::new("spec"), true, errors);
         pod_spec::validate_pod_only(spec, errors);
+
         let is_gated = spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
         if is_gated && spec.node_name.as_ref().is_some_and(|name| !name.is_empty()) {
             errors.forbidden(
@@ -136,6 +140,8 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
             return errors.forbidden(field, "pod updates may not add or remove containers");
         }
     }
+
+    // A deadline can be set or shortened, but never extended or removed.
     let deadline = "spec.activeDeadlineSeconds";
     match (old.active_deadline_seconds, new.active_deadline_seconds) {
         (Some(before), Some(now)) if now > before => {
@@ -150,6 +156,7 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
         }
         _ => {}
     }
+
     let tolerations = new.tolerations.as_deref().unwrap_or_default();
     if !old
         .tolerations
@@ -162,7 +169,10 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
             "existing toleration can not be modified except its tolerationSeconds",
         );
     }
+
     validate_gates(new, old, errors);
+
+    // Reset what may change to its old value; any difference that remains is forbidden.
     let masked = mask_mutable_fields(new, old, errors);
     if masked != *old {
         let difference = internal_form::diff("PodSpec", old, &masked);
@@ -197,14 +207,17 @@ fn mask_mutable_fields(new: &PodSpec, old: &PodSpec, errors: &mut Errors) -> Pod
     {
         new.image.clone_from(&old.image);
     }
+
     masked.active_deadline_seconds = old.active_deadline_seconds;
     masked.tolerations.clone_from(&old.tolerations);
     masked.scheduling_gates.clone_from(&old.scheduling_gates);
+
     if old.termination_grace_period_seconds.is_some_and(|seconds| seconds < 0)
         && new.termination_grace_period_seconds == Some(1)
     {
         masked.termination_grace_period_seconds = old.termination_grace_period_seconds;
     }
+
     if old.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
         mask_scheduling_directives(&mut masked, old, errors);
     }
@@ -220,11 +233,13 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
         errors.invalid("spec.nodeSelector", serde_json::json!(now), detail);
     }
     masked.node_selector.clone_from(&old.node_selector);
+
     let nodes_of =
         |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
     let new_nodes = nodes_of(&masked.affinity);
     let old_nodes = nodes_of(&old.affinity);
     validate_node_affinity_update(new_nodes.as_ref(), old_nodes.as_ref(), errors);
+
     if let Some(affinity) = &mut masked.affinity {
         affinity.node_affinity = old_nodes;
         if *affinity == Affinity::default() && old.affinity.is_none() {
@@ -245,6 +260,7 @@ fn validate_node_affinity_update(
             .and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
         required.map(|selector| selector.node_selector_terms).unwrap_or_default()
     };
+
     let new = terms(new);
     let old = terms(old);
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
@@ -254,14 +270,17 @@ fn validate_node_affinity_update(
             if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
         return errors.invalid(field, reported, detail);
     }
+
     for (index, (new, old)) in new.iter().zip(&old).enumerate() {
         let has_prefix = |new: &Option<Vec<NodeSelectorRequirement>>,
                           old: &Option<Vec<NodeSelectorRequirement>>| {
             new.as_deref().unwrap_or_default().starts_with(old.as_deref().unwrap_or_default())
         };
+        // An empty term matches no node, so adding to it would widen the selector.
         let is_empty = old.match_expressions.is_none() && old.match_fields.is_none();
         let only_adds = has_prefix(&new.match_expressions, &old.match_expressions)
             && has_prefix(&new.match_fields, &old.match_fields);
+
         if (is_empty && new != old) || !only_adds {
             let detail = "only additions are allowed (no mutations or deletions)";
             errors.invalid(format_args!("{field}[{index}]"), serde_json::json!(new), detail);

@@ -38,6 +38,7 @@ impl Strategy for PodDisruptionBudget {
                 "minAvailable and maxUnavailable cannot be both set",
             );
         }
+
         for (name, value) in
             [("minAvailable", &spec.min_available), ("maxUnavailable", &spec.max_unavailable)]
         {
@@ -50,6 +51,7 @@ impl Strategy for PodDisruptionBudget {
                 errors.invalid(field, json!(value), "must not be greater than 100%");
             }
         }
+
         label_selector::validate(spec.selector.as_ref(), Path::new("spec.selector"), errors);
         let policies = ["AlwaysAllow", "IfHealthyBudget"];
         validate_one_of(

@@ -42,9 +42,11 @@ fn validate_rule(
         }
         other => validate_one_of(Some(other), &ACTIONS, action, errors),
     }
+
     if let Some(codes) = &rule.on_exit_codes {
         validate_exit_codes(codes, spec, field.child("onExitCodes"), errors);
     }
+
     let conditions = rule.on_pod_conditions.as_deref().unwrap_or_default();
     let list = field.child("onPodConditions");
     for (index, condition) in conditions.iter().enumerate() {
@@ -61,6 +63,7 @@ fn validate_rule(
             errors,
         );
     }
+
     match (&rule.on_exit_codes, conditions.is_empty()) {
         (Some(_), false) => {
             errors.invalid_without_value(
@@ -83,6 +86,7 @@ fn validate_exit_codes(
     errors: &mut Errors,
 ) {
     validate_one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
+
     let pod = spec.template.spec.as_ref();
     let mut containers = pod
         .into_iter()
@@ -93,11 +97,13 @@ fn validate_exit_codes(
         let detail = "must be one of the container or initContainer names in the pod template";
         errors.invalid(field.child("containerName"), name.as_str(), detail);
     }
+
     let list = field.child("values");
     if codes.values.is_empty() {
         errors.invalid(list, json!(codes.values), "at least one value is required");
     }
     validate_max_items(codes.values.len(), VALUES_MAX, list, errors);
+
     let mut seen = BTreeSet::new();
     for (index, value) in codes.values.iter().enumerate() {
         if codes.operator == "In" && *value == 0 {

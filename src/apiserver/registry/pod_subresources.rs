@@ -30,6 +30,7 @@ pub(crate) fn with_ephemeral_containers(
     let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return Ok(old.clone()) };
     let mut pod = Pod::clone(old);
     pod.spec_mut().ephemeral_containers.clone_from(&sent.spec.ephemeral_containers);
+
     let mut errors = Errors::default();
     let present = pod.spec.ephemeral_containers.as_deref().unwrap_or_default();
     for before in old.spec.ephemeral_containers.iter().flatten() {
@@ -46,6 +47,7 @@ pub(crate) fn with_ephemeral_containers(
         );
         errors.forbidden("spec.ephemeralContainers", &detail);
     }
+
     validate_ephemeral_containers(&pod, &mut errors);
     finish(pod, old, errors)
 }
@@ -61,6 +63,7 @@ pub(crate) fn resized(sent: &Object, old: &Object) -> Result<Object, Box<Status>
     copy_resources(&mut spec.containers, &sent.spec.containers);
     let inits = sent.spec.init_containers.as_deref().unwrap_or_default();
     copy_resources(spec.init_containers.as_deref_mut().unwrap_or_default(), inits);
+
     let mut errors = Errors::default();
     validate_resize(&pod, old, &mut errors);
     finish(pod, old, errors)
@@ -82,6 +85,7 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
         errors.forbidden("", "static pods cannot be resized");
         return;
     }
+
     let lists = |pod: &Pod| {
         [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()]
     };
@@ -98,10 +102,13 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
             );
         }
     }
+
+    // The QoS class is fixed when the Pod is created.
     let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos::class_of(&old.spec));
     if before != qos::class_of(&pod.spec) {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
+
     for (list, (new_containers, old_containers)) in pairs() {
         for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
             let field = format!("spec.{list}[{index}].resources");
@@ -124,6 +131,7 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
             }
         }
     }
+
     for (list, (new_containers, old_containers)) in pairs() {
         for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
             let is_init = list == "initContainers";
@@ -166,9 +174,12 @@ fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<St
     if !errors.is_empty() {
         return Err(Box::new(errors.into_status(podlab_model::Kind::Pod, old.metadata.name())));
     }
+
+    // A request that changes nothing does not raise the generation.
     if pod.spec == old.spec {
         return Ok(Object::Pod(Arc::clone(old)));
     }
+
     pod.metadata.generation = Some(old.metadata.generation.unwrap_or(0) + 1);
     Ok(pod.into())
 }
@@ -185,6 +196,7 @@ pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
 fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
     let mut names: Vec<&str> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
     names.extend(pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()));
+
     for (index, container) in pod.spec.ephemeral_containers.iter().flatten().enumerate() {
         let field = |name: &str| format!("spec.ephemeralContainers[{index}].{name}");
         if container.name.is_empty() {
@@ -206,6 +218,7 @@ fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
         {
             errors.not_found(field("targetContainerName"), target);
         }
+
         names.push(&container.name);
     }
 }

@@ -36,6 +36,7 @@ pub(super) fn validate(
     if !is_valid && workload == "deployment" {
         return errors.invalid("spec.selector", to_json(selector), "invalid label selector");
     }
+
     let Some(template) = template else { return errors.required("spec.template", "") };
     let none = Labels::new();
     let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
@@ -49,6 +50,7 @@ pub(super) fn validate(
             detail,
         );
     }
+
     validate_template(template, "spec.template", errors);
     validate_long_running(template, "spec.template", workload, errors);
 }

@@ -53,6 +53,7 @@ impl Strategy for PriorityClass {
                 format!("maximum allowed value of a user defined priority is {USER_PRIORITY_MAX}");
             errors.forbidden("value", &detail);
         }
+
         let policies = ["PreemptLowerPriority", "Never"];
         validate_one_of(self.preemption_policy.as_deref(), &policies, "preemptionPolicy", errors);
     }

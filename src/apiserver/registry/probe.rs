@@ -20,6 +20,7 @@ pub(super) fn set_defaults(container: &mut Container) {
                 *value = Some(default);
             }
         };
+
         number(&mut probe.timeout_seconds, 1);
         number(&mut probe.period_seconds, 10);
         number(&mut probe.success_threshold, 1);
@@ -31,6 +32,7 @@ pub(super) fn set_defaults(container: &mut Container) {
             grpc.service.get_or_insert_default();
         }
     }
+
     if let Some(lifecycle) = &mut container.lifecycle {
         for hook in [&mut lifecycle.pre_stop, &mut lifecycle.post_start].into_iter().flatten() {
             if let Some(get) = &mut hook.http_get {
@@ -67,6 +69,7 @@ pub(super) fn validate_all(
             validate_handler(&handler, grace, field.child(name), errors);
         }
     }
+
     let probes = [
         ("livenessProbe", &container.liveness_probe),
         ("readinessProbe", &container.readiness_probe),
@@ -87,6 +90,7 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         sleep: None,
     };
     validate_handler(&handler, None, field, errors);
+
     let numbers = [
         ("initialDelaySeconds", probe.initial_delay_seconds),
         ("timeoutSeconds", probe.timeout_seconds),
@@ -99,6 +103,7 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
             errors.invalid(field.child(name), number, "must be greater than or equal to 0");
         }
     }
+
     let grace = field.child("terminationGracePeriodSeconds");
     if let Some(seconds) = probe.termination_grace_period_seconds {
         if seconds <= 0 {
@@ -108,6 +113,7 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
             errors.invalid(grace, seconds, "must not be set for readinessProbes");
         }
     }
+
     if !is_readiness && probe.success_threshold.is_some_and(|threshold| threshold != 1) {
         errors.invalid(
             field.child("successThreshold"),
@@ -144,6 +150,7 @@ fn validate_handler(
     let Some(first) = given.next() else {
         return errors.required(field, "must specify a handler type");
     };
+
     let path = field.child(first);
     match first {
         "exec"
@@ -174,6 +181,7 @@ fn validate_handler(
         }
         _ => {}
     }
+
     for other in given {
         errors.forbidden(field.child(other), "may not specify more than 1 handler type");
     }

@@ -32,6 +32,7 @@ impl Strategy for ClusterRole {
 
     fn validate(&self, errors: &mut Errors) {
         validate_rules(self.rules.as_deref(), false, errors);
+
         let Some(aggregation) = &self.aggregation_rule else { return };
         let selectors = aggregation.cluster_role_selectors.as_deref().unwrap_or_default();
         let field = "aggregationRule.clusterRoleSelectors";
@@ -41,6 +42,7 @@ impl Strategy for ClusterRole {
                 "at least one clusterRoleSelector required if aggregationRule is non-nil",
             );
         }
+
         for (index, selector) in selectors.iter().enumerate() {
             let field = Path::new(field);
             let before = errors.count();
@@ -113,6 +115,8 @@ fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mu
         if rule.verbs.is_empty() {
             errors.required(field("verbs"), "verbs must contain at least one value");
         }
+
+        // A rule is either for URLs or for resources.
         if !is_empty(&rule.non_resource_urls) {
             let urls = json!(rule.non_resource_urls);
             if is_namespaced {
@@ -128,6 +132,7 @@ fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mu
             }
             continue;
         }
+
         if is_empty(&rule.api_groups) {
             errors
                 .required(field("apiGroups"), "resource rules must supply at least one api group");
@@ -155,6 +160,7 @@ fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: 
         if subject.name.is_empty() {
             errors.required(field("name"), "");
         }
+
         match subject.kind.as_str() {
             "ServiceAccount" => {
                 if !subject.name.is_empty() {
@@ -165,6 +171,7 @@ fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: 
                     );
                 }
                 validate_one_of(Some(group), &[""], field("apiGroup"), errors);
+                // In a RoleBinding the namespace defaults to that of the binding.
                 if !is_namespaced && subject.namespace.as_ref().is_none_or(String::is_empty) {
                     errors.required(field("namespace"), "");
                 }
@@ -178,6 +185,7 @@ fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: 
 }
 
 fn validate_role_ref_update(new: &RoleRef, old: &RoleRef, errors: &mut Errors) {
+    // The subjects were chosen for the old role, so a new role takes a new binding.
     if new != old {
         // The internal type has no JSON names.
         let value = json!({"APIGroup": new.api_group, "Kind": new.kind, "Name": new.name});

@@ -34,6 +34,7 @@ impl Strategy for ReplicaSet {
         let Some(spec) = &self.spec else { return };
         validate_non_negative(spec.replicas, "spec.replicas", errors);
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        // Upstream's messages say "deployment" for a ReplicaSet too.
         pod_template::validate("deployment", &spec.selector, spec.template.as_ref(), errors);
     }
 

@@ -19,6 +19,7 @@ impl Strategy for ReplicationController {
         spec.replicas.get_or_insert(1);
         let Some(template) = &mut spec.template else { return };
         pod_template::set_defaults(template);
+
         // The selector and the labels default to the template's labels.
         let Some(labels) = template.metadata.as_ref().and_then(|meta| meta.labels.clone()) else {
             return;
@@ -51,6 +52,7 @@ impl Strategy for ReplicationController {
             errors.required("spec.selector", "");
         }
         validate_non_negative(spec.replicas, "spec.replicas", errors);
+
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
         let labels =
             template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
@@ -58,6 +60,7 @@ impl Strategy for ReplicationController {
             let detail = "`selector` does not match template `labels`";
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
         }
+
         pod_template::validate_template(template, "spec.template", errors);
         pod_template::validate_long_running(
             template,

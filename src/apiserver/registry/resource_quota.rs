@@ -66,6 +66,7 @@ impl Strategy for ResourceQuota {
                 );
                 errors.invalid(&field, resource.as_str(), "must be a standard resource for quota");
             }
+
             let Ok(quantity) = Quantity::parse(&amount.0) else { continue };
             if quantity.sign() < 0 {
                 errors.invalid(&field, amount.0.as_str(), "must be greater than or equal to 0");
@@ -74,6 +75,7 @@ impl Strategy for ResourceQuota {
                 errors.invalid(&field, amount.0.as_str(), "must be an integer");
             }
         }
+
         validate_scopes(self, errors);
     }
 
@@ -117,6 +119,7 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
             .filter(|it| STANDARD_RESOURCES.contains(it));
         standard.any(|resource| !is_scope_valid_for(scope, resource))
     };
+
     for scope in scopes {
         if !SCOPES.contains(&scope.as_str()) {
             errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope");
@@ -129,12 +132,14 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
             );
         }
     }
+
     let both = |one: &str, other: &str| {
         [one, other].iter().all(|it| scopes.iter().any(|scope| scope == it))
     };
     if both("BestEffort", "NotBestEffort") || both("Terminating", "NotTerminating") {
         errors.invalid("spec.scopes", serde_json::json!(scopes), "conflicting scopes");
     }
+
     let expressions =
         spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
     for one in expressions {
@@ -148,6 +153,7 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
             let rendered = internal_form::to_json("ScopeSelector", &spec.scope_selector);
             errors.invalid_preformatted(field, &rendered, "unsupported scope applied to resource");
         }
+
         if !["PriorityClass", "VolumeAttributesClass"].contains(&scope)
             && SCOPES.contains(&scope)
             && operator != "Exists"
@@ -157,6 +163,7 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
                           ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
             errors.invalid(format_args!("{field}.operator"), operator, detail);
         }
+
         let has_values = one.values.as_ref().is_some_and(|values| !values.is_empty());
         match operator {
             "In" | "NotIn" if !has_values => {

@@ -47,11 +47,15 @@ pub(super) fn validate(
     let requests = resources.requests.as_ref();
     let limits_field = field.child("limits");
     let requests_field = field.child("requests");
+
     for (resource, amount) in limits.into_iter().flatten() {
         validate_amount(resource, amount, limits_field.key(resource), errors);
     }
+
     for (resource, amount) in requests.into_iter().flatten() {
         validate_amount(resource, amount, requests_field.key(resource), errors);
+
+        // Huge pages and extended resources cannot be overcommitted: request must equal limit.
         let may_overcommit = is_native(resource) && !resource.starts_with(HUGE_PAGES);
         let Some(limit) = limits.and_then(|limits| limits.get(resource)) else {
             if !may_overcommit {
@@ -59,6 +63,7 @@ pub(super) fn validate(
             }
             continue;
         };
+
         let (Ok(requested), Ok(maximum)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0))
         else {
             continue;
@@ -71,6 +76,7 @@ pub(super) fn validate(
             errors.invalid(requests_field, amount.0.as_str(), detail);
         }
     }
+
     let has_resource = |predicate: fn(&str) -> bool| {
         let mut all = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
         all.any(|name| predicate(name))
@@ -106,10 +112,12 @@ fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, error
             errors.invalid(field, resource, "must be a standard resource for containers");
         }
     }
+
     let Ok(quantity) = Quantity::parse(&amount.0) else { return };
     if quantity.sign() < 0 {
         errors.invalid(field, amount.0.as_str(), "must be greater than or equal to 0");
     }
+    // An extended resource counts whole devices.
     if !is_native(resource) && quantity.milli_value() % 1000 != 0 {
         errors.invalid(field, amount.0.as_str(), "must be an integer");
     }

@@ -20,9 +20,11 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
     if value.is_null() && schema.nullable == Some(true) {
         return;
     }
+    // The other checks make no sense for a value of another type.
     if !check_type(value, schema, path, errors) {
         return;
     }
+
     check_enum(value, schema, path, errors);
     match value {
         Value::String(text) => check_string(text, schema, path, errors),
@@ -34,6 +36,7 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
             let missing =
                 schema.required.iter().flatten().filter(|name| !fields.contains_key(*name));
             missing.for_each(|name| errors.required(child_path(path, name), ""));
+
             let count = fields.len() as i64;
             if let Some(max) = schema.max_properties.filter(|max| count > *max) {
                 errors.too_many(path, count, max);
@@ -45,6 +48,7 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
                     format!("{path} in body should have at least {min} properties"),
                 );
             }
+
             for (name, value) in fields {
                 if let Some(schema) = field(schema, name) {
                     check_at(value, schema, &child_path(path, name), errors);
@@ -53,6 +57,7 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
         }
         Value::Null | Value::Bool(_) => {}
     }
+
     check_composition(value, schema, path, errors);
 }
 
@@ -71,6 +76,7 @@ fn check_type(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut 
         );
         return false;
     }
+
     let fits =
         expected.is_empty() || expected == actual || expected == "number" && actual == "integer";
     if !fits {
@@ -102,6 +108,7 @@ fn check_enum(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut 
     if allowed.iter().any(|one| one.0 == *value) {
         return;
     }
+
     let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let allowed: Vec<String> = allowed.iter().map(|one| text(&one.0)).collect();
     let allowed: Vec<&str> = allowed.iter().map(String::as_str).collect();
@@ -116,12 +123,14 @@ fn check_string(text: &str, schema: &JSONSchemaProps, path: &str, errors: &mut E
     if let Some(min) = schema.min_length.filter(|min| length < *min) {
         errors.invalid(path, text, format!("{path} in body should be at least {min} chars long"));
     }
+
     if let Some(pattern) = &schema.pattern {
         // An invalid pattern is rejected when the CRD is stored.
         if regex::Regex::new(pattern).is_ok_and(|regex| !regex.is_match(text)) {
             errors.invalid(path, text, format!("{path} in body should match '{pattern}'"));
         }
     }
+
     if let Some(format) =
         schema.format.as_deref().filter(|format| !custom_format::matches_format(text, format))
     {
@@ -147,6 +156,7 @@ fn check_number(
             );
         }
     }
+
     if let Some(min) = schema.minimum {
         let excludes = schema.exclusive_minimum == Some(true);
         if number < min || excludes && number <= min {
@@ -158,6 +168,7 @@ fn check_number(
             );
         }
     }
+
     if let Some(factor) =
         schema.multiple_of.filter(|factor| *factor > 0.0 && number % factor != 0.0)
     {
@@ -177,6 +188,7 @@ fn check_list(elements: &[Value], schema: &JSONSchemaProps, path: &str, errors: 
     if let Some(min) = schema.min_items.filter(|min| count < *min) {
         errors.invalid(path, count, format!("{path} in body should have at least {min} items"));
     }
+
     if let Some(schema) = items(schema) {
         for (index, element) in elements.iter().enumerate() {
             check_at(element, schema, &format!("{path}[{index}]"), errors);
@@ -198,6 +210,7 @@ fn check_list_duplicates(value: &Value, schema: &JSONSchemaProps, path: &str, er
         Value::Array(elements) => elements,
         _ => return,
     };
+
     let keys = schema.x_kubernetes_list_map_keys.as_deref().unwrap_or_default();
     let identity = |element: &Value| match schema.x_kubernetes_list_type.as_deref() {
         Some("set") => Some(element.clone()),
@@ -213,6 +226,7 @@ fn check_list_duplicates(value: &Value, schema: &JSONSchemaProps, path: &str, er
             seen.push(identity);
         }
     }
+
     let Some(schema) = items(schema) else { return };
     for (index, element) in elements.iter().enumerate() {
         check_list_duplicates(element, schema, &format!("{path}[{index}]"), errors);
@@ -229,9 +243,11 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
         errors
     };
     let passes = |schema: &JSONSchemaProps| errors_for(schema).is_empty();
+
     for schema in schema.all_of.iter().flatten() {
         check_at(value, schema, path, errors);
     }
+
     // `check_type` has already covered int-or-string.
     let is_int_or_string = schema.x_kubernetes_int_or_string == Some(true);
     if let Some(any) =
@@ -240,6 +256,7 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
         errors.invalid(NIL_PATH, "", format!("{path:?} must validate at least one schema (anyOf)"));
         any.first().into_iter().for_each(|first| errors.append(errors_for(first)));
     }
+
     if let Some(one) = &schema.one_of {
         let found = match one.iter().filter(|schema| passes(schema)).count() {
             1 => None,
@@ -256,6 +273,7 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
                 .for_each(|first| errors.append(errors_for(first)));
         }
     }
+
     if schema.not.as_ref().is_some_and(|schema| passes(schema)) {
         errors.invalid(NIL_PATH, "", format!("{path:?} must not validate the schema (not)"));
     }

@@ -35,13 +35,16 @@ impl Strategy for StatefulSet {
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
         spec.pod_management_policy.get_or_insert_with(|| "OrderedReady".into());
+
         let strategy = spec.update_strategy.get_or_insert_default();
         if strategy.type_.get_or_insert_with(|| "RollingUpdate".into()) == "RollingUpdate" {
             strategy.rolling_update.get_or_insert_default().partition.get_or_insert(0);
         }
+
         let retention = spec.persistent_volume_claim_retention_policy.get_or_insert_default();
         retention.when_deleted.get_or_insert_with(|| "Retain".into());
         retention.when_scaled.get_or_insert_with(|| "Retain".into());
+
         spec.replicas.get_or_insert(1);
         spec.revision_history_limit.get_or_insert(10);
         pod_template::set_defaults(&mut spec.template);
@@ -74,6 +77,7 @@ impl Strategy for StatefulSet {
                 "must be 'OrderedReady' or 'Parallel'",
             );
         }
+
         if let Some(strategy) = &spec.update_strategy {
             let kind = strategy.type_.as_deref().unwrap_or_default();
             if !["RollingUpdate", "OnDelete"].contains(&kind) {
@@ -91,6 +95,7 @@ impl Strategy for StatefulSet {
                 );
                 errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
             }
+
             let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
             validate_non_negative(partition, "spec.updateStrategy.rollingUpdate.partition", errors);
             if let Some(unavailable) = max_unavailable(self) {
@@ -102,6 +107,7 @@ impl Strategy for StatefulSet {
                 validate_at_most_100_percent(unavailable, field, errors);
             }
         }
+
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
@@ -118,6 +124,7 @@ impl Strategy for StatefulSet {
                 errors,
             );
         }
+
         for (index, claim) in spec.volume_claim_templates.iter().flatten().enumerate() {
             let field = format!("spec.volumeClaimTemplates[{index}].spec");
             persistent_volume_claim::validate_spec(
@@ -126,6 +133,7 @@ impl Strategy for StatefulSet {
                 errors,
             );
         }
+
         validate_non_negative(spec.replicas, "spec.replicas", errors);
         validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
@@ -137,6 +145,7 @@ impl Strategy for StatefulSet {
         if let Some(name) = spec.service_name.as_deref().filter(|name| !name.is_empty()) {
             errors.all_invalid("spec.serviceName", name, names::dns1123_label(name));
         }
+
         pod_template::validate(
             "statefulset",
             &spec.selector,
@@ -163,6 +172,7 @@ pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_u
     if max_unavailable(set).is_some() == is_on || is_used {
         return;
     }
+
     let strategy = Arc::make_mut(set).spec.as_mut().and_then(|spec| spec.update_strategy.as_mut());
     if let Some(rolling) = strategy.and_then(|strategy| strategy.rolling_update.as_mut()) {
         rolling.max_unavailable = is_on.then_some(IntOrString::Int(1));
@@ -178,6 +188,8 @@ fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
     if claims.is_empty() && pod.subdomain.is_none() && pod.hostname.is_none() {
         return template;
     }
+
+    // A claim template hides a volume of the same name.
     let mut volumes: Vec<Volume> = claims.iter().map(volume_of).collect();
     let own = pod
         .volumes

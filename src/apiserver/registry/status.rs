@@ -86,6 +86,7 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
         !TRANSIENT_CONDITIONS.contains(&one.type_.as_str())
             && status.condition_state(&one.type_).is_none()
     };
+
     // A compact status has all standard conditions.
     let missing: Vec<PodCondition> = match status.compact() {
         Some(_) => old.status.other_conditions().filter(is_missing).cloned().collect(),
@@ -97,9 +98,12 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
             Some(&missing),
         );
     }
+
+    // The QoS class is set at creation, and a kubelet need not repeat it.
     if status.qos_class().is_none() {
         LazyPodStatus::make_mut(&mut status).qos_class = old.status.qos_class().map(str::to_owned);
     }
+
     let mut pod = Pod::clone(old);
     pod.status = status;
     pod

@@ -117,6 +117,7 @@ fn validate_deployment(status: &DeploymentStatus, errors: &mut Errors) {
         ("readyReplicas", ready),
         ("availableReplicas", available),
     ];
+
     validate_non_negative(
         &[("observedGeneration", status.observed_generation.unwrap_or(0)), ("replicas", replicas)],
         errors,
@@ -128,6 +129,7 @@ fn validate_deployment(status: &DeploymentStatus, errors: &mut Errors) {
         ("collisionCount", or_zero(status.collision_count)),
     ];
     validate_non_negative(&others, errors);
+
     validate_at_most_replicas(&parts, replicas, errors);
     validate_at_most_ready(available, ready, "readyReplicas", errors);
 }
@@ -146,6 +148,7 @@ fn validate_replica_counts(
         ("readyReplicas", ready),
         ("availableReplicas", available),
     ];
+
     validate_non_negative(&[("replicas", all.into())], errors);
     validate_non_negative(&parts, errors);
     validate_non_negative(&[("observedGeneration", generation.unwrap_or(0))], errors);
@@ -162,6 +165,7 @@ fn validate_stateful_set(status: &StatefulSetStatus, errors: &mut Errors) {
         ("updatedReplicas", or_zero(status.updated_replicas)),
         ("availableReplicas", available),
     ];
+
     validate_non_negative(&[("replicas", status.replicas.into())], errors);
     validate_non_negative(&parts, errors);
     let others = [
@@ -169,6 +173,7 @@ fn validate_stateful_set(status: &StatefulSetStatus, errors: &mut Errors) {
         ("collisionCount", or_zero(status.collision_count)),
     ];
     validate_non_negative(&others, errors);
+
     validate_at_most_replicas(&parts, status.replicas.into(), errors);
     validate_at_most_ready(available, ready, "status.readyReplicas", errors);
 }
@@ -197,6 +202,7 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
     let ready = or_zero(status.ready);
     let succeeded = or_zero(status.succeeded);
     let failed = or_zero(status.failed);
+
     let counts = [
         ("active", active),
         ("succeeded", succeeded),
@@ -208,6 +214,7 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
     if ready > active {
         errors.invalid("status.ready", ready, "cannot set more ready pods than active");
     }
+
     let has = |type_: &str| {
         status
             .conditions
@@ -219,6 +226,8 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
     if has("Complete") && completed.is_none() {
         errors.required("status.completionTime", "completionTime is required for Complete jobs");
     }
+
+    // The interim condition comes first; the final one only once the Pods are gone.
     for (end, before) in [("Complete", "SuccessCriteriaMet"), ("Failed", "FailureTarget")] {
         if has(end) && !has(before) {
             let detail =
@@ -226,9 +235,11 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
             errors.invalid_without_value("status.conditions", &detail);
         }
     }
+
     if active > 0 && (has("Complete") || has("Failed")) {
         errors.invalid("status.active", active, "active>0 is invalid for finished job");
     }
+
     if let Some(time) = completed {
         let reported = serde_json::to_value(time).unwrap_or_default();
         if !has("Complete") {
@@ -243,6 +254,7 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
             );
         }
     }
+
     // Scaling down an elastic Indexed Job may decrease `succeeded`.
     let shrinks = new.spec.as_ref().is_some_and(|spec| {
         spec.completion_mode.as_deref() == Some("Indexed") && spec.completions == spec.parallelism
@@ -292,6 +304,7 @@ fn validate_service(service: &Service, errors: &mut Errors) {
     if !ingress.is_empty() && kind != Some("LoadBalancer") {
         return errors.forbidden(FIELD, "may only be used when `spec.type` is 'LoadBalancer'");
     }
+
     for (index, one) in ingress.iter().enumerate() {
         if let Some(ip) =
             one.ip.as_deref().filter(|ip| !ip.is_empty() && ip.parse::<IpAddr>().is_err())

@@ -30,6 +30,7 @@ impl Strategy for StorageClass {
         if self.parameters.iter().flatten().any(|(name, _)| name.is_empty()) {
             errors.invalid("parameters", "", "field can not be empty.");
         }
+
         validate_one_of(
             self.reclaim_policy.as_deref(),
             &["Delete", "Retain"],
@@ -38,6 +39,7 @@ impl Strategy for StorageClass {
         );
         let modes = ["Immediate", "WaitForFirstConsumer"];
         validate_one_of(self.volume_binding_mode.as_deref(), &modes, "volumeBindingMode", errors);
+
         let list = Path::new("allowedTopologies");
         for (index, term) in self.allowed_topologies.iter().flatten().enumerate() {
             let field = list.index(index);

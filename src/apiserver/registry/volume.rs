@@ -39,6 +39,7 @@ pub(super) fn set_defaults(volume: &mut Volume) {
     if !has_source(volume) {
         volume.empty_dir = Some(podlab_model::core::EmptyDirVolumeSource::default());
     }
+
     if let Some(secret) = &mut volume.secret {
         secret.default_mode.get_or_insert(DEFAULT_MODE);
     }
@@ -54,10 +55,12 @@ pub(super) fn set_defaults(volume: &mut Volume) {
     if let Some(host_path) = &mut volume.host_path {
         host_path.type_.get_or_insert_default();
     }
+
     if let Some(downward) = &mut volume.downward_api {
         downward.default_mode.get_or_insert(DEFAULT_MODE);
         downward.items.iter_mut().flatten().for_each(default_downward);
     }
+
     if let Some(projected) = &mut volume.projected {
         projected.default_mode.get_or_insert(DEFAULT_MODE);
         for source in projected.sources.iter_mut().flatten() {
@@ -93,6 +96,7 @@ pub(super) fn validate_all<'a>(
         let field = field.index(index);
         let before = errors.count();
         validate_source(volume, field, errors);
+
         if volume.name.is_empty() {
             errors.required(field.child("name"), "");
         } else {
@@ -105,6 +109,8 @@ pub(super) fn validate_all<'a>(
         if seen.contains(volume.name.as_str()) {
             errors.duplicate(field.child("name"), volume.name.as_str());
         }
+
+        // An invalid volume is left out, so its mounts are reported as not found too.
         if errors.count() == before {
             seen.insert(volume.name.as_str());
         }
@@ -127,6 +133,8 @@ fn validate_source(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
         ("ephemeral", volume.ephemeral.is_some()),
         ("image", volume.image.is_some()),
     ];
+
+    // Only the first source is validated; any other is an error in itself.
     let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
     if let Some(first) = given.next() {
         validate_source_fields(volume, first, field.child(first), errors);
@@ -142,6 +150,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
             errors.required(field.child(name), "");
         }
     };
+
     match name {
         "hostPath" => {
             let Some(source) = &volume.host_path else { return };
@@ -203,6 +212,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
 fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     let Some(source) = &volume.projected else { return };
     validate_mode(source.default_mode, field.child("defaultMode"), errors);
+
     let list = field.child("sources");
     for (index, source) in source.sources.iter().flatten().enumerate() {
         let item_field = list.index(index);
@@ -217,6 +227,7 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
             }
             validate_items(items, item_field.child("items"), errors);
         }
+
         if let Some(downward) = &source.downward_api {
             let item_field = item_field.child("downwardAPI");
             downward
@@ -225,6 +236,7 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
                 .flatten()
                 .for_each(|file| validate_downward(file, item_field, errors));
         }
+
         if let Some(token) = &source.service_account_token {
             let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
@@ -243,6 +255,7 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
                     detail,
                 );
             }
+
             match token.path.as_str() {
                 "" => errors.required(field.child("path"), ""),
                 path => validate_non_reserved_path(path, field.child("path"), errors),
@@ -257,6 +270,7 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
         errors.required(field.child("path"), "");
     }
     validate_non_reserved_path(&file.path, field.child("path"), errors);
+
     match (&file.field_ref, &file.resource_field_ref) {
         (Some(selector), other) => {
             environment::validate_field_ref(
@@ -280,6 +294,7 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
         }
         (None, None) => errors.required(field, "one of fieldRef and resourceFieldRef is required"),
     }
+
     validate_mode(file.mode, field.child("mode"), errors);
 }
 
@@ -343,6 +358,7 @@ pub(super) fn validate_mounts(
         if !volumes.contains(mount.name.as_str()) {
             errors.not_found(item_field.child("name"), &mount.name);
         }
+
         if mount.mount_path.is_empty() {
             errors.required(item_field.child("mountPath"), "");
         }
@@ -353,6 +369,7 @@ pub(super) fn validate_mounts(
                 "must be unique",
             );
         }
+
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
         let path = text(&mount.sub_path);
         let expression = text(&mount.sub_path_expr);
@@ -363,6 +380,7 @@ pub(super) fn validate_mounts(
             errors.invalid(item_field.child("subPathExpr"), expression.as_str(), detail);
         }
         validate_descending_path(&expression, field.child("subPathExpr"), errors);
+
         let propagation = ["Bidirectional", "HostToContainer", "None"];
         validate_one_of(
             mount.mount_propagation.as_deref(),

@@ -85,6 +85,7 @@ impl ApiServer {
             ctx.store,
             ctx.now,
         )?;
+
         if let Some(target) = request.impersonate.take() {
             request.user = impersonate(
                 &target,
@@ -112,9 +113,11 @@ impl ApiServer {
             config,
             ctx.now,
         );
+
         let Some(spec) = self.first_missing_review(pending.inbound.request.clone(), ctx) else {
             return self.run_stage(Self::dispatch, pending.inbound, ctx);
         };
+
         let key = CallKey::Authorization(spec.to_string());
         let body = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec});
         pending.calls.enqueue_review(
@@ -138,10 +141,12 @@ impl ApiServer {
                 first.get_or_init(|| spec);
             }
         };
+
         if self.authenticate_and_impersonate(&mut request, on_action, ctx).is_ok()
             && custom_resources::resolve_kind(&mut request, store).is_ok()
         {
             on_action(&Attributes::from_request(&request, &request.user));
+            // A SubjectAccessReview makes checks of its own, which may need the webhook too.
             if !request.kind.is_stored() {
                 let authorizer = &self.authorizer;
                 let tokens = &self.tokens;

@@ -56,16 +56,20 @@ impl ApiServer {
             Unconverted::Payload(payload) => payload.objects_mut().iter_mut().collect(),
             Unconverted::Events(batch) => batch.objects_mut().collect(),
         };
+
+        // Go on after an error, so that the calls for all objects are queued at once.
         let mut converter =
             Converter { store: ctx.store, random: &mut self.random, calls: &mut pending.calls };
         let mut error = None;
         for object in objects {
             error = error.or(converter.convert(object, pending.inbound.request.kind).err());
         }
+
         if !pending.calls.queued.is_empty() {
             pending.unconverted = Some(Box::new(unconverted));
             return self.call_webhooks(pending, true, ctx);
         }
+
         match (unconverted, error) {
             (Unconverted::Events(batch), error) => {
                 self.watches.finish_batch(batch, error, ctx.effects)
@@ -79,6 +83,8 @@ impl ApiServer {
         let Payload::List(mut list) = payload else {
             return Self::respond(pending, Ok(payload), ctx);
         };
+
+        // A field selector can be applied only to the converted objects.
         let selection = Selection::from_request(&pending.inbound.request)
             .expect("the list was read with this selection");
         list.items.retain(|item| selection.matches(item));

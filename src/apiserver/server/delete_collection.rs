@@ -47,6 +47,7 @@ impl ApiServer {
             list: list.clone(),
             error: None,
         });
+
         for item in &list.items {
             let mut one = Box::new(pending.clone());
             // The individual responses are discarded.
@@ -75,11 +76,13 @@ impl ApiServer {
         if self.collections.is_empty() {
             return;
         }
+
         let is_pending =
             |id: CollectionId| self.pending.iter().any(|(_, one)| one.collection == Some(id));
         let (open, done): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.collections).into_iter().partition(|one| is_pending(one.id));
         self.collections = open;
+
         for collection in done {
             Self::respond(
                 collection.pending,

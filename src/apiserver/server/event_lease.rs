@@ -38,6 +38,8 @@ impl ApiServer {
                 return false;
             }
         }
+
+        // etcd's lease IDs are positive 64-bit integers.
         let id = LeaseId(self.random.bits() >> 1);
         let reuse_until = ctx.now + REUSE_DURATION;
         self.event_lease =
@@ -53,6 +55,7 @@ impl ApiServer {
             (None, Some(lease)) => lease.granted = true,
             _ => self.event_lease = None,
         }
+
         for pending in self.take_pending_where(|stage| matches!(stage, Stage::AwaitEventLease)) {
             match error {
                 None => self.start_write(pending, ctx),

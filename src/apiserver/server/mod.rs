@@ -287,8 +287,11 @@ impl ApiServer {
         if !self.running || revision <= self.applied {
             return;
         }
+
         self.applied = revision;
         self.authorizer.on_applied(events);
+
+        // Nearly all writes are of kinds that neither admission nor flow control reads.
         for event in events.iter().filter(|event| !cache::is_frequent_key(&event.key)) {
             self.admission_cache = AdmissionCache::default();
             if flow_control::is_configuration_key(&event.key) {
@@ -298,6 +301,7 @@ impl ApiServer {
                 self.dynamic_admission_cache = None;
             }
         }
+
         self.watches.fan_out(events, ctx.effects);
         self.pack_queue.on_applied(events, ctx.store, ctx.now);
         self.convert_watch_events(ctx);
@@ -345,6 +349,7 @@ impl ApiServer {
         if !self.running {
             return Err(Box::new(Status::no_connection("connection refused")));
         }
+
         self.authenticate_and_impersonate(&mut inbound.request, &|_| (), ctx)?;
         custom_resources::resolve_kind(&mut inbound.request, ctx.store)?;
         self.authorizer.authorize_request(&inbound.request, ctx.store)?;
@@ -359,11 +364,15 @@ impl ApiServer {
             Self::respond(Pending::new(inbound, ctx.now), Ok(backend), ctx);
             return Ok(());
         }
+
         check_served(&inbound)?;
+
+        // The namespace of a request for a cluster-scoped kind is ignored.
         let request = &mut inbound.request;
         if !request.kind.is_namespaced() && !request.namespace.is_empty() {
             request.namespace = Arc::default();
         }
+
         let verb = request.verb;
         let subresource = request.subresource;
         match (verb, subresource) {
@@ -382,6 +391,8 @@ impl ApiServer {
             }
             (Verb::Watch, _) => self.watch(inbound, ctx),
 
+            // A connection stores nothing, but webhooks may deny it, and only the write path can
+            // wait for them.
             (_, part) if part.is_upgraded() && self.has_dynamic_admission(ctx) => {
                 self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
@@ -411,6 +422,7 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
             "the server could not find the requested resource",
         )));
     }
+
     let lacks_namespace =
         request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
     if lacks_namespace && request.verb != Verb::Create {
@@ -420,6 +432,7 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
             "the server could not find the requested resource",
         )));
     }
+
     let needs_name =
         !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
             || (request.verb == Verb::Create && request.subresource != Subresource::None);

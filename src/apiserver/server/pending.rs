@@ -121,12 +121,15 @@ impl ApiServer {
     pub(super) fn suspend(&mut self, pending: Box<Pending>) -> RequestId {
         self.next_request += 1;
         let id = RequestId(self.next_request);
+
+        // A later deadline gets its timer at a tick, if the request is still waiting then.
         if pending.deadline < self.next_tick {
             self.timers.insert((pending.deadline, Timer::RequestTimeout(id)));
         }
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.insert(id);
         }
+
         self.pending.push(id.0, pending);
         id
     }
@@ -144,6 +147,7 @@ impl ApiServer {
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.remove(&id);
         }
+
         Some(pending)
     }
 
@@ -236,6 +240,7 @@ impl ApiServer {
         if let Some(collection) = pending.collection {
             return self.fail_collection_deletion(collection, status);
         }
+
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
         let Inbound { caller, ticket: call_id, .. } = *pending.inbound;

@@ -42,6 +42,8 @@ impl ApiServer {
         if request.verb == Verb::List {
             list::check_options(request.verb, &request.options)?;
         }
+
+        // A continue token carries its own revision.
         let is_continuation = request.options.continue_token.is_some();
         match request.options.resource_version.filter(|_| !is_continuation) {
             None => self.wait_for_read(pending, Stage::Read, ctx),
@@ -69,12 +71,14 @@ impl ApiServer {
         if !list::is_whole_and_latest(&request.options) {
             return list::read(request, store);
         }
+
         let selection = Selection::from_request(request)?;
         let range = selection.key_range();
         let indexed = selection.required_node().and_then(|node| self.pods_on(node, store));
         let mut entries = indexed.unwrap_or_else(|| store.iter(&range).collect());
         self.evaluated_objects += entries.len() as u64;
         entries.retain(|entry| selection.matches_entry(entry));
+
         let items = entries
             .iter()
             .filter_map(|entry| Stored::read_for_response(entry, request.options.managed_fields));
@@ -121,6 +125,7 @@ impl ApiServer {
         }
         let options = &inbound.request.options;
         list::check_options(Verb::Watch, options)?;
+
         let current = ctx.store.revision();
         let wanted = Revision(options.resource_version.unwrap_or(0));
         let start = match options.send_initial_events {
@@ -133,10 +138,12 @@ impl ApiServer {
             None if wanted == Revision::NONE => WatchStart::InitialEvents,
             _ => WatchStart::After(wanted),
         };
+
         let caller = inbound.caller;
         let call_id = inbound.ticket;
         let managed_fields = options.managed_fields;
         let selection = Selection::from_request(&inbound.request)?;
+
         let changes = match start {
             WatchStart::InitialEvents => watch::initial_changes(ctx.store, &selection),
             WatchStart::Now => Vec::new(),
@@ -163,8 +170,11 @@ impl ApiServer {
             }
         };
         self.evaluated_objects += changes.len() as u64;
+
         let bookmark = (start == WatchStart::InitialEvents && options.bookmarks)
             .then(|| watch::initial_events_end(selection.kind(), current));
+
+        // The timeout is random, so that clients do not all reconnect at once.
         let default_timeout = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
         let timeout = options
             .timeout_seconds
@@ -173,8 +183,10 @@ impl ApiServer {
         if options.timeout_seconds.is_some() {
             self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
+
         let until = ctx.now + timeout;
         let bookmarks = options.bookmarks;
+        // A watch may start from a revision that this server has not reached yet.
         let seen = wanted.max(current);
         let id = self.watches.open(NewWatch {
             caller,
@@ -185,6 +197,7 @@ impl ApiServer {
             until,
             managed_fields,
         });
+
         let warnings =
             deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });

@@ -49,6 +49,7 @@ impl ApiServer {
                 ctx,
             );
         }
+
         while let Some((at, timer)) = self.timers.first().copied().filter(|(at, _)| *at <= ctx.now)
         {
             self.timers.remove(&(at, timer));

@@ -26,6 +26,7 @@ impl ApiServer {
         is_live: bool,
         ctx: &mut Ctx<'_>,
     ) {
+        // A call without an address has failed already.
         let mut in_flight = Vec::new();
         for (number, call) in (0_u32..).zip(std::mem::take(&mut pending.calls.queued)) {
             match &call.to {
@@ -36,12 +37,15 @@ impl ApiServer {
                 }
             }
         }
+
         if in_flight.is_empty() {
             return self.resume_after_webhooks(pending, is_live, ctx);
         }
+
         let cause = pending.inbound.cause;
         pending.stage = Stage::Webhooks { in_flight: in_flight.clone(), is_live };
         let request = self.suspend(pending);
+
         for (number, call) in in_flight {
             let Ok(to) = call.to else { continue };
             self.timers.insert((ctx.now + call.timeout, Timer::WebhookTimeout(request, number)));
@@ -100,12 +104,14 @@ impl ApiServer {
         let Some(pending) = self.pending.get_mut(id.0) else { return };
         let Stage::Webhooks { in_flight, is_live } = &mut pending.stage else { return };
         let Some(index) = in_flight.iter().position(|(one, _)| *one == number) else { return };
+
         let (_, call) = in_flight.remove(index);
         let is_done = in_flight.is_empty();
         let is_live = *is_live;
         let result = make_result(&call);
         self.timers.retain(|(_, timer)| *timer != Timer::WebhookTimeout(id, number));
         pending.calls.record_result(call.key, result);
+
         if is_done && let Some(pending) = self.take_pending(id) {
             self.resume_after_webhooks(pending, is_live, ctx);
             self.finish_collection_deletions(ctx);
@@ -119,12 +125,14 @@ impl ApiServer {
         is_live: bool,
         ctx: &mut Ctx<'_>,
     ) {
+        // The calls were made by one of three: authorisation, conversion or a write attempt.
         if pending.calls.authorization_results().next().is_some() {
             return self.ask_authorization_webhook(pending, ctx);
         }
         if let Some(unconverted) = pending.unconverted.take() {
             return self.convert(pending, *unconverted, ctx);
         }
+
         // An attempt that stopped for webhooks does not count.
         pending.attempts -= 1;
         let cached = write::cached_entry(&pending.inbound, ctx);

@@ -52,6 +52,7 @@ impl ApiServer {
             }
             _ => {}
         }
+
         self.finish_collection_deletions(ctx);
     }
 
@@ -68,6 +69,7 @@ impl ApiServer {
     /// The first attempt, on the cached state.
     pub(super) fn start_write(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
+        // An Event is written with a lease, so that etcd deletes it after an hour.
         if request.kind == Kind::Event
             && request.verb != Verb::Delete
             && !self.try_use_event_lease(ctx)
@@ -76,6 +78,7 @@ impl ApiServer {
             self.suspend(pending);
             return;
         }
+
         let cached = cached_entry(&pending.inbound, ctx);
         self.attempt_write(pending, &cached, false, ctx);
     }
@@ -96,9 +99,11 @@ impl ApiServer {
         pending.attempts += 1;
         pending.warnings.clear();
         pending.is_new = current.is_none();
+
         let has_dynamic_admission = self.has_dynamic_admission(ctx);
         let may_call_webhooks =
             has_dynamic_admission || conversion::has_webhook(pending.inbound.request.kind);
+        // After a webhook's answer the attempt runs again, and must draw the same values.
         if may_call_webhooks && pending.random.is_none() {
             pending.random = Some(Seed(self.random.bits()).stream("request"));
         }
@@ -124,13 +129,17 @@ impl ApiServer {
             admission_cache: (!has_dynamic_admission && self.applied == ctx.store.revision())
                 .then_some(&mut self.admission_cache),
         };
+
         let step = run_verb(&mut work, current);
         if let Some(object) = work.owned_body.take() {
             pending.inbound.request.body = Body::Object(object);
         }
+
+        // The attempt stopped at a webhook, so its result is only a placeholder.
         if !pending.calls.queued.is_empty() {
             return self.call_webhooks(pending, is_live, ctx);
         }
+
         match step {
             Ok(Step::Write(write)) => match self.limits.check(&write, current, ctx.store) {
                 Ok(()) => self.propose_next(pending, write, ctx),
@@ -179,11 +188,13 @@ impl ApiServer {
             self.charge_quota(pending, write, quota, ctx);
             return;
         }
+
         let mut write = write;
         let txn = std::mem::replace(&mut write.txn, Txn::unconditional(Vec::new()));
         if write.body.is_some() {
             pending.inbound.request.body = Body::None;
         }
+
         pending.stage = Stage::Store(write);
         let request = self.suspend(pending);
         ctx.effects.push(Effect::Propose { request, txn });
@@ -200,6 +211,7 @@ impl ApiServer {
         let Some(charge) = write.charges.first() else {
             return self.propose_next(pending, write, ctx);
         };
+
         match quota_writes::charge_txn(quota.as_deref(), charge, pending.cause.unwrap_or_default())
         {
             // The quota has been deleted.
@@ -231,14 +243,18 @@ impl ApiServer {
         let live = live_entry(response);
         restore_body(&mut pending, write);
         let request = &pending.inbound.request;
+
+        // Another attempt on the live state helps, unless this is a create whose key is taken.
         if !is_creation(&pending.inbound) || live.is_none() {
             return self.attempt_write(pending, &live, true, ctx);
         }
+
         if write.has_generated_name && pending.attempts < NAME_TRIES {
             // A new name needs new webhook calls.
             (pending.random, pending.calls) = (None, Calls::default());
             return self.attempt_write(pending, &None, true, ctx);
         }
+
         let mut status = Status::already_exists(request.kind, write.name());
         if write.has_generated_name {
             status
@@ -261,6 +277,7 @@ impl ApiServer {
         if pending.inbound.caller == Caller::NOBODY {
             return;
         }
+
         let managed_fields = pending.inbound.request.options.managed_fields;
         let written = response.responses.iter().find_map(|one| match one {
             OpResponse::Put { written, .. } if written.key == write.key => {
@@ -268,6 +285,7 @@ impl ApiServer {
             }
             _ => None,
         });
+
         let payload = match (write.reply, written) {
             (Reply::Fixed(payload), _) => *payload,
             (Reply::Scale, Some(object)) => {
@@ -306,6 +324,7 @@ fn take_body(pending: &mut Pending, may_call_webhooks: bool) -> Option<Object> {
     if !can_take || object.kind() != request.kind {
         return None;
     }
+
     let object = object.clone();
     request.body = Body::None;
     Some(object)

@@ -24,6 +24,7 @@ pub(super) fn attempt(
         (Some(old), Some(entry)) => entry.value.ownership().managers(old),
         _ => managed_fields::Managers::default(),
     };
+
     let apply_request = ApplyRequest {
         configuration,
         manager: request.options.field_manager.as_deref().unwrap_or_default(),
@@ -34,8 +35,10 @@ pub(super) fn attempt(
     };
     let (value, managers) = managed_fields::apply(old.as_ref(), managers, apply_request)?;
     check_duplicates(ctx)?;
+
     let ownership = Ownership::from_managers(&managers);
     let object = decode_merged(ctx, value)?;
+
     match (current.as_deref(), &old) {
         (Some(entry), Some(old)) => update::from_apply(ctx, entry, old, object, ownership),
         _ => {
@@ -62,6 +65,7 @@ fn check_duplicates(ctx: &mut WriteCtx<'_>) -> Result<(), Box<Status>> {
     if errors.is_empty() {
         return Ok(());
     }
+
     let detail = errors.join(", ");
     match options.field_validation {
         FieldValidation::Strict => Err(Box::new(Status::bad_request(format!(

@@ -29,6 +29,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         return Err(ctx.not_found());
     };
     let Some(pod) = Pod::of(&old) else { return Err(ctx.not_found()) };
+
     let name = pod.metadata.name();
     let conflict = |reason: String| {
         let resource = Kind::Pod.plural();
@@ -36,6 +37,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             format!("Operation cannot be fulfilled on {resource}/binding \"{name}\": {reason}");
         Box::new(Status { message, ..Status::conflict(Kind::Pod, name, "") })
     };
+
     if node.is_empty() {
         let mut errors = crate::field_errors::Errors::default();
         errors.required("target.name", "");
@@ -53,6 +55,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if pod.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
         return Err(conflict(format!("pod {name} has non-empty .spec.schedulingGates")));
     }
+
     let admission_objects = || {
         let target = json!({"kind": "Node", "name": node});
         (
@@ -61,12 +64,14 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         )
     };
     admission::validate_subresource(admission_objects, Some(&old), &mut ctx.admission_ctx())?;
+
     let mut bound = Pod::clone(pod);
     bound.set_node_name(Arc::clone(node));
     admission::copy_topology_labels(&mut bound, ctx.store);
     let now = ctx.now;
     bound.status =
         ctx.interner.scheduled_status(&pod.status, now, |status| set_scheduled(status, now));
+
     let text = || format!("to {node}");
     ctx.record_cause("bind", &old, Some(entry), text);
     let bound = bound.into();
@@ -89,6 +94,7 @@ fn set_scheduled(status: &mut PodStatus, now: SimTime) {
         last_transition_time: Some(time::time(now)),
         ..PodCondition::default()
     };
+
     let conditions = status.conditions.get_or_insert_with(|| Vec::with_capacity(1));
     match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
         Some(existing) => *existing = condition,

@@ -31,6 +31,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
     if let Some(step) = create_pod_event(ctx) {
         return Ok(step);
     }
+
     let owned_body = ctx.owned_body.take();
     let is_owned = owned_body.is_some();
     let mut object = match owned_body {
@@ -40,6 +41,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
     match prepare(&mut object, ctx) {
         Ok((ownership, reservations)) => build_txn(object, is_owned, ownership, reservations, ctx),
         Err(status) => {
+            // The request needs its body back, because a rejection may be retried on the live
+            // state.
             ctx.owned_body = is_owned.then_some(object);
             Err(status)
         }
@@ -58,10 +61,12 @@ fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     {
         return None;
     }
+
     let mut event = PodEvent::clone(event);
     ctx.interner.intern_event_text(&mut event.report.text.joined);
     let event = StoredPodEvent { event, uid: ctx.random.uuid_bytes(), created_at: ctx.now };
     let ownership = ctx.interner.event_ownership(ctx.writer());
+
     let cause = ctx.record_cause_of("create", || request.key(), None, String::new);
     let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
     let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
@@ -95,6 +100,7 @@ fn prepare(
     ctx: &mut WriteCtx<'_>,
 ) -> Result<(Ownership, Reservations), Box<Status>> {
     check_names(object, ctx)?;
+
     let request = &ctx.inbound.request;
     let mut submitted = None;
     if let (Object::Pod(pod), Some(cache)) = (&mut *object, &mut ctx.admission_cache)
@@ -105,9 +111,11 @@ fn prepare(
         }
         submitted = Some(Arc::clone(pod));
     }
+
     registry::apply_defaults(object);
     let ownership = ctx.ownership_after_create(object);
     let reservations = admit(object, ctx)?;
+
     if let (Some(submitted), Object::Pod(pod), Some(cache)) =
         (submitted, object, &mut ctx.admission_cache)
         && reservations.charges.is_empty()
@@ -117,6 +125,7 @@ fn prepare(
         let admitted = Arc::clone(pod);
         cache.insert(AdmittedPod { user, submitted, admitted, ownership: ownership.clone() });
     }
+
     Ok((ownership, reservations))
 }
 
@@ -124,6 +133,7 @@ fn prepare(
 fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Box<Status>> {
     admission::mutate(object, None, &mut ctx.admission_ctx())?;
     ctx.check_escalation(object, None)?;
+
     registry::fill_for_create(object.meta_mut(), ctx.now, ctx.random);
     registry::apply_feature_gates(object, None, ctx.gates);
     registry::prepare_for_create(object, ctx.now);
@@ -133,19 +143,23 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
             &ctx.inbound.request.user,
         );
     }
+
     registry::validate(object)?;
     ctx.warnings.extend(registry::warnings::for_object(object, None));
     admission::validate(object, None, &mut ctx.admission_ctx())?;
+
     if let Object::Pod(pod) = object {
         Arc::make_mut(pod).spec = ctx.interner.intern_stored_spec(pod);
     }
     ctx.interner.intern_metadata(object);
+
     let allocations = match object {
         Object::Service(service) => {
             allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random, ctx.now)?
         }
         _ => AllocationChanges::default(),
     };
+    // The quota comes last, so that nothing is charged for what another stage rejects.
     let charges = resource_quota::charges(object, None, &ctx.admission_ctx())
         .map_err(|reason| Box::new(Status::forbidden(object.kind(), object.name(), &reason)))?;
     Ok(Reservations { allocations, charges })
@@ -160,21 +174,25 @@ fn build_txn(
 ) -> Result<Step, Box<Status>> {
     let Reservations { allocations, charges } = reservations;
     if ctx.is_dry_run() {
+        // Without a transaction, etcd cannot report that the name is taken.
         let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
         if ctx.store.get(&key).is_some() {
             return Err(Box::new(Status::already_exists(object.kind(), object.name())));
         }
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
+
     ctx.converter().convert_for_storage(&mut object)?;
     let has_generated_name =
         object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
+
     let cause = ctx.record_cause("create", &object, None, String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let value = Stored::with_ownership(Record::Object(object), cause, ownership);
     let mut txn = Txn::create(key.clone(), value.clone(), lease);
     allocations.add_to(&mut txn, &value);
+
     let body = is_body.then_some(TakenBody { value, revision: None });
     Ok(Write { txn, key, has_generated_name, body, reply: Reply::Written, charges }.into())
 }
@@ -194,11 +212,13 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
     } else if object.meta().namespace.is_some() {
         object.meta_mut().namespace = None;
     }
+
     if object.resource_version().is_some_and(|revision| !revision.is_empty()) {
         return Err(Box::new(Status::bad_request(
             "resourceVersion should not be set on objects to be created",
         )));
     }
+
     if object.name().is_empty()
         && object.common().generate_name.is_none()
         && !request.name.is_empty()

@@ -31,14 +31,17 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Body::Delete(options) => options,
         _ => &defaults,
     };
+
     admission::admit_delete(&mut ctx.admission_ctx())?;
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());
     };
     check_preconditions(&old, options)?;
     admission::validate_delete(&old, &mut ctx.admission_ctx())?;
+
     let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
     let verb = if is_eviction { "evict" } else { "delete" };
+
     let mut object = old.clone();
     if let Object::CustomResourceDefinition(definition) = &mut object {
         add_cleanup_finalizer(Arc::make_mut(definition), ctx);
@@ -48,23 +51,27 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if let (true, Object::Pod(pod)) = (is_eviction, &mut object) {
         set_disruption_condition(Arc::make_mut(pod), ctx);
     }
+
     let grace = grace_period_seconds(&object, options);
     let must_wait = grace > 0
         || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
     let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
         if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
     if !must_wait && !has_namespace_finalizers {
+        // The response shows the Pod with its `deletionTimestamp`.
         if matches!(object, Object::Pod(_)) {
             mark_terminating(&mut object, 0, ctx);
         }
         return Ok(remove(ctx, entry, object, verb));
     }
+
     mark_terminating(&mut object, grace, ctx);
     if old.is_terminating() && object == old {
         // The object is already terminating and nothing changed: return it without a write.
         let waiting = Payload::Object(ctx.for_response(old.clone(), entry.value.ownership()));
         return Ok(if is_eviction { super::binding::created_status() } else { waiting }.into());
     }
+
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
     let step = update::store(ctx, entry, &old, object, Change { ownership, ..Change::new(verb) })?;
     Ok(if is_eviction {
@@ -84,6 +91,7 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
     if !meta.has_finalizer(CRD_CLEANUP_FINALIZER) {
         meta.finalizers.get_or_insert_default().push(CRD_CLEANUP_FINALIZER.to_owned());
     }
+
     let conditions = definition.status.get_or_insert_default().conditions.get_or_insert_default();
     conditions.push(CustomResourceDefinitionCondition {
         type_: "Terminating".into(),
@@ -106,6 +114,7 @@ pub(super) fn is_removable(object: &Object) -> bool {
     {
         return false;
     }
+
     match object {
         // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
         Object::Pod(_) => meta.deletion_grace_period_seconds == Some(0),
@@ -129,6 +138,7 @@ pub(super) fn remove(
     if ctx.is_dry_run() {
         return payload.into();
     }
+
     let key = object.key();
     let cause = ctx.record_cause(verb, &object, Some(entry), String::new);
     let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
@@ -136,6 +146,7 @@ pub(super) fn remove(
         Object::Service(service) => AllocationChanges::released_by(service),
         _ => AllocationChanges::default(),
     };
+
     let deletion_record = Stored::new(Record::Deletion(key.clone()), cause);
     let put_record =
         Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
@@ -148,6 +159,7 @@ pub(super) fn remove(
         success: [removed, put_record].into_iter().chain(allocations.ops(&key, cause)).collect(),
         failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
+
     let reply = Reply::Fixed(Box::new(payload));
     Write { txn, key: etcd_key, has_generated_name: false, body: None, reply, charges: Vec::new() }
         .into()
@@ -165,6 +177,7 @@ fn deletion_response(ctx: &WriteCtx<'_>, entry: &KeyValue<Stored>, object: &Obje
             | Object::ResourceQuota(_)
             | Object::ServiceAccount(_)
     );
+
     let is_delete = matches!(ctx.inbound.request.body, Body::Delete(_) | Body::None);
     if ctx.inbound.request.subresource == Subresource::Eviction {
         super::binding::created_status()
@@ -197,6 +210,7 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
         );
         return Err(precondition_failed(&key, &reason));
     }
+
     if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision())
     {
         let reason = format!(
@@ -206,6 +220,7 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
         );
         return Err(precondition_failed(&key, &reason));
     }
+
     Ok(())
 }
 
@@ -246,6 +261,7 @@ fn set_propagation(meta: &mut ObjectMeta, propagation: Option<Propagation>) {
         Propagation::Foreground => Some(FOREGROUND_FINALIZER),
         Propagation::Orphan => Some(ORPHAN_FINALIZER),
     };
+
     if let Some(finalizers) = &mut meta.finalizers {
         finalizers.retain(|one| one != ORPHAN_FINALIZER && one != FOREGROUND_FINALIZER);
     }
@@ -264,6 +280,7 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
         options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
     // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
     let requested = if requested < 0 { 1 } else { requested };
+
     match (pod.metadata.common().deletion_grace_period_seconds, options.grace_period_seconds) {
         // A later deletion changes the grace period only by asking for a shorter one.
         (Some(before), None) => before,
@@ -282,16 +299,20 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     {
         Arc::make_mut(namespace).status.get_or_insert_default().phase = Some("Terminating".into());
     }
+
     let meta = object.meta_mut();
     let shortens = meta.deletion_grace_period_seconds.is_some_and(|before| grace < before);
     if meta.deletion_timestamp.is_some() && !shortens {
         return;
     }
+
+    // The new generation tells controllers to look at the object again.
     if meta.deletion_timestamp.is_none()
         && let Some(generation) = meta.generation.filter(|generation| *generation > 0)
     {
         meta.generation = Some(generation + 1);
     }
+
     let mut ends_at = ctx.now + duration(grace);
     let mut grace = grace;
     if let (Some(before), Some(seconds)) =
@@ -306,6 +327,7 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
             grace = 1;
         }
     }
+
     meta.deletion_timestamp = Some(time::time(ends_at));
     meta.deletion_grace_period_seconds = Some(grace);
     if let Object::Namespace(namespace) = object {

@@ -29,6 +29,7 @@ const DISRUPTION_ALLOWED: &str = "DisruptionAllowed";
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
     let old = object_of(current);
     let Some(pod) = old.as_ref().and_then(Pod::of) else { return Err(ctx.not_found()) };
+
     let admission_objects = || {
         (
             json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)}),
@@ -36,6 +37,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         )
     };
     admission::validate_subresource(admission_objects, old.as_ref(), &mut ctx.admission_ctx())?;
+
     let budgets = if can_ignore_budget(pod) { Vec::new() } else { matching_budgets(ctx, pod) };
     let (entry, budget) = match &budgets[..] {
         [] => return delete::attempt(ctx, current),
@@ -45,9 +47,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             return Err(Box::new(Status::new(500, Reason::Unknown, message)));
         }
     };
+
     if !pod.is_ready() && allows_unhealthy_eviction(budget) {
         return delete::attempt(ctx, current);
     }
+
     let charged = charge(budget, pod, ctx)?;
     let key = storage_key::for_object(
         Kind::PodDisruptionBudget,
@@ -57,6 +61,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let entry = Arc::clone(entry);
     let compared = key.clone();
     let mut step = delete::attempt(ctx, current)?;
+
+    // One transaction, so that two evictions cannot both use the last allowed disruption.
     if let Step::Write(write) = &mut step {
         let cause = ctx.cause.unwrap_or_default();
         let ownership = entry.value.ownership().clone();
@@ -102,6 +108,7 @@ fn allows_unhealthy_eviction(budget: &PodDisruptionBudget) -> bool {
     if policy == Some("AlwaysAllow") {
         return true;
     }
+
     let healthy =
         budget.status.as_ref().map(|status| (status.current_healthy, status.desired_healthy));
     healthy.is_some_and(|(current, desired)| current >= desired && desired.unwrap_or(0) > 0)
@@ -115,11 +122,13 @@ fn charge(
 ) -> Result<PodDisruptionBudget, Box<Status>> {
     let name = budget.metadata.name();
     let status = budget.status.clone().unwrap_or_default();
+    // A status from before the last change of the budget cannot be trusted.
     if status.observed_generation.unwrap_or(0) < budget.metadata.generation.unwrap_or(0) {
         let detail =
             format!("The disruption budget {name} is still being processed by the server.");
         return Err(budget_violation(&detail, Some(RETRY_SECONDS)));
     }
+
     let forbidden =
         |detail: &str| Err(Box::new(Status::forbidden(Kind::PodDisruptionBudget, name, detail)));
     let allowed = status.disruptions_allowed.unwrap_or(0);
@@ -147,6 +156,7 @@ fn charge(
         };
         return Err(budget_violation(&detail, None));
     }
+
     let mut charged = PodDisruptionBudget::clone(budget);
     let mut status = status;
     status.disruptions_allowed = Some(allowed - 1);
@@ -159,10 +169,12 @@ fn charge(
             condition.last_transition_time = time::time(ctx.now);
         }
     }
+    // The controller counts a Pod listed here as gone, even before it sees the deletion.
     status
         .disrupted_pods
         .get_or_insert_default()
         .insert(pod.metadata.name().to_owned(), time::time(ctx.now));
+
     charged.status = Some(status);
     charged.metadata.resource_version = None;
     Ok(charged)

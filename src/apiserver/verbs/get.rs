@@ -17,6 +17,7 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<Payload, 
         .get(&key)
         .and_then(|entry| Stored::read_for_response(entry, managed_fields))
         .ok_or_else(not_found)?;
+
     if request.subresource == Subresource::Scale {
         return scale::from_object(&object).map(Payload::Scale).ok_or_else(not_found);
     }

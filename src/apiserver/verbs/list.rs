@@ -41,6 +41,7 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
     let field = "resourceVersionMatch";
     let continues = options.continue_token.as_ref().is_some_and(|token| !token.is_empty());
     let matching = options.resource_version_match;
+
     if verb == Verb::Watch {
         if options.send_initial_events.is_some() && matching != Some(VersionMatch::NotOlderThan) {
             errors.forbidden(
@@ -74,9 +75,11 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
             errors.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list");
         }
     }
+
     if matching.is_some() && continues {
         errors.forbidden(field, "resourceVersionMatch is forbidden when continue is provided");
     }
+
     if errors.is_empty() {
         Ok(())
     } else {
@@ -98,6 +101,7 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
         .filter(|token| !token.is_empty())
         .map(parse_token)
         .transpose()?;
+
     let paginator = Paginator { request, selection, store, limit };
     match from {
         Some(_) if options.resource_version.is_some_and(|revision| revision != 0) => Err(Box::new(
@@ -167,6 +171,7 @@ impl Paginator<'_> {
                     .extend(Stored::read_for_response(entry, self.request.options.managed_fields));
             }
         }
+
         list
     }
 
@@ -175,11 +180,13 @@ impl Paginator<'_> {
         let found = self.store.range(range, None, Some(revision)).ok()?;
         let entries: Vec<_> = found.kvs.iter().filter(|entry| self.selects(entry)).collect();
         let taken = entries.len().min(self.limit.unwrap_or(usize::MAX));
+
         let read_entry = |entry: &&Arc<KeyValue<Stored>>| {
             Stored::read_for_response(entry, self.request.options.managed_fields)
         };
         let items = entries[..taken].iter().filter_map(read_entry).collect();
         let mut list = List { items, revision: revision.0, ..List::default() };
+
         if let Some(last) = entries.get(taken.saturating_sub(1)).filter(|_| taken < entries.len()) {
             list.continue_token = Some(token_after(revision, self.request.kind, &last.key));
             list.remaining = self.selection.is_everything().then(|| entries.len() - taken);
@@ -194,6 +201,8 @@ impl Paginator<'_> {
         let Some(revision) = from.revision else { return Ok(self.latest_page(&range)) };
         self.page_at(revision, &range).ok_or_else(|| {
             let mut status = Status::new(410, Reason::Expired, CONTINUE_EXPIRED);
+            // The client may go on at the latest revision, which -1 stands for, if it accepts an
+            // inconsistent list.
             let continue_token = Some(encode_token(-1, &from.last));
             status.details = Some(Box::new(Details { continue_token, ..Details::default() }));
             Box::new(status)
@@ -212,6 +221,7 @@ fn token_after(revision: Revision, kind: Kind, last: &str) -> Arc<str> {
 
 fn encode_token(revision: i64, start: &str) -> Arc<str> {
     // The field order matches Go's.
+    // The NUL makes it the first key after the last one returned.
     let start = Value::from(format!("{start}\0"));
     URL_SAFE_NO_PAD
         .encode(format!("{{\"v\":\"meta.k8s.io/v1\",\"rv\":{revision},\"start\":{start}}}"))
@@ -223,17 +233,20 @@ fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
         let message = format!("invalid continue token: continue key is not valid{detail}");
         Box::new(Status::bad_request(message))
     };
+
     let bytes = URL_SAFE_NO_PAD
         .decode(token)
         .map_err(|error| invalid(&format!(": {}", base64_error(&error))))?;
     let value: Value =
         serde_json::from_slice(&bytes).map_err(|error| invalid(&format!(": {error}")))?;
+
     let version = value["v"].as_str().unwrap_or_default();
     if version != "meta.k8s.io/v1" {
         return Err(invalid(&format!(
             ": server does not recognize this encoded version {version}"
         )));
     }
+
     let revision = value["rv"].as_i64().unwrap_or(0);
     let start = value["start"].as_str().unwrap_or_default();
     if revision == 0 {
@@ -242,10 +255,12 @@ fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
     if start.is_empty() {
         return Err(invalid(": encoded start key empty (version meta.k8s.io/v1)"));
     }
+
     // Reject path traversal out of the kind's prefix.
     if start.split('/').any(|part| matches!(part, "." | "..")) || start.contains("//") {
         return Err(invalid(&format!(": {start}")));
     }
+
     Ok(ContinueToken {
         revision: u64::try_from(revision).ok().map(Revision),
         last: start.trim_end_matches('\0').to_owned(),

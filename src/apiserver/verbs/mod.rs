@@ -144,6 +144,7 @@ impl WriteCtx<'_> {
         let (Some(entry), Some(mut object)) = (current, outdated) else {
             return Ok(current.clone());
         };
+
         self.converter().convert(&mut object, kind)?;
         let value = Stored::with_ownership(
             Record::Object(object),
@@ -176,6 +177,7 @@ impl WriteCtx<'_> {
         if let Some(cause) = *self.cause {
             return cause;
         }
+
         let parent = self.inbound.cause;
         let cause = if self.trace.is_recording() {
             // Most texts are empty, and the default needs no allocation.
@@ -195,6 +197,7 @@ impl WriteCtx<'_> {
         } else {
             parent
         };
+
         *self.cause = Some(cause);
         cause
     }

@@ -121,6 +121,7 @@ impl WriteCtx<'_> {
             SubmittedManagers::Reset => Managers::default(),
             SubmittedManagers::Replace(managers) => managers,
         };
+
         let known = Ownership::from_managers(&base);
         let changed = known.after_update(
             self.writer(),

@@ -30,12 +30,14 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let request = &ctx.inbound.request;
     let Body::Patch(type_, patch) = &request.body else { return update::attempt(ctx, current) };
     check_options(*type_, &request.options)?;
+
     if *type_ == PatchType::Apply {
         return apply::attempt(ctx, current, patch);
     }
     if let (PatchType::Strategic, Kind::Custom(_)) = (*type_, request.kind) {
         return Err(strategic_merge_unsupported());
     }
+
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());
     };
@@ -44,10 +46,12 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     } else {
         old.clone()
     };
+
     let reduced = reduced_node(&base, patch).filter(|_| request.subresource == Subresource::None);
     let value = apply_patch(*type_, reduced.as_ref().unwrap_or(&base), patch)?;
     let (mut object, unknown) = decode::patched(request.kind, value)
         .map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
+    // Put back what the reduced Node left out.
     if let (Some(_), Object::Node(new), Object::Node(old)) = (&reduced, &mut object, &old) {
         let new = Arc::make_mut(new);
         new.status.clone_from(&old.status);
@@ -55,6 +59,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             new.metadata.labels.clone_from(&old.metadata.labels);
         }
     }
+
     let errors = decode::strict_errors(&unknown, &request.options);
     match request.options.field_validation {
         FieldValidation::Strict if !errors.is_empty() => {
@@ -67,6 +72,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         FieldValidation::Warn => ctx.warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
     }
+
     update::check_names(&mut object, ctx)?;
     registry::apply_defaults(&mut object);
     update::replace(ctx, entry, &old, object)
@@ -108,6 +114,7 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
     if type_ == PatchType::Json {
         check_operations(patch)?;
     }
+
     match type_ {
         PatchType::Json => patch::apply_json(&before, patch).map_err(|_| unprocessable()),
         PatchType::Merge | PatchType::Apply => Ok(patch::apply_merge(&before, patch)),
@@ -127,6 +134,7 @@ fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
         );
         return Err(Box::new(Status::bad_request(message)));
     };
+
     if operations.len() > OPERATIONS_MAX {
         let message = format!(
             "Request entity too large: The allowed maximum operations in a JSON patch is {OPERATIONS_MAX}, got {}",
@@ -180,6 +188,7 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
     if type_ != PatchType::Json {
         return ordered_json::encode_patched(&patch::apply_merge(&before, patch), patch);
     }
+
     let after = patch::apply_json(&before, patch).unwrap_or(before);
     let mut touched = Value::Object(Map::new());
     for path in
@@ -191,6 +200,7 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
             *place = Value::Object(Map::new());
         }
     }
+
     ordered_json::encode_patched(&after, &touched)
 }
 
@@ -231,6 +241,7 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
     if manager.len() > MANAGER_LENGTH_MAX {
         errors.too_long("fieldManager", MANAGER_LENGTH_MAX);
     }
+
     if errors.is_empty() {
         Ok(())
     } else {

@@ -27,6 +27,7 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
     let key = storage_key::for_object(Kind::Pod, &request.namespace, &request.name);
     let pod = store.get(&key).and_then(|entry| Stored::read_as::<Pod>(entry));
     let Some(pod) = pod else { return Err(Box::new(Status::not_found(Kind::Pod, &request.name))) };
+
     let container = match &request.body {
         Body::Log(options) => options.container.as_deref(),
         Body::Exec(options) | Body::Attach(options) => options.container.as_deref(),
@@ -35,6 +36,7 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
     if request.body != Body::PortForward {
         check_container(&pod, container.unwrap_or_default())?;
     }
+
     let node = pod.node_name();
     if !node.is_empty() {
         return Ok(Payload::Proxy(node.into()));
@@ -68,12 +70,14 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
         ),
         _ => ("PodPortForwardOptions", json!({})),
     };
+
     let mut object = json!({"apiVersion": "v1", "kind": kind});
     for (field, value) in
         options.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null())
     {
         object[field] = value.clone();
     }
+
     admission::validate_subresource(|| (object, Value::Null), None, &mut ctx.admission_ctx())?;
     Ok(found.into())
 }
@@ -84,6 +88,7 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
         pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
     let bad_request = |message: String| Err(Box::new(Status::bad_request(message)));
+
     if container.is_empty() {
         if main.len() == 1 || pod.metadata.annotation(DEFAULT_CONTAINER).is_some() {
             return Ok(());
@@ -94,6 +99,7 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
         }
         return bad_request(format!("a container name must be specified for pod {name}, {choice}"));
     }
+
     let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
     if main.contains(&container)
         || init.contains(&container)

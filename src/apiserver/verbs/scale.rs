@@ -27,6 +27,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if let Body::Patch(type_, _) = &ctx.inbound.request.body {
         super::patch::check_options(*type_, &ctx.inbound.request.options)?;
     }
+
     let mut applied = None;
     let desired = match &ctx.inbound.request.body {
         Body::Scale(replicas) => *replicas,
@@ -47,11 +48,13 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         }
         _ => return Err(Box::new(Status::bad_request("the request has no scale in its body"))),
     };
+
     if desired < 0 {
         let mut errors = crate::field_errors::Errors::default();
         errors.invalid("spec.replicas", desired, "must be greater than or equal to 0");
         return Err(Box::new(errors.into_invalid("Scale.autoscaling", old.name())));
     }
+
     let mut object = old.clone();
     match &mut object {
         Object::Deployment(deployment) => {
@@ -69,6 +72,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         }
         _ => return Err(ctx.not_found()),
     }
+
     let scale_json =
         |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
     admission::validate_subresource(
@@ -76,11 +80,14 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Some(&old),
         &mut ctx.admission_ctx(),
     )?;
+
+    // This path skips the strategy, which would otherwise raise the generation.
     if object != old
         && let Some(generation) = object.meta().generation
     {
         object.meta_mut().generation = Some(generation + 1);
     }
+
     let ownership = match applied {
         Some(ownership) => ownership,
         None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
@@ -134,6 +141,7 @@ fn apply(
         let message = format!("invalid object type: {}, Kind={}", text("apiVersion"), text("kind"));
         return Err(Box::new(Status::bad_request(message)));
     }
+
     let request = &ctx.inbound.request;
     let kind = old.kind();
     let path = match old {
@@ -143,6 +151,7 @@ fn apply(
         _ => Some(".spec.replicas".to_owned()),
     };
     let path = path.ok_or_else(|| ctx.not_found())?;
+
     let requested = &configuration["spec"]["replicas"];
     let mut parent = json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": {"name": old.name()}});
     if !requested.is_null() {
@@ -150,6 +159,7 @@ fn apply(
         *steps.fold(&mut parent, |place, step| &mut place[step]) =
             replicas_in(configuration)?.into();
     }
+
     let apply_request = ApplyRequest {
         configuration: &parent,
         manager: request.options.field_manager.as_deref().unwrap_or_default(),
@@ -174,6 +184,7 @@ fn apply(
             }
             status
         })?;
+
     let replicas =
         path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
     let replicas = replicas.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or(1);
@@ -226,6 +237,7 @@ pub(crate) fn from_object(object: &Object) -> Option<Scale> {
         }
         _ => return None,
     };
+
     let meta = object.meta();
     Some(Scale {
         key: object.key(),

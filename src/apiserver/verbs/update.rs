@@ -25,9 +25,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             Err(ctx.not_found())
         };
     };
+
     if let Body::StatusOf(sent) = &request.body {
         return patch_status(ctx, entry, &old, sent);
     }
+
     let mut object = decode::object(request, ctx.warnings)?;
     check_names(&mut object, ctx)?;
     registry::apply_defaults_for_update(&mut object, &old);
@@ -66,6 +68,7 @@ fn patch_status(
     if sent.kind() != old.kind() || (!sent.uid().is_empty() && !sent.has_same_uid(old)) {
         return Err(uid_precondition(sent, old));
     }
+
     let mut object = registry::with_status_of(old, sent);
     admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
     let ownership = ctx.ownership_after_update(entry, old, Submitted::Subresource, &object);
@@ -114,6 +117,7 @@ fn admit_and_store(
             copy_system_fields(&mut object, old);
             admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
             registry::validate_status_update(&object, old)?;
+
             let verb = if request.verb == Verb::Patch { "patch status" } else { "update status" };
             store(ctx, entry, old, object, Change { ownership, ..Change::new(verb) })
         }
@@ -153,6 +157,7 @@ fn admit_and_store(
             let object = registry::pod_subresources::resized(&object, old)?;
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
             admission::validate_resize(&object, old, &mut ctx.admission_ctx())?;
+
             let charges = quota_charges(&object, old, ctx)?;
             store(ctx, entry, old, object, Change { verb: "resize", charges, ownership })
         }
@@ -164,6 +169,7 @@ fn admit_and_store(
             registry::validate_update(&object, old)?;
             ctx.warnings.extend(registry::warnings::for_object(&object, Some(old)));
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
+
             let charges = quota_charges(&object, old, ctx)?;
             let verb = if request.verb == Verb::Patch { "patch" } else { "update" };
             store(ctx, entry, old, object, Change { verb, charges, ownership })
@@ -215,20 +221,26 @@ pub(super) fn store(
         }
         _ => AllocationChanges::default(),
     };
+
+    // The update may have removed the last finalizer.
     if delete::is_removable(&object) {
         return Ok(delete::remove(ctx, entry, object, verb));
     }
+
+    // An update that changes nothing is not written, so it makes no revision and no event.
     if registry::same_content(&object, old) && !ownership.differs(entry.value.ownership(), old) {
         return Ok(Payload::Object(ctx.for_response(old.clone(), entry.value.ownership())).into());
     }
     if ctx.is_dry_run() {
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
+
     ctx.converter().convert_for_storage(&mut object)?;
     ownership.deduplicate(&object);
     ctx.interner.intern_metadata(&mut object);
     let cause = ctx
         .record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
+
     let etcd_key = Arc::clone(&entry.key);
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let is_body = matches!(&ctx.inbound.request.body, Body::Object(sent) if sent.same(&object));
@@ -258,6 +270,7 @@ pub(super) fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(),
         );
         return Err(Box::new(Status::bad_request(message)));
     }
+
     if name.is_empty() {
         object.meta_mut().name = Some(request.name.to_string());
     } else if *name != *request.name {
@@ -267,6 +280,7 @@ pub(super) fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(),
         );
         return Err(Box::new(Status::bad_request(message)));
     }
+
     if request.kind.is_namespaced() {
         if object.namespace().is_empty() {
             object.meta_mut().namespace = Some(request.namespace.to_string());
@@ -290,6 +304,7 @@ fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<S
     } else if Some(given) != old.meta().resource_version.as_deref() {
         return Err(Box::new(Status::modified(&old.key())));
     }
+
     let mut errors = crate::field_errors::Errors::default();
     let meta = object.meta();
     let before = old.meta();
@@ -304,6 +319,7 @@ fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<S
     if let (Some(time), None) = (&meta.deletion_timestamp, &before.deletion_timestamp) {
         errors.invalid("metadata.deletionTimestamp", serde_json::json!(time), "field is immutable");
     }
+
     if errors.is_empty() {
         Ok(())
     } else {
@@ -331,9 +347,11 @@ fn copy_system_fields(object: &mut Object, old: &Object) {
         == (&from.creation_timestamp, &from.uid, &from.resource_version, from.generation)
         && (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
             == (&from.deletion_timestamp, from.deletion_grace_period_seconds);
+    // `meta_mut` copies a shared object.
     if has_them && meta.managed_fields.is_none() && meta.self_link.is_none() {
         return;
     }
+
     let meta = object.meta_mut();
     meta.creation_timestamp.clone_from(&from.creation_timestamp);
     meta.uid.clone_from(&from.uid);

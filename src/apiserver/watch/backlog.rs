@@ -59,6 +59,7 @@ impl Watches {
             });
             return self.close(watch.caller, watch.call_id);
         }
+
         watch.send_all(&batch.changes, backlog.bookmark, effects);
         if !backlog.changes.is_empty() {
             self.backlogs

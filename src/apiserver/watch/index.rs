@@ -55,6 +55,7 @@ impl Index {
     ) {
         let object = change.object();
         self.cluster_wide.iter().for_each(|id| visit(*id, None));
+
         let mut visit_bucket = |buckets: &Buckets, key: &str, node: Option<&str>| {
             buckets.get(key).into_iter().flatten().for_each(|id| visit(*id, node));
         };
@@ -64,10 +65,12 @@ impl Index {
         if !self.by_name.is_empty() {
             visit_bucket(&self.by_name, object.name(), None);
         }
+
         if !self.by_node.is_empty() {
             let before = node_of(change.before.as_ref());
             let after = node_of(change.after.as_ref());
             visit_bucket(&self.by_node, after, Some(after));
+            // A Pod that was just bound also leaves the watches of unbound Pods.
             if !is_same_text(before, after) {
                 visit_bucket(&self.by_node, before, Some(before));
             }

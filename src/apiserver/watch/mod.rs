@@ -107,6 +107,7 @@ impl Watch {
             events.push(event);
             return;
         }
+
         self.last_effect_index = effects.len();
         effects.push(Effect::Watch {
             caller: self.caller,
@@ -121,6 +122,7 @@ impl Watches {
         let NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields } =
             new_watch;
         self.close(caller, call_id);
+
         self.next_id += 1;
         self.index.entry(selection.kind()).or_default().add(self.next_id, &selection);
         self.by_call_id.insert((caller, call_id), self.next_id);
@@ -177,6 +179,7 @@ impl Watches {
 
     /// Closes all watches and notifies the callers.
     pub(super) fn close_all(&mut self, effects: &mut Vec<Effect>) {
+        // Removals reorder the map; the effects go out in the order of opening.
         self.watches.sort_unstable_keys();
         for watch in self.watches.values() {
             effects.push(Effect::WatchClosed {
@@ -197,6 +200,7 @@ impl Watches {
             .map(|(id, _)| *id)
             .collect();
         expired.sort_unstable();
+
         for id in expired {
             let Some(watch) = self.watches.get(&id) else { continue };
             let caller = watch.caller;
@@ -221,6 +225,7 @@ impl Watches {
                 .entry(kind)
                 .or_insert_with(|| with_revision(&Object::empty(kind), revision))
                 .clone();
+
             let event = WatchEvent {
                 kind: WatchEventKind::Bookmark,
                 object,
@@ -245,17 +250,21 @@ impl Watches {
             {
                 continue;
             }
+
             let Some(change) = Change::from_event(event, || {
                 events.iter().find_map(deletion_cause).unwrap_or_default()
             }) else {
                 continue;
             };
+
+            // A changed definition changes how the objects of its kind are served.
             if let Some(Object::CustomResourceDefinition(definition)) = &change.after {
                 let served = kinds_of(definition);
                 self.watches
                     .values_mut()
                     .for_each(|watch| watch.selection.follow_definition(&served));
             }
+
             let Some(index) = self.index.get(&change.kind()) else { continue };
             index.for_each_candidate(&change, |id, node| {
                 let Some(watch) =
@@ -263,6 +272,7 @@ impl Watches {
                 else {
                     return;
                 };
+                // Behind a backlog a change has to wait too, or it would overtake.
                 if conversion::has_webhook(watch.selection.kind())
                     || self.backlogs.contains_key(&id)
                 {
@@ -307,12 +317,14 @@ impl Change {
         if after.is_none() && previous.is_none() {
             return None;
         }
+
         // The previous state is sent only if the object was deleted or stopped matching, and then
         // with the new revision.
         let before = previous.map(|object| match after {
             Some(_) => object,
             None => with_revision(&object, event.revision),
         });
+
         let cause = match &event.current {
             Some(current) => current.value.cause(),
             None => deleted_by(),
@@ -348,6 +360,7 @@ impl Change {
     ) -> Option<WatchEvent> {
         let [matched_before, matched_after] =
             [&self.before, &self.after].map(|side| side.as_ref().filter(|it| matches(it)));
+
         let (kind, object) = match (matched_before, matched_after) {
             (None, None) => return None,
             (None, Some(object)) => (WatchEventKind::Added, object.clone()),
@@ -357,6 +370,7 @@ impl Change {
             }
             (Some(object), None) => (WatchEventKind::Deleted, with_revision(object, self.revision)),
         };
+
         let mut object =
             if managed_fields { self.ownership.with_managed_fields(object) } else { object };
         conversion::relabel(&mut object, served);
@@ -399,11 +413,13 @@ pub(super) fn changes_since(
 ) -> Option<Vec<Change>> {
     let range = selection.key_range();
     let events = store.events(&range, seen.next()).ok()?;
+
     let node = selection.required_node();
     let events = events.filter(|event| {
         let mut states = event.current.iter().chain(&event.previous);
         node.is_none_or(|node| states.any(|entry| *entry.value.node() == *node))
     });
+
     Some(
         events
             .filter_map(|event| {

@@ -90,6 +90,7 @@ fn app_armor(
         spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
     values.extend(pod_level);
+
     let mut bad = Vec::new();
     for one in containers {
         let profile = one.context.and_then(|context| context.app_armor_profile.as_ref());
@@ -98,6 +99,7 @@ fn app_armor(
             bad.push(one.name);
         }
     }
+
     let is_allowed = |value: &str| {
         value.is_empty() || value == "runtime/default" || value.starts_with("localhost/")
     };
@@ -107,11 +109,13 @@ fn app_armor(
         });
     let annotations: Vec<String> =
         annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
+
     let mut offenders: Vec<String> =
         format_offenders(pod_level.is_some(), &bad).into_iter().collect();
     if !annotations.is_empty() {
         offenders.push(plural("annotation", "annotations", annotations.len()).to_owned());
     }
+
     let values: Vec<&str> =
         values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
@@ -140,6 +144,7 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
             bad.push(one.name);
         }
     }
+
     let detail = || {
         format!(
             "{} must not include {} in securityContext.capabilities.add",
@@ -182,6 +187,7 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
         }
         ports.extend(taken.iter().map(ToString::to_string));
     }
+
     let detail = || {
         let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
         let uses = plural("uses", "use", bad.len());
@@ -201,6 +207,7 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             .chain(tcp.and_then(|one| one.host.as_deref()))
             .filter(|host| !host.is_empty())
     }
+
     let mut bad = BTreeSet::new();
     let mut values = BTreeSet::new();
     for one in containers {
@@ -219,6 +226,7 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             values.insert(host);
         }
     }
+
     let detail = || {
         let names: Vec<_> = bad.iter().copied().collect();
         let uses = plural("uses", "use", bad.len());
@@ -247,6 +255,7 @@ pub(super) fn proc_mount(
     if relaxed && spec.host_users == Some(false) {
         return None;
     }
+
     let mut bad = Vec::new();
     let mut values = BTreeSet::new();
     for one in containers {
@@ -256,6 +265,7 @@ pub(super) fn proc_mount(
             values.insert(mount);
         }
     }
+
     let detail = || {
         format!(
             "{} must not set securityContext.procMount to {}",
@@ -287,6 +297,7 @@ fn se_linux(
         role |= sets(&options.role);
         !is_known || sets(&options.user) || sets(&options.role)
     };
+
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
     let pod_is_bad = pod_level.is_some_and(&mut is_bad);
@@ -295,6 +306,7 @@ fn se_linux(
     };
     let bad: Vec<_> = containers.iter().filter(options).map(|one| one.name).collect();
     let offenders = format_offenders(pod_is_bad, &bad)?;
+
     let mut details = Vec::new();
     if !types.is_empty() {
         let types: BTreeSet<&str> = types.iter().map(String::as_str).collect();
@@ -302,6 +314,7 @@ fn se_linux(
     }
     details.extend(user.then(|| "user may not be set".to_owned()));
     details.extend(role.then(|| "role may not be set".to_owned()));
+
     let detail =
         format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
     Some(Violation::new("seLinuxOptions", detail))
@@ -316,10 +329,12 @@ fn seccomp(
     if !version.is_at_least(19) {
         return None;
     }
+
     let is_bad = |kind: &&str| !matches!(*kind, "Localhost" | "RuntimeDefault");
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
+
     let mut bad = Vec::new();
     let mut values = BTreeSet::new();
     values.extend(pod_level);
@@ -330,6 +345,7 @@ fn seccomp(
             values.insert(kind);
         }
     }
+
     let offenders = format_offenders(pod_level.is_some(), &bad)?;
     let detail = format!(
         "{offenders} must not set securityContext.seccompProfile.type to {}",
@@ -357,6 +373,7 @@ fn host_process(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Viol
         let options = one.context.and_then(|context| context.windows_options.as_ref());
         options.is_some_and(|options| options.host_process == Some(true))
     };
+
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
     let offenders = format_offenders(pod_is_bad, &bad)?;
     Some(Violation::new(

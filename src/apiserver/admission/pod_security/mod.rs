@@ -52,8 +52,11 @@ pub(super) fn validate(
         let old = old.and_then(|old| old.get::<Namespace>());
         return validate_namespace(namespace, old.map(|old| &**old), ctx);
     }
+
     let Some((meta, spec)) = extract_pod_spec(object) else { return Ok(()) };
     let Some(policy) = namespace_policy(ctx) else { return Ok(()) };
+
+    // Only Pods are rejected. A workload gets a warning, and its controller fails later.
     match (object, old) {
         (Object::Pod(pod), Some(Object::Pod(old))) if !is_significant_update(pod, old) => {
             return Ok(());
@@ -75,6 +78,7 @@ pub(super) fn validate(
         }
         _ => {}
     }
+
     let violations = evaluate(policy.warn, meta, spec);
     if !violations.is_empty() {
         let text = format!(
@@ -115,6 +119,7 @@ fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
         }
         _ => None,
     }?;
+
     static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
         std::sync::LazyLock::new(ObjectMeta::default);
     Some((template.metadata.as_ref().unwrap_or(&NO_METADATA), template.spec.as_ref()?))
@@ -128,6 +133,7 @@ fn is_significant_update(pod: &Pod, old: &Pod) -> bool {
     let init = |pod: &Pod| pod.spec.init_containers.clone().unwrap_or_default();
     let old_ephemeral =
         |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+
     differ(&pod.spec.containers, &old.spec.containers)
         || differ(&init(pod), &init(old))
         || pod
@@ -166,6 +172,7 @@ fn validate_namespace(
 ) -> Result<(), Box<Status>> {
     let (policy, label_errors) = Policy::from_labels(namespace.metadata.label_map());
     let before = old.map(|old| Policy::from_labels(old.metadata.label_map()));
+    // Labels that were invalid before do not block an unrelated update.
     if !label_errors.is_empty() && before.as_ref().is_none_or(|(_, before)| *before != label_errors)
     {
         let mut errors = Errors::default();
@@ -178,6 +185,8 @@ fn validate_namespace(
         }
         return Err(Box::new(errors.into_status(Kind::Namespace, namespace.metadata.name())));
     }
+
+    // Existing Pods are checked only if the change can make the level stricter.
     let Some((before, _)) = before else { return Ok(()) };
     let new = policy.enforce;
     let old = before.enforce;
@@ -185,6 +194,7 @@ fn validate_namespace(
     if new == old || new.level == Level::Privileged || is_relaxed {
         return Ok(());
     }
+
     warn_about_existing_pods(namespace.metadata.name(), new, ctx);
     Ok(())
 }
@@ -192,12 +202,14 @@ fn validate_namespace(
 /// Source: `EvaluatePodsInNamespace`.
 fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut AdmissionCtx<'_>) {
     let pods = lookup_all::<Pod>(ctx.store, namespace);
+
     // One Pod of each controller first, then the others.
     let mut controllers = BTreeSet::new();
     let is_first = |pod: &&std::sync::Arc<Pod>| {
         pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
     };
     let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
+
     let total = pods.len();
     let mut by_reasons: BTreeMap<String, (String, usize)> = BTreeMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
@@ -214,6 +226,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
             entry.0 = name.to_owned();
         }
     }
+
     if total > MAX_PODS {
         let text = format!(
             "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} existing pods"
@@ -226,6 +239,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         );
         ctx.warnings.push(text.into());
     }
+
     let line = |(reasons, (name, count)): (String, (String, usize))| match count {
         1 => format!("{name}: {reasons}"),
         2 => format!("{name} (and 1 other pod): {reasons}"),

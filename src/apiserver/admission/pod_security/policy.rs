@@ -85,9 +85,12 @@ impl Policy {
             });
             (level, version)
         };
+
+        // An invalid `enforce` label fails closed; invalid `audit` and `warn` labels fail open.
         let enforce = read("enforce", Level::Restricted);
         read("audit", Level::Privileged);
         let warn = read("warn", Level::Privileged);
+
         let level = |parsed: Option<Result<Level, Level>>| match parsed {
             Some(Ok(level) | Err(level)) => level,
             None => Level::Privileged,
@@ -96,11 +99,13 @@ impl Policy {
             LevelVersion { level: level(parsed), version: version.unwrap_or(Version::LATEST) }
         };
         let mut policy = Self { enforce: level_version(enforce), warn: level_version(warn) };
+
         // Without a `warn` label, the warn level defaults to the enforce level.
         if warn.0.is_none() && matches!(enforce.0, Some(Ok(level)) if level > policy.warn.level) {
             policy.warn.level = policy.enforce.level;
             policy.warn.version = warn.1.unwrap_or(policy.enforce.version);
         }
+
         (policy, errors)
     }
 }

@@ -29,9 +29,12 @@ const ALLOWED_VOLUME_TYPES: [&str; 9] = [
 
 pub(super) fn evaluate(version: Version, spec: &PodSpec) -> Vec<Violation> {
     let containers = all_containers(spec);
+    // Linux-only settings are not required of Windows Pods, and root in a user namespace is not
+    // root on the node.
     let is_windows =
         version.is_at_least(25) && spec.os.as_ref().is_some_and(|os| os.name == "windows");
     let user_namespace = version.is_at_least(35) && spec.host_users == Some(false);
+
     [
         (version.is_at_least(8) && !is_windows)
             .then(|| privilege_escalation(&containers))
@@ -74,6 +77,7 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
         if !dropped.iter().any(|one| one == "ALL") {
             missing_drop_all.push(one.name);
         }
+
         let more = capabilities.and_then(|one| one.add.as_deref()).unwrap_or_default();
         let more: Vec<&str> =
             more.iter().map(String::as_str).filter(|one| *one != "NET_BIND_SERVICE").collect();
@@ -82,6 +86,7 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
         }
         added.extend(more);
     }
+
     let mut details = Vec::new();
     if !missing_drop_all.is_empty() {
         details.push(format!(
@@ -96,6 +101,7 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
             "{offenders} must not include {what} in securityContext.capabilities.add"
         ));
     }
+
     (!details.is_empty()).then(|| Violation::new("unrestricted capabilities", details.join("; ")))
 }
 
@@ -109,6 +115,7 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
             kinds.insert(kind);
         }
     }
+
     let detail = || {
         let kinds: Vec<&str> = kinds.iter().map(String::as_str).collect();
         let volumes = plural("volume", "volumes", bad.len());
@@ -134,6 +141,7 @@ fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<V
     let names = |wanted: Option<bool>| -> Vec<&str> {
         containers.iter().filter(|one| container_level(one) == wanted).map(|one| one.name).collect()
     };
+
     const REASON: &str = "runAsNonRoot != true";
     if let Some(offenders) = format_offenders(pod_level == Some(false), &names(Some(false))) {
         return Some(Violation::new(
@@ -141,6 +149,8 @@ fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<V
             format!("{offenders} must not set securityContext.runAsNonRoot=false"),
         ));
     }
+
+    // A container that says nothing inherits the Pod's setting.
     let unset = names(None);
     let detail = || {
         format!("pod or {} must set securityContext.runAsNonRoot=true", format_containers(&unset))
@@ -162,6 +172,7 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str());
+
     let mut bad = Vec::new();
     let mut unset = Vec::new();
     let mut values = BTreeSet::new();
@@ -180,6 +191,7 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
             None => unset.push(one.name),
         }
     }
+
     const REASON: &str = "seccompProfile";
     if let Some(offenders) = format_offenders(pod_level.is_some_and(|kind| !is_good(kind)), &bad) {
         let detail = format!(
@@ -188,6 +200,8 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
         );
         return Some(Violation::new(REASON, detail));
     }
+
+    // A container that says nothing inherits the Pod's profile.
     let detail = || {
         let offenders = format_containers(&unset);
         format!(

@@ -41,10 +41,13 @@ pub(super) fn validate(
     if attrs.is_exempt() {
         return Ok(());
     }
+
     let policies = lookup_all::<ValidatingAdmissionPolicy>(ctx.store, "");
     if policies.is_empty() {
         return Ok(());
     }
+
+    // A denial does not end the loop, because later bindings may still add warnings.
     let bindings = lookup_all::<ValidatingAdmissionPolicyBinding>(ctx.store, "");
     let mut first_rejection = None;
     for policy in &policies {
@@ -56,6 +59,7 @@ pub(super) fn validate(
         {
             continue;
         }
+
         let name = policy.metadata.name();
         for binding in bindings.iter().filter(|binding| binding.spec.policy_name == name) {
             let wanted = binding.spec.match_resources.as_ref();
@@ -70,6 +74,7 @@ pub(super) fn validate(
             }
         }
     }
+
     first_rejection.map_or(Ok(()), Err)
 }
 
@@ -115,6 +120,7 @@ fn denial_status(attrs: &Attributes<'_>, error: String, reason: Option<&str>) ->
         Reason::RequestEntityTooLarge => 413,
         _ => 422,
     };
+
     if let Some(details) = &mut status.details {
         details.causes.push(FieldCause {
             reason: String::new(),
@@ -137,6 +143,7 @@ fn evaluate_policy(
     let failed = |message: String| {
         if fails_closed { vec![Denial { message, reason: None }] } else { Vec::new() }
     };
+
     let params = match params::collect(
         spec.param_kind.as_ref(),
         binding.spec.param_ref.as_ref(),
@@ -146,6 +153,7 @@ fn evaluate_policy(
         Ok(params) => params,
         Err(error) => return failed(format!("failed to configure binding: {error}")),
     };
+
     let mut denials = Vec::new();
     for param in params {
         let scope = policy_scope(attrs, &param, ctx, rights);
@@ -160,6 +168,7 @@ fn evaluate_policy(
                 continue;
             }
         }
+
         let (scope, variable_errors) =
             with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
         for validation in spec.validations.iter().flatten() {
@@ -182,11 +191,13 @@ fn policy_scope(
     };
     let namespace =
         namespace.map_or(Value::Null, |namespace| Object::Namespace(namespace).to_value());
+
     let authz = authorization::Attributes::from_request(attrs.request, &attrs.request.user);
     let resource = json!({
         "group": authz.group, "resource": authz.resource, "subresource": authz.subresource,
         "namespace": authz.namespace, "name": attrs.name(),
     });
+
     let scope =
         matching::cel_scope(attrs).with("params", param).with("namespaceObject", &namespace);
     scope.with_authorizer(rights, resource)
@@ -198,11 +209,14 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
     loop {
         let computed = compute(&rights);
         let Some(check) = rights.take_pending() else { return computed };
+
+        // The check is for the requester, unless the expression names a ServiceAccount.
         let account = check.account.split_once(':').map(|(namespace, name)| {
             let namespace_group = format!("system:serviceaccounts:{namespace}");
             let groups = ["system:serviceaccounts", namespace_group.as_str(), User::AUTHENTICATED];
             User::new(&format!("system:serviceaccount:{namespace}:{name}"), &groups)
         });
+
         let attributes = authorization::Attributes {
             user: account.as_ref().unwrap_or(&ctx.request.user),
             verb: &check.verb,
@@ -214,6 +228,7 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
             fields: "",
             path: &check.path,
         };
+
         let (decision, reason) = ctx.authorizer.decide(&attributes, ctx.store);
         rights.record_decision(&check, decision == Decision::Allow, &reason);
     }
@@ -224,6 +239,7 @@ fn with_variables(variables: &[Variable], scope: Scope) -> (Scope, Vec<(String, 
     let mut values = serde_json::Map::new();
     let mut variable_errors = Vec::new();
     for variable in variables {
+        // A variable can use those that are declared before it.
         let partial_scope = scope.clone().with("variables", &Value::Object(values.clone()));
         match cel::evaluate(&variable.expression, &partial_scope) {
             Ok(value) => {
@@ -245,6 +261,7 @@ fn evaluate_validation(
     match cel::evaluate_condition(&validation.expression, scope) {
         Ok(true) => None,
         Ok(false) => {
+            // The message is the first usable one of `messageExpression`, `message` and a default.
             let computed = validation
                 .message_expression
                 .as_deref()

@@ -48,6 +48,7 @@ pub(in crate::admission) fn mutate(
     if policies.is_empty() {
         return Ok(false);
     }
+
     let bindings = lookup_all::<MutatingAdmissionPolicyBinding>(ctx.store, "");
     let before = object.clone();
     let mut errors = Vec::new();
@@ -56,12 +57,14 @@ pub(in crate::admission) fn mutate(
         if round == Round::Reinvocation && spec.reinvocation_policy.as_deref() != Some("IfNeeded") {
             continue;
         }
+
         let attrs = Attributes::new(ctx.request, Some(object), old);
         let is_match =
             |wanted: &MatchResources| matching::matches_resources(wanted, &attrs, ctx.store);
         if !spec.match_constraints.as_ref().is_some_and(is_match) {
             continue;
         }
+
         let name = policy.metadata.name();
         for binding in &bindings {
             let binding_spec = binding.spec.clone().unwrap_or_default();
@@ -70,12 +73,15 @@ pub(in crate::admission) fn mutate(
             {
                 continue;
             }
+
+            // An authorization check makes the policy run again, so each run starts from a copy.
             let (new, found) = with_authorization(ctx, |rights| {
                 let mut new = object.clone();
                 let errors = invoke(&spec, binding, &mut new, old, ctx, rights);
                 (new, errors)
             });
             *object = new;
+
             let binding_name = binding.metadata.name();
             errors.extend(
                 found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
@@ -90,6 +96,7 @@ pub(in crate::admission) fn mutate(
             );
         }
     }
+
     if errors.is_empty() { Ok(*object != before) } else { Err(denial_status(errors, object, ctx)) }
 }
 
@@ -111,6 +118,7 @@ fn invoke(
             return vec![PolicyError { message, reason: Reason::Forbidden }];
         }
     };
+
     let mut errors = Vec::new();
     let invalid = |message| PolicyError { message, reason: Reason::Invalid };
     for param in params {
@@ -127,7 +135,9 @@ fn invoke(
                 continue;
             }
         }
+
         for mutation in spec.mutations.iter().flatten() {
+            // Each mutation sees the result of the one before.
             let attrs = Attributes::new(ctx.request, Some(object), old);
             let scope = policy_scope(&attrs, &param, ctx, rights);
             let (scope, _) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
@@ -167,6 +177,8 @@ fn apply_mutation(
         apply_configuration(object, current, configuration)
             .map_err(|detail| format!("error applying patch: {detail}"))?
     };
+
+    // The patch may have added fields that have defaults of their own.
     let (mut new, _) = decode::patched(object.kind(), value).map_err(|error| error.to_string())?;
     registry::apply_defaults(&mut new);
     Ok(Some(new))
@@ -193,6 +205,8 @@ fn apply_configuration(
     let kind = object.kind();
     configuration["apiVersion"] = json!(kind.api_version());
     configuration["kind"] = json!(kind.name());
+
+    // Decoding finds the fields that the kind does not have.
     let conversion_error =
         |detail: String| format!("failed to convert patch object to typed object: {detail}");
     let (_, unknown) = decode::patched(kind, configuration.clone())
@@ -200,6 +214,7 @@ fn apply_configuration(
     if let Some(path) = unknown.first() {
         return Err(conversion_error(format!(".{path}: field not declared in schema")));
     }
+
     let shape = MergeSchema::for_kind(kind);
     let mut atomic = Vec::new();
     find_atomic(&configuration, shape, "", &mut atomic);
@@ -209,6 +224,7 @@ fn apply_configuration(
             "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {paths}"
         ));
     }
+
     Ok(merge(current, &configuration, shape))
 }
 

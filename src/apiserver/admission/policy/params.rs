@@ -21,6 +21,7 @@ pub(super) fn collect(
 ) -> Result<Vec<Value>, String> {
     let Some(kind) = kind else { return Ok(vec![Value::Null]) };
     let Some(reference) = reference else { return Ok(vec![Value::Null]) };
+
     let version = kind.api_version.as_deref().unwrap_or_default();
     let name = kind.kind.as_deref().unwrap_or_default();
     let known = Kind::from_gvk(version, name)
@@ -30,6 +31,8 @@ pub(super) fn collect(
             "failed to find resource referenced by paramKind: '{version}, Kind={name}'"
         ));
     };
+
+    // Without a namespace, parameters come from that of the request.
     let given = reference.namespace.as_deref().unwrap_or_default();
     let namespace = match (kind.is_namespaced(), given) {
         (false, "") => String::new(),
@@ -44,6 +47,7 @@ pub(super) fn collect(
         (true, "") => attrs.request.namespace.to_string(),
         (true, given) => given.to_owned(),
     };
+
     let name = reference.name.as_deref().filter(|name| !name.is_empty());
     let found: Vec<Value> = match name {
         Some(name) => {
@@ -63,6 +67,7 @@ pub(super) fn collect(
             selected.map(|object| object.to_value()).collect()
         }
     };
+
     if found.is_empty() && reference.parameter_not_found_action.as_deref() == Some("Deny") {
         return Err("no params found for policy binding with `Deny` parameterNotFoundAction".into());
     }

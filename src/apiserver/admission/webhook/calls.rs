@@ -133,6 +133,7 @@ impl Calls {
         if let Some(request) = body.get_mut("request") {
             request["uid"] = uid.as_str().into();
         }
+
         let query = format!("?timeout={}s", timeout.as_secs());
         self.queued.push(Call {
             key,
@@ -145,6 +146,8 @@ impl Calls {
             uid,
             body,
         });
+
+        // Like that of `enqueue`, this Status only aborts the attempt.
         Box::new(Status::internal("a webhook has not answered yet"))
     }
 }

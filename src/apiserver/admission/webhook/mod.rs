@@ -46,6 +46,7 @@ pub(super) fn mutate(
     if hooks.is_empty() || is_exempt(ctx.request.kind) {
         return Ok(());
     }
+
     // A reinvocable webhook runs again only if the object changed after it was called.
     let mut reinvocable = Vec::new();
     let mut to_reinvoke = Vec::new();
@@ -60,14 +61,17 @@ pub(super) fn mutate(
             reinvocable.push(index);
         }
     }
+
     if !is_changed {
         return Ok(());
     }
+
     let before = object.clone();
     reinvoke_built_in(object, ctx)?;
     if *object != before {
         to_reinvoke = reinvocable;
     }
+
     for index in to_reinvoke {
         call_mutating_hook(object, old, &hooks[index], 1, ctx)?;
     }
@@ -87,11 +91,13 @@ fn call_mutating_hook(
         return Ok(None);
     };
     let Some(patch) = patch else { return Ok(Some(false)) };
+
     let before = attributes.object;
     let after = response::apply_patch(hook, &before, &patch)?;
     if after == before {
         return Ok(Some(false));
     }
+
     let (mut changed, _) = decode::patched(object.kind(), after).map_err(|error| {
         Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error)))
     })?;
@@ -133,10 +139,12 @@ fn ask_mutating_hook(
     if !hook.should_call(attributes, ctx.store)? {
         return Ok(None);
     }
+
     let key = CallKey::new(hook, true, round, old);
     let Some(result) = ctx.calls.result_for(&key).cloned() else {
         return Err(ctx.calls.enqueue(key, hook, attributes, ctx.store, ctx.random));
     };
+
     let Admitted { patch, warnings } = response::interpret(hook, result)?;
     ctx.warnings.extend(warnings);
     Ok(Some(patch))
@@ -165,9 +173,12 @@ pub(super) fn validate(
             completed.push((ctx.calls.arrival_order(&key), key, hook));
         }
     }
+
     if let Some(placeholder) = pending {
         return Err(placeholder);
     }
+
+    // Of several rejections, the client gets the one that arrived first.
     completed.sort_by_key(|(order, ..)| *order);
     let mut rejection = None;
     for (_, key, hook) in completed {

@@ -33,9 +33,11 @@ pub(super) fn interpret(hook: &Hook, result: CallResult) -> Result<Admitted, Box
             ))));
         }
     };
+    // `failurePolicy` covers failed calls only; a denial always counts.
     if response["allowed"] != true {
         return Err(Box::new(denial_status(name, &response["status"])));
     }
+
     let warnings = response["warnings"].as_array().into_iter().flatten();
     let warnings = warnings.filter_map(|one| Some(one.as_str()?.into())).collect();
     let patch = match &response["patch"] {
@@ -54,6 +56,8 @@ fn denial_status(name: &str, given: &Value) -> Status {
         ("", reason) => format!("{denied}: {reason}"),
         (message, _) => format!("{denied}: {message}"),
     };
+
+    // A denial is an error even if the webhook gives no code, or a code of success.
     let code =
         given["code"].as_u64().and_then(|code| u16::try_from(code).ok()).unwrap_or(0).max(400);
     Status::new(code, Reason::from_name(text("reason")), message)
@@ -79,6 +83,7 @@ pub(super) fn apply_patch(
 pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
     let uid = &call.uid;
     let failed = |detail: String| Err(format!("{CALL_FAILED}{detail}"));
+    // The messages are those that client-go gives for each status code.
     match status {
         200..=206 => {}
         404 => return failed("the server could not find the requested resource".into()),
@@ -101,6 +106,7 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
             ));
         }
     }
+
     let review: Value = match serde_json::from_slice(body) {
         Ok(review) => review,
         Err(error) => {
@@ -108,9 +114,12 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
             return failed(format!("couldn't get version/kind; json parse error: {detail}"));
         }
     };
+
+    // A SubjectAccessReview answers in `status`, and has no UID to echo.
     if matches!(call.key, CallKey::Authorization(_)) {
         return Ok(review["status"].clone());
     }
+
     let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
     let version = review["apiVersion"].as_str().unwrap_or("/");
     let kind = review["kind"].as_str().unwrap_or_default();
@@ -121,10 +130,12 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
             "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, Kind={kind}"
         ));
     }
+
     let response = &review["response"];
     if response.is_null() {
         return failed("webhook response was absent".into());
     }
+
     let given = response["uid"].as_str().unwrap_or_default();
     if given != uid {
         return invalid(format!("expected response.uid=\"{uid}\", got \"{given}\""));
@@ -132,5 +143,6 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
     if !response["patch"].is_null() && response["patchType"] != "JSONPatch" {
         return invalid("webhook returned response.patch but not response.patchType".into());
     }
+
     Ok(response.clone())
 }

@@ -41,6 +41,7 @@ pub(super) fn resolve(
         let url = format!("https://{host}:{port}{path}");
         return Target { url, host, path, to: pick_endpoint(service, port, store, random) };
     }
+
     let url = client.url.clone().unwrap_or_default();
     let rest = url.strip_prefix("https://").unwrap_or(&url);
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
@@ -48,6 +49,7 @@ pub(super) fn resolve(
         Some((host, port)) => (host, port.parse().unwrap_or(443)),
         None => (authority, 443_u16),
     };
+
     // External host names do not resolve; only IP addresses work in a URL.
     let to = match host.parse::<IpAddr>() {
         Ok(ip) => Ok(SocketAddr::new(ip, port)),
@@ -67,6 +69,7 @@ fn pick_endpoint(
     let Some(service) = lookup::<Service>(store, &reference.namespace, name) else {
         return Err(format!("service \"{name}\" not found"));
     };
+
     let spec = service.spec.clone().unwrap_or_default();
     if spec.type_.as_deref() == Some("ExternalName") {
         return Err(format!(
@@ -77,6 +80,8 @@ fn pick_endpoint(
     let Some(service_port) = spec.ports.iter().flatten().find(|one| one.port == port) else {
         return Err(format!("no service port {port} found for service \"{name}\""));
     };
+
+    // A Service port and the port of its endpoints are matched by name.
     let mut found = Vec::new();
     for slice in lookup_all::<EndpointSlice>(store, &reference.namespace) {
         if slice.metadata.label_map().get(SERVICE_NAME_LABEL) != Some(name) {
@@ -91,6 +96,7 @@ fn pick_endpoint(
         else {
             continue;
         };
+
         let Ok(port) = u16::try_from(port) else { continue };
         for endpoint in slice.endpoints.iter().flatten() {
             if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
@@ -101,6 +107,8 @@ fn pick_endpoint(
             }
         }
     }
+
+    // Sorted, so that the draw does not depend on how endpoints are spread over slices.
     found.sort_unstable();
     match found.len() {
         0 => Err(format!("no endpoints available for service \"{name}\"")),

@@ -36,12 +36,14 @@ impl Graph {
         if before == after {
             return;
         }
+
         if let Some(pods) = self.pods.get_mut(&before) {
             Arc::make_mut(pods).retain(|key| *key != event.key);
             if pods.is_empty() {
                 self.pods.swap_remove(&before);
             }
         }
+
         self.add(&after, &event.key);
     }
 
@@ -77,6 +79,7 @@ impl Graph {
         name: &str,
         store: &Store<Stored>,
     ) -> bool {
+        // A volume is reached through its claim.
         let claim;
         let (kind, namespace, name) = match kind {
             Kind::PersistentVolume => {
@@ -86,6 +89,7 @@ impl Graph {
             }
             _ => (kind, namespace, name),
         };
+
         let keys = self.pod_keys(node);
         let mut pods =
             keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));

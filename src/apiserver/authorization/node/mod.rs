@@ -53,6 +53,7 @@ pub(super) fn decide(
             format!("unknown node for user \"{}\"", attributes.user.name),
         );
     }
+
     let authorizer = NodeAuthorizer { node, graph, store };
     match authorizer.authorize(attributes) {
         Ok(()) => (Decision::Allow, String::new()),
@@ -104,6 +105,7 @@ impl NodeAuthorizer<'_> {
         if attrs.namespace.is_empty() {
             return Err("can only read namespaced object of this type".into());
         }
+
         self.authorize_related(kind, attrs)
     }
 
@@ -117,6 +119,7 @@ impl NodeAuthorizer<'_> {
         if !attrs.subresource.is_empty() {
             return Err("cannot get subresource".into());
         }
+
         self.authorize_related(kind, attrs)
     }
 
@@ -146,11 +149,13 @@ impl NodeAuthorizer<'_> {
                 "can only access leases in the \"{LEASE_NAMESPACE}\" system namespace"
             ));
         }
+        // A create has no name in its URL, so the name cannot be checked here.
         if attrs.verb != "create" && attrs.name != self.node {
             return Err(
                 "can only access node lease with the same name as the requesting node".into()
             );
         }
+
         ALLOWED
     }
 
@@ -161,11 +166,13 @@ impl NodeAuthorizer<'_> {
         if !attrs.subresource.is_empty() {
             return Err(format!("cannot authorize {kind} subresources"));
         }
+        // A create has no name in its URL, so the name cannot be checked here.
         if attrs.verb != "create" && attrs.name != self.node {
             return Err(format!(
                 "can only access {kind} with the same name as the requesting node"
             ));
         }
+
         ALLOWED
     }
 
@@ -206,10 +213,12 @@ impl NodeAuthorizer<'_> {
         if attrs.name.is_empty() {
             return Err("No Object name found".into());
         }
+
         let found = match kind {
             Kind::VolumeAttachment => self.owns_attachment(attrs.name),
             _ => self.graph.has_path(self.node, kind, attrs.namespace, attrs.name, self.store),
         };
+
         let node = self.node;
         if found {
             ALLOWED
@@ -230,6 +239,7 @@ fn is_allowed_for_all_nodes(attrs: &Attributes<'_>) -> bool {
     if !attrs.is_resource() || !attrs.subresource.is_empty() {
         return false;
     }
+
     let reads = matches!(attrs.verb, "get" | "list" | "watch");
     match (attrs.group, attrs.resource) {
         ("", "services") | ("storage.k8s.io", "csidrivers") | ("node.k8s.io", "runtimeclasses") => {

@@ -18,6 +18,7 @@ pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
     {
         return false;
     }
+
     let spec: &PodSpec = &pod.spec;
     match kind {
         Kind::ServiceAccount => spec.service_account_name.as_deref() == Some(name),
@@ -66,6 +67,7 @@ fn secrets(spec: &PodSpec) -> impl Iterator<Item = &str> {
         let reference = volume.csi.as_ref()?.node_publish_secret_ref.as_ref()?;
         Some(reference.name.as_str())
     });
+
     pull_secrets.chain(env_from).chain(env).chain(mounted).chain(projected).chain(csi)
 }
 
@@ -80,6 +82,7 @@ fn config_maps(spec: &PodSpec) -> impl Iterator<Item = &str> {
         volumes(spec).filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
     let projected =
         projections(spec).filter_map(|one| Some(one.config_map.as_ref()?.name.as_str()));
+
     env_from.chain(env).chain(mounted).chain(projected)
 }
 

@@ -30,6 +30,7 @@ pub(crate) fn check(
     match object {
         Object::Role(role) => checker.check_role(object, role.rules.as_deref().unwrap_or_default()),
         Object::ClusterRole(role) => {
+            // An aggregation rule can gather any right, so it takes all rights to use one.
             let aggregates = |object: &Object| matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some());
             if aggregates(object) || old.is_some_and(aggregates) {
                 checker.check_aggregation(object)?;
@@ -67,6 +68,7 @@ impl EscalationCheck<'_> {
         if self.is_allowed("escalate", object.kind().plural(), &self.request.name) {
             return Ok(());
         }
+
         let all = || Some(vec!["*".to_owned()]);
         let everything = PolicyRule {
             api_groups: all(),
@@ -79,6 +81,7 @@ impl EscalationCheck<'_> {
             verbs: vec!["*".to_owned()],
             ..PolicyRule::default()
         };
+
         self.confirm_no_escalation(&[everything, every_path]).map_err(|_| {
             let reason = "must have cluster-admin privileges to use an aggregationRule";
             Box::new(Status::forbidden(object.kind(), object.name(), reason))
@@ -90,6 +93,7 @@ impl EscalationCheck<'_> {
         if self.is_allowed("bind", kind.plural(), &role.name) {
             return Ok(());
         }
+
         let rules = referenced_rules(role, &self.request.namespace, self.store)
             .ok_or_else(|| Box::new(Status::not_found(kind, &role.name)))?;
         self.confirm_no_escalation(&rules)
@@ -109,6 +113,7 @@ impl EscalationCheck<'_> {
         if missing.is_empty() {
             return Ok(());
         }
+
         let texts: BTreeSet<String> = compact(missing).iter().map(compact_string).collect();
         let texts: Vec<String> = texts.into_iter().collect();
         let groups: Vec<String> = user.groups.iter().map(|group| format!("\"{group}\"")).collect();
@@ -121,6 +126,7 @@ impl EscalationCheck<'_> {
         if !errors.is_empty() {
             reason.push_str(&format!("; resolution errors: [{}]", errors.join(" ")));
         }
+
         Err(reason)
     }
 }
@@ -152,6 +158,7 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
             }
         }
     }
+
     for url in or_empty(&rule.non_resource_urls) {
         singles.extend(rule.verbs.iter().map(|verb| PolicyRule {
             non_resource_urls: one(url),
@@ -159,6 +166,7 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
             ..PolicyRule::default()
         }));
     }
+
     singles
 }
 
@@ -174,10 +182,13 @@ fn covers(held: &PolicyRule, single: &PolicyRule) -> bool {
                 held.contains(one) || any.is_some_and(|any| held.contains(&any))
             })
     };
+
     let names = or_empty(&held.resource_names);
     let wanted_names = or_empty(&single.resource_names);
+    // A rule with names never covers one without, which is for all names.
     let names_match = names.is_empty()
         || (!wanted_names.is_empty() && wanted_names.iter().all(|one| names.contains(one)));
+
     within(&held.verbs, &single.verbs)
         && within(or_empty(&held.api_groups), or_empty(&single.api_groups))
         && resources(or_empty(&held.resources), or_empty(&single.resources))
@@ -197,6 +208,7 @@ pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
             && or_empty(&rule.api_groups).len() == 1
             && or_empty(&rule.resources).len() == 1
     };
+
     for rule in rules {
         let same = |other: &&mut PolicyRule| {
             is_simple(other)
@@ -215,6 +227,7 @@ pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
             None => compacted.push(rule),
         }
     }
+
     compacted
 }
 
@@ -227,6 +240,7 @@ fn compact_string(rule: &PolicyRule) -> String {
         ("ResourceNames", or_empty(&rule.resource_names)),
         ("Verbs", rule.verbs.as_slice()),
     ];
+
     let quoted = |texts: &[String]| {
         texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ")
     };

@@ -56,6 +56,7 @@ impl Index {
             let text = format!("ClusterRoleBinding \"{}\"", binding.metadata.name());
             index.add(None, text, &binding.role_ref, binding.subjects.as_deref(), store);
         });
+
         for_each_object(store, Kind::RoleBinding, |binding: &Arc<RoleBinding>| {
             let name = binding.metadata.name();
             let namespace = binding.metadata.namespace();
@@ -68,6 +69,7 @@ impl Index {
                 store,
             );
         });
+
         index
     }
 
@@ -84,10 +86,12 @@ impl Index {
         let binding_namespace = namespace.as_deref().unwrap_or_default();
         for key in subjects.iter().filter_map(|subject| subject_key(subject, binding_namespace)) {
             let positions = self.by_subject.entry(key).or_default();
+            // A binding may list a subject twice.
             if positions.last() != Some(&position) {
                 positions.push(position);
             }
         }
+
         let rules = resolve_role(role, binding_namespace, store);
         self.bindings.push(ResolvedBinding {
             namespace,
@@ -116,6 +120,7 @@ impl Index {
         let mut errors = Vec::new();
         for position in self.binding_positions(attributes.user) {
             let binding = &self.bindings[position];
+            // A RoleBinding counts only in its own namespace.
             if binding
                 .namespace
                 .as_ref()
@@ -123,6 +128,7 @@ impl Index {
             {
                 continue;
             }
+
             match binding.rules() {
                 Some(rules) if rules.iter().any(|one| rule::allows(one, attributes)) => {
                     return Ok(position);
@@ -171,6 +177,7 @@ impl Index {
             Some(SubjectKey::Group(name)) => user.is_in(&name),
             None => false,
         };
+
         let subject = binding.subjects.iter().find(applies).map(|subject| {
             let subject_namespace = subject
                 .namespace
@@ -184,6 +191,7 @@ impl Index {
             };
             format!("{} \"{}{suffix}\"", subject.kind, subject.name)
         });
+
         let RoleRef { kind, name, .. } = &binding.role;
         format!(
             "RBAC: allowed by {} of {kind} \"{name}\" to {}",

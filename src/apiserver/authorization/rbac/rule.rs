@@ -15,6 +15,7 @@ pub fn allows(rule: &PolicyRule, attributes: &Attributes<'_>) -> bool {
             .iter()
             .any(|url| covers_url(url, attributes.path));
     }
+
     contains_or_wildcard(or_empty(&rule.api_groups), attributes.group)
         && or_empty(&rule.resources)
             .iter()

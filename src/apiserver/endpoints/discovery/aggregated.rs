@@ -59,6 +59,7 @@ fn resource(resource: &Resource) -> Value {
     );
     entry.insert("singularResource".into(), resource.singular.clone().into());
     entry.insert("verbs".into(), resource.verbs.clone().into());
+
     if !resource.short_names.is_empty() {
         entry.insert("shortNames".into(), resource.short_names.clone().into());
     }
@@ -69,6 +70,7 @@ fn resource(resource: &Resource) -> Value {
         let parts: Vec<_> = resource.subresources.iter().map(|one| part(resource, one)).collect();
         entry.insert("subresources".into(), parts.into());
     }
+
     Value::Object(entry)
 }
 

@@ -77,6 +77,7 @@ impl Catalog {
                 .or_default()
                 .push(resource);
         }
+
         let core = groups.remove("").map(|versions| Group::new(String::new(), versions));
         let mut named: Vec<_> =
             groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
@@ -167,6 +168,7 @@ impl VersionRank {
             };
             Some((maturity, major, minor))
         });
+
         let (maturity, major, minor) = parsed.unwrap_or_default();
         Self { maturity, major, minor, name: Reverse(version.to_owned()) }
     }

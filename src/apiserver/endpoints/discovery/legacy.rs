@@ -65,6 +65,7 @@ pub fn resources(catalog: &Catalog, group: &str, version: &str) -> Option<Value>
     // By path, as the real server registers them: `pods`, `pods/log`, `podtemplates`.
     listed.sort_by(|one, other| one.0.cmp(&other.0));
     let listed: Vec<_> = listed.into_iter().map(|(_, entry)| entry).collect();
+
     let mut response = Map::from_iter([
         ("kind".into(), "APIResourceList".into()),
         ("groupVersion".into(), api_version.into()),
@@ -86,6 +87,7 @@ fn entry(resource: &Resource, path: String, part: Option<&SubresourceInfo>) -> V
         if part.is_none() { resource.singular.clone() } else { String::new() }.into(),
     );
     entry.insert("namespaced".into(), resource.is_namespaced.into());
+
     let Some(part) = part else {
         entry.insert("kind".into(), resource.kind.clone().into());
         entry.insert("verbs".into(), resource.verbs.clone().into());
@@ -100,6 +102,7 @@ fn entry(resource: &Resource, path: String, part: Option<&SubresourceInfo>) -> V
         }
         return Value::Object(entry);
     };
+
     if let Some((group, version)) = part.group_version {
         entry.insert("group".into(), group.into());
         entry.insert("version".into(), version.into());

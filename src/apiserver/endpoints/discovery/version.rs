@@ -15,6 +15,7 @@ pub fn version(release: Version) -> String {
     let minor = &*release.minor.to_string();
     let previous = (release.minor - 1).to_string();
     let git_version = format!("{release}-podlab");
+
     let fields = [
         ("major", major),
         ("minor", minor),
@@ -30,6 +31,7 @@ pub fn version(release: Version) -> String {
         ("compiler", "rustc"),
         ("platform", "linux/amd64"),
     ];
+
     let lines = fields.map(|(name, value)| format!("  \"{name}\": \"{value}\""));
     format!("{{\n{}\n}}", lines.join(",\n"))
 }

@@ -24,6 +24,7 @@ pub(super) fn read(
     let depth = depth.checked_sub(1).ok_or(DecodeError::TooDeep)?;
     let known = fields.message(id).map_or([].as_slice(), |message| message.fields.as_slice());
     let context = Context { fields, depth };
+
     let mut reader = Reader::new(bytes);
     while let Some((number, payload)) = reader.next_field()? {
         // Unknown fields are skipped, as in Go.
@@ -114,6 +115,7 @@ impl Context<'_> {
             }
             return Ok(());
         }
+
         list.push(self.value(type_, name, payload)?);
         Ok(())
     }
@@ -126,6 +128,7 @@ impl Context<'_> {
         payload: Payload<'_>,
     ) -> Result<(String, Value), DecodeError> {
         let Payload::Bytes(bytes) = payload else { return Err(payload.unexpected(name)) };
+
         let mut key = String::new();
         let mut value = None;
         let mut reader = Reader::new(bytes);
@@ -137,6 +140,8 @@ impl Context<'_> {
                 _ => {}
             }
         }
+
+        // An entry without a value has the zero value.
         let value = value.map_or_else(|| self.value(type_, name, Payload::Bytes(&[])), Ok)?;
         Ok((key, value))
     }

@@ -50,15 +50,18 @@ fn decode_at(body: &[u8], depth: usize) -> Result<Value, DecodeError> {
     if !envelope.content_encoding.is_empty() {
         return Err(DecodeError::Encoding(envelope.content_encoding));
     }
+
     if envelope.content_type == "application/json" {
         return special::json(envelope.raw);
     }
+
     let fields = Fields::get();
     let unknown = || DecodeError::UnknownKind {
         api_version: envelope.api_version.clone(),
         kind: envelope.kind.clone(),
     };
     let id = fields.message_for_kind(&envelope.api_version, &envelope.kind).ok_or_else(unknown)?;
+
     let mut object = Map::new();
     object.insert("kind".into(), Value::String(envelope.kind.clone()));
     object.insert("apiVersion".into(), Value::String(envelope.api_version.clone()));

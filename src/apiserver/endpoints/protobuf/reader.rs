@@ -52,6 +52,7 @@ impl<'b> Reader<'b> {
         if self.rest.is_empty() {
             return Ok(None);
         }
+
         let tag = self.varint()?;
         let number = tag >> 3;
         let wire_type = tag & 7;
@@ -59,6 +60,7 @@ impl<'b> Reader<'b> {
         let Some(short) = u32::try_from(number).ok().filter(|number| *number > 0) else {
             return Err(illegal);
         };
+
         let payload = match wire_type {
             0 => Payload::Varint(self.varint()?),
             1 => Payload::Fixed64(u64::from_le_bytes(self.array()?)),

@@ -63,6 +63,7 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     if bytes.is_empty() {
         return Ok(Value::Null);
     }
+
     let mut seconds = 0;
     let mut nanos = 0;
     let mut reader = Reader::new(bytes);
@@ -73,6 +74,7 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
             _ => {}
         }
     }
+
     let micros = if has_micros { nanos.rem_euclid(1_000_000_000) / 1000 } else { 0 };
     let time = Timestamp::from_second(seconds).map_err(|_| DecodeError::Year)?;
     let calendar =
@@ -80,6 +82,7 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     if calendar.starts_with('-') {
         return Err(DecodeError::Year);
     }
+
     Ok(Value::String(if has_micros {
         format!("{calendar}.{micros:06}Z")
     } else {

@@ -29,11 +29,14 @@ impl Strategy for CustomResourceDefinition {
         if is_unset(&names.list_kind) && !names.kind.is_empty() {
             names.list_kind = Some(format!("{}List", names.kind));
         }
+
         let conversion = self.spec.conversion.get_or_insert_with(|| CustomResourceConversion {
             strategy: "None".into(),
             webhook: None,
         });
+        // An empty `webhook` counts as none.
         conversion.webhook.take_if(|webhook| *webhook == Default::default());
+
         if let Some(service) = conversion
             .webhook
             .as_mut()
@@ -53,12 +56,14 @@ impl Strategy for CustomResourceDefinition {
                 last_transition_time: Some(time::time(now)),
                 ..CustomResourceDefinitionCondition::default()
             };
+
         let stored = self
             .spec
             .versions
             .iter()
             .find(|version| version.storage)
             .map(|version| version.name.clone());
+
         self.status = Some(CustomResourceDefinitionStatus {
             accepted_names: Some(self.spec.names.clone()),
             conditions: Some(vec![
@@ -78,6 +83,7 @@ impl Strategy for CustomResourceDefinition {
         self.status.clone_from(&old.status);
         if let Some(status) = &mut self.status {
             status.accepted_names = Some(self.spec.names.clone());
+            // Objects stay in etcd in the version they were written in, so this list only grows.
             let stored = status.stored_versions.get_or_insert_default();
             // Validation rejects more than one storage version.
             let version = self.spec.versions.iter().find(|version| version.storage);
@@ -99,6 +105,7 @@ impl Strategy for CustomResourceDefinition {
         const IMMUTABLE: &str = "field is immutable";
         let new = &self.spec;
         let old = &old.spec;
+
         if new.group != old.group {
             errors.invalid("spec.group", new.group.as_str(), IMMUTABLE);
         }

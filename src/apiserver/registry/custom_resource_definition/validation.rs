@@ -33,6 +33,7 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
         let detail = "must be spec.names.plural+\".\"+spec.group";
         errors.invalid("metadata.name", definition.metadata.name(), detail);
     }
+
     validate_group(&spec.group, errors);
     if spec.scope.is_empty() {
         errors.required("spec.scope", "");
@@ -41,6 +42,8 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
     }
     validate_versions(spec, errors);
     validate_names(definition, errors);
+
+    // What all versions share is checked once, under its top-level path.
     if let Some(first) = spec.versions.first() {
         if all_versions_share(spec, |version| &version.schema) && first.schema.is_some() {
             validate_schema(first.schema.as_ref(), "spec.validation.openAPIV3Schema", errors);
@@ -49,6 +52,7 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
             validate_columns(first.additional_printer_columns.as_deref(), "spec", errors);
         }
     }
+
     if let Some(conversion) = &spec.conversion {
         validate_conversion(conversion, errors);
     }
@@ -64,6 +68,7 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
         "spec.conversion.strategy",
         errors,
     );
+
     let webhook = conversion.webhook.clone().unwrap_or_default();
     let versions = webhook.conversion_review_versions;
     if conversion.strategy != "Webhook" {
@@ -73,6 +78,7 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
         }
         return;
     }
+
     match webhook.client_config {
         None => errors.required(CLIENT, "required when strategy is set to Webhook"),
         Some(client) if client.url.is_some() == client.service.is_some() => {
@@ -80,6 +86,7 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
         }
         Some(_) => {}
     }
+
     if versions.is_empty() {
         errors.required(VERSIONS, "");
     } else if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
@@ -102,6 +109,7 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
             "must have at least one stored version",
         );
     }
+
     let mut left: Vec<(usize, &String)> = stored.iter().enumerate().collect();
     for version in &definition.spec.versions {
         match left.iter().position(|(_, name)| **name == version.name) {
@@ -115,6 +123,8 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
             None => {}
         }
     }
+
+    // What is left was stored once, but is no longer among the versions.
     for (index, name) in left {
         let detail = format!(
             "missing from spec.versions; {name} was previously a storage version, and must remain in spec.versions until a \
@@ -160,12 +170,14 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
                 errors,
             );
         }
+
         let is_shared = all_versions_share(spec, |version| &version.selectable_fields);
         validate_selectable_fields(version, if is_shared { "spec" } else { &field }, errors);
         if has_columns {
             validate_columns(version.additional_printer_columns.as_deref(), &field, errors);
         }
     }
+
     let is_repeated = |version: &CustomResourceDefinitionVersion| {
         spec.versions.iter().filter(|other| other.name == version.name).count() > 1
     };
@@ -194,6 +206,7 @@ fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
         version.subresources.take_if(|_| is_shared[1]);
         version.additional_printer_columns.take_if(|_| is_shared[2]);
     }
+
     let all: Vec<_> = versions
         .iter()
         .map(|version| internal_form::to_json("CustomResourceDefinitionVersion", version))
@@ -208,15 +221,18 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     } else {
         errors.all_invalid("spec.names.plural", &names.plural, names::dns1035_label(&names.plural));
     }
+
     if let Some(singular) = names.singular.as_deref().filter(|singular| !singular.is_empty()) {
         errors.all_invalid("spec.names.singular", singular, names::dns1035_label(singular));
     }
+
     if names.kind.is_empty() {
         errors.required("spec.names.kind", "");
     } else {
         let messages = names::dns1035_label(&names.kind.to_lowercase());
         errors.all_invalid("spec.names.kind", &names.kind, messages);
     }
+
     for (index, short) in names.short_names.iter().flatten().enumerate() {
         errors.all_invalid(
             format_args!("spec.names.shortNames[{index}]"),
@@ -224,6 +240,7 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
             names::dns1035_label(short),
         );
     }
+
     if names.list_kind.as_deref() == Some(names.kind.as_str()) {
         let detail = "kind and listKind may not be the same";
         errors.invalid("spec.names.listKind", names.kind.as_str(), detail);
@@ -240,12 +257,14 @@ fn validate_columns(
         if column.name.is_empty() {
             errors.required(format_args!("{field}.name"), "");
         }
+
         let detail = format!("must be one of {}", COLUMN_TYPES.join(","));
         match column.type_.as_str() {
             "" => errors.required(format_args!("{field}.type"), &detail),
             known if COLUMN_TYPES.contains(&known) => {}
             other => errors.invalid(format_args!("{field}.type"), other, detail),
         }
+
         match column.json_path.as_str() {
             "" => errors.required(format_args!("{field}.JSONPath"), ""),
             path if path.starts_with('.') => {}
@@ -269,6 +288,7 @@ fn validate_selectable_fields(
     else {
         return;
     };
+
     let mut seen = BTreeSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
         let at = format!("{field}.selectableFields[{index}].jsonPath");
@@ -287,6 +307,7 @@ fn validate_selectable_fields(
             Some(_) => errors.invalid(at, path, NOT_SCALAR),
         }
     }
+
     if seen.len() as i64 > SELECTABLE_FIELDS_MAX {
         errors.too_many(
             format_args!("{field}.selectableFields"),
@@ -301,6 +322,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
         return;
     };
     validate_patterns(schema, field, errors);
+
     if schema.type_.as_deref() != Some("object") {
         let detail = "must be object at the root";
         errors.invalid(
@@ -309,6 +331,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
             detail,
         );
     }
+
     validate_structure(schema, field, errors);
 }
 
@@ -323,6 +346,7 @@ fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
         );
         errors.invalid(format_args!("{field}.pattern"), pattern.as_str(), detail);
     }
+
     for_each_subschema(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
 }
 
@@ -339,6 +363,7 @@ fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors
     if schema.type_.as_deref() == Some("array") && schema.items.is_none() {
         errors.required(format_args!("{field}.items"), "must be specified");
     }
+
     for_each_subschema(schema, field, &mut |inner, field| validate_structure(inner, field, errors));
 }
 

@@ -105,6 +105,7 @@ fn validate_expression(
         "In" | "NotIn" | "Exists" | "DoesNotExist" | "Gt" | "Lt" => {}
         other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
     }
+
     errors.all_invalid(field.child("key"), &requirement.key, names::label_key(&requirement.key));
     for (index, value) in values.iter().enumerate().filter(|_| is_required) {
         errors.all_invalid(field.child("values").index(index), value, names::label_value(value));
@@ -126,6 +127,7 @@ fn validate_match_field(
         "In" | "NotIn" => {}
         other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
     }
+
     if requirement.key != "metadata.name" {
         return errors.invalid(
             field.child("key"),
@@ -133,6 +135,7 @@ fn validate_match_field(
             "not a valid field selector key",
         );
     }
+
     for (index, value) in values.iter().enumerate() {
         errors.all_invalid(
             field.child("values").index(index),
@@ -152,6 +155,7 @@ fn validate_pod_affinity(
     for (index, term) in required.unwrap_or_default().iter().enumerate() {
         validate_pod_term(term, terms.index(index), errors);
     }
+
     let terms = field.child(PREFERRED);
     for (index, weighted) in preferred.unwrap_or_default().iter().enumerate() {
         validate_weight(weighted.weight, terms.index(index), errors);
@@ -173,9 +177,11 @@ fn validate_pod_term(term: &PodAffinityTerm, field: Path<'_>, errors: &mut Error
     for name in term.namespaces.iter().flatten() {
         errors.all_invalid(field.child("namespace"), name, names::dns1123_label(name));
     }
+
     let [matching, mismatching] =
         [&term.match_label_keys, &term.mismatch_label_keys].map(Option::as_deref);
     label_keys::validate(term.label_selector.as_ref(), matching, mismatching, field, errors);
+
     if term.topology_key.is_empty() {
         errors.required(field.child("topologyKey"), "can not be empty");
     }

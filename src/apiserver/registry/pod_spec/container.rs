@@ -40,6 +40,7 @@ pub(super) fn validate_all(
         probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
     }
     validate_unique_host_ports(&spec.containers, containers, errors);
+
     let inits = field.child("initContainers");
     for (index, container) in spec.init_containers.iter().flatten().enumerate() {
         let field = inits.index(index);
@@ -47,6 +48,7 @@ pub(super) fn validate_all(
         if !seen.insert(container.name.as_str()) && !container.name.is_empty() {
             errors.duplicate(field.child("name"), container.name.as_str());
         }
+        // Init containers run one after the other, so they may use the same host port.
         validate_unique_host_ports(std::slice::from_ref(container), inits, errors);
         if container.restart_policy.as_deref() == Some("Always") {
             probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
@@ -67,11 +69,13 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
             names::dns1123_label(&container.name),
         );
     }
+
     if container.image.as_ref().is_none_or(String::is_empty) {
         errors.required(field.child("image"), "");
     }
     let policy = container.termination_message_policy.as_deref();
     validate_one_of(policy, &MESSAGE_POLICIES, field.child("terminationMessagePolicy"), errors);
+
     validate_ports(container, field.child("ports"), errors);
     environment::validate(container, field, errors);
     volume::validate_mounts(container, field.child("volumeMounts"), volumes, errors);
@@ -81,6 +85,7 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
         field.child("imagePullPolicy"),
         errors,
     );
+
     resources::validate(container.resources.as_ref(), field.child("resources"), errors);
     if let Some(context) = &container.security_context {
         security_context::validate_container(context, field.child("securityContext"), errors);
@@ -117,6 +122,7 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
             }
             errors.all_invalid(field.child("name"), name, messages);
         }
+
         if port.container_port == 0 {
             errors.required(field.child("containerPort"), "");
         } else {
@@ -125,6 +131,7 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
         if let Some(host_port) = port.host_port.filter(|port| *port != 0) {
             validate_port_number(host_port, field.child("hostPort"), errors);
         }
+
         match port.protocol.as_deref().unwrap_or_default() {
             "" => errors.required(field.child("protocol"), ""),
             protocol => {
@@ -163,6 +170,7 @@ pub(super) fn validate_host_ports(
     if spec.host_network != Some(true) {
         return;
     }
+
     let field = field.child("containers");
     for (index, container) in spec.containers.iter().enumerate() {
         for (port_index, port) in container.ports.iter().flatten().enumerate() {

@@ -9,17 +9,20 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
             *value = Some(default.into());
         }
     };
+
     set_if_empty(&mut spec.restart_policy, "Always");
     set_if_empty(&mut spec.dns_policy, "ClusterFirst");
     set_if_empty(&mut spec.scheduler_name, "default-scheduler");
     spec.termination_grace_period_seconds.get_or_insert(30);
     spec.security_context.get_or_insert_default();
+
     // `serviceAccount` is an alias of `serviceAccountName` (`conversion.go`,
     // `Convert_core_PodSpec_To_v1_PodSpec`).
     if spec.service_account_name.as_ref().is_none_or(String::is_empty) {
         spec.service_account_name.clone_from(&spec.service_account);
     }
     spec.service_account.clone_from(&spec.service_account_name);
+
     let host_network = spec.host_network == Some(true);
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
         default_container(container, host_network);
@@ -30,6 +33,7 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
 }
 
 fn default_container(container: &mut Container, host_network: bool) {
+    // What `latest` names can change at any time, so it is pulled for every start.
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
         let policy = if is_latest(container.image.as_deref().unwrap_or_default()) {
             "Always"
@@ -38,9 +42,11 @@ fn default_container(container: &mut Container, host_network: bool) {
         };
         container.image_pull_policy = Some(policy.into());
     }
+
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
     container.termination_message_policy.get_or_insert_with(|| "File".into());
     container.resources.get_or_insert_default();
+
     for port in container.ports.iter_mut().flatten() {
         port.protocol.get_or_insert_with(|| "TCP".into());
         if host_network {
@@ -52,6 +58,7 @@ fn default_container(container: &mut Container, host_network: bool) {
             field.api_version.get_or_insert_with(|| "v1".into());
         }
     }
+
     probe::set_defaults(container);
 }
 

@@ -20,6 +20,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
         }
         return;
     };
+
     let servers = config.nameservers.as_deref().unwrap_or_default();
     let list = field.child("nameservers");
     if is_none && servers.is_empty() {
@@ -36,6 +37,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     for (index, server) in servers.iter().enumerate() {
         errors.all_invalid(list.index(index), server, names::ip(server));
     }
+
     let searches = config.searches.as_deref().unwrap_or_default();
     let list = field.child("searches");
     if searches.len() > SEARCHES_MAX {
@@ -51,6 +53,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
         );
         errors.invalid(list, searches, detail);
     }
+
     for (index, search) in searches.iter().enumerate().filter(|(_, search)| *search != ".") {
         let search = search.strip_suffix('.').unwrap_or(search);
         // Since v1.34 a name may have underscores here.
@@ -60,6 +63,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
             names::dns1123_subdomain(&search.replace('_', "a")),
         );
     }
+
     let list = field.child("options");
     for (index, _) in config
         .options

@@ -48,12 +48,14 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
             validate_source(source, has_value, field.child("valueFrom"), errors);
         }
     }
+
     let list = field.child("envFrom");
     for (index, source) in container.env_from.iter().flatten().enumerate() {
         let field = list.index(index);
         if let Some(prefix) = source.prefix.as_deref().filter(|prefix| !prefix.is_empty()) {
             errors.all_invalid(field.child("prefix"), prefix, names::env_var_name(prefix));
         }
+
         let given = [
             ("configMapRef", source.config_map_ref.as_ref().map(|one| &one.name)),
             ("secretRef", source.secret_ref.as_ref().map(|one| &one.name)),
@@ -68,6 +70,7 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
                 ),
             }
         }
+
         match given.iter().filter(|(_, name)| name.is_some()).count() {
             0 => errors.invalid(list, "", "must specify one of: `configMapRef` or `secretRef`"),
             1 => {}
@@ -83,6 +86,7 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     if let Some(selector) = &source.resource_field_ref {
         validate_resource_field_ref(selector, false, field.child("resourceFieldRef"), errors);
     }
+
     let keys = [
         ("configMapKeyRef", source.config_map_key_ref.as_ref().map(|one| (&one.name, &one.key))),
         ("secretKeyRef", source.secret_key_ref.as_ref().map(|one| (&one.name, &one.key))),
@@ -95,6 +99,7 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
             key => errors.all_invalid(field.child("key"), key, names::config_map_key(key)),
         }
     }
+
     let others = [
         source.field_ref.is_some(),
         source.resource_field_ref.is_some(),
@@ -123,6 +128,7 @@ pub(in crate::registry) fn validate_field_ref(
     if path.is_empty() {
         return errors.required(field.child("fieldPath"), "");
     }
+
     let subscript = path.strip_suffix("']").and_then(|path| path.split_once("['"));
     match subscript {
         Some(("metadata.annotations", key)) => {

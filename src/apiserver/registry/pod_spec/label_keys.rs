@@ -22,6 +22,7 @@ pub(in crate::registry) fn fill_in(pod: &mut Pod) {
             labels,
         );
     }
+
     let mut affinity = pod.spec.affinity.clone();
     for term in affinity.iter_mut().flat_map(terms) {
         add_requirements(
@@ -37,6 +38,7 @@ pub(in crate::registry) fn fill_in(pod: &mut Pod) {
             labels,
         );
     }
+
     // Pods of one template share their spec; copy it only on a change.
     if spreads != pod.spec.topology_spread_constraints || affinity != pod.spec.affinity {
         let spec = pod.spec_mut();
@@ -58,6 +60,7 @@ fn terms(affinity: &mut Affinity) -> impl Iterator<Item = &mut PodAffinityTerm> 
             &mut one.required_during_scheduling_ignored_during_execution,
         )
     });
+
     affinity_terms.chain(anti_affinity_terms).flat_map(|(preferred, required)| {
         let preferred =
             preferred.iter_mut().flatten().map(|weighted| &mut weighted.pod_affinity_term);
@@ -102,6 +105,7 @@ pub(super) fn validate(
             errors.all_invalid(field.child(part).index(index), key, names::label_key(key));
         }
     }
+
     // `fill_in` adds one expression per key, so a second one came from the user.
     let mut seen: BTreeSet<&str> = selector
         .iter()
@@ -120,6 +124,7 @@ pub(super) fn validate(
             );
         }
     }
+
     for (index, key) in matching.iter().enumerate().filter(|(_, key)| mismatching.contains(key)) {
         let detail = "exists in both matchLabelKeys and mismatchLabelKeys";
         errors.invalid(field.child("matchLabelKeys").index(index), key.as_str(), detail);

@@ -37,6 +37,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     );
     container::validate_all(spec, field, &volumes, errors);
     container::validate_host_ports(spec, field, is_pod, errors);
+
     validate_one_of(
         spec.restart_policy.as_deref(),
         &RESTART_POLICIES,
@@ -47,6 +48,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     if let Some(selector) = &spec.node_selector {
         super::metadata::validate_labels(field.child("nodeSelector"), selector, errors);
     }
+
     security_context::validate(spec, field.child("securityContext"), errors);
     if let Some(affinity) = &spec.affinity {
         affinity::validate(affinity, field.child("affinity"), errors);
@@ -54,6 +56,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     dns::validate_config(spec, field.child("dnsConfig"), errors);
     validate_gates(spec, field, errors);
     topology_spread::validate(spec, field.child("topologySpreadConstraints"), errors);
+
     validate_names(spec, field, errors);
     toleration::validate(
         spec.tolerations.as_deref().unwrap_or_default(),
@@ -61,6 +64,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
         errors,
     );
     dns::validate_host_aliases(spec, field.child("hostAliases"), errors);
+
     for (name, value) in [
         ("priorityClassName", &spec.priority_class_name),
         ("runtimeClassName", &spec.runtime_class_name),
@@ -69,6 +73,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
             errors.all_invalid(field.child(name), value, names::dns1123_subdomain(value));
         }
     }
+
     let policies = ["PreemptLowerPriority", "Never"];
     validate_one_of(
         spec.preemption_policy.as_deref(),
@@ -89,6 +94,7 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             names::label_key(type_),
         );
     }
+
     let gates = spec.scheduling_gates.as_deref().unwrap_or_default();
     for (index, gate) in gates.iter().enumerate() {
         errors.all_invalid(scheduling.index(index), &gate.name, names::label_key(&gate.name));

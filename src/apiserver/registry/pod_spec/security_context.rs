@@ -29,10 +29,12 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (index, group) in context.supplemental_groups.iter().flatten().enumerate() {
         validate_id(Some(*group), groups.index(index), errors);
     }
+
     if spec.share_process_namespace == Some(true) && spec.host_pid == Some(true) {
         let detail = "ShareProcessNamespace and HostPID cannot both be enabled";
         errors.invalid(field.child("shareProcessNamespace"), true, detail);
     }
+
     validate_sysctls(
         context.sysctls.as_deref().unwrap_or_default(),
         field.child("sysctls"),
@@ -45,6 +47,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         field.child("fsGroupChangePolicy"),
         errors,
     );
+
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     let policies = ["Merge", "Strict"];
     validate_one_of(
@@ -65,6 +68,8 @@ pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, err
         errors,
     );
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
+
+    // Forbidding escalation contradicts the settings that always allow it.
     if context.allow_privilege_escalation != Some(false) {
         return;
     }
@@ -89,6 +94,7 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
             && text.ends_with(is_plain)
             && text.chars().all(|ch| is_plain(ch) || matches!(ch, '-' | '_'))
     };
+
     let mut seen = BTreeSet::new();
     for (index, sysctl) in sysctls.iter().enumerate() {
         let name = sysctl.name.as_str();
@@ -120,6 +126,7 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
         "" => errors.required(field.child("type"), "type is required when seccompProfile is set"),
         type_ => validate_one_of(Some(type_), &PROFILES, field.child("type"), errors),
     }
+
     let is_local = profile.type_ == "Localhost";
     let place = field.child("localhostProfile");
     match profile.localhost_profile.as_deref() {

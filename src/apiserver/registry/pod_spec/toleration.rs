@@ -21,6 +21,7 @@ pub(in crate::registry) fn validate(
         let value = text(&toleration.value);
         let operator = text(&toleration.operator);
         let effect = text(&toleration.effect);
+
         if !key.is_empty() {
             errors.all_invalid(field.child("key"), &key, names::label_key(&key));
         } else if operator != "Exists" {
@@ -31,6 +32,7 @@ pub(in crate::registry) fn validate(
             let detail = "effect must be 'NoExecute' when `tolerationSeconds` is set";
             errors.invalid(field.child("effect"), effect.as_str(), detail);
         }
+
         match operator.as_str() {
             "Equal" | "" => {
                 let messages = names::label_value(&value);
@@ -46,6 +48,7 @@ pub(in crate::registry) fn validate(
             ),
             other => errors.unsupported(field.child("operator"), other, &["Equal", "Exists"]),
         }
+
         if !effect.is_empty() {
             validate_one_of(Some(&effect), &EFFECTS, field.child("effect"), errors);
         }

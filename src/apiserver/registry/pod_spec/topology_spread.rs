@@ -21,6 +21,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         if constraint.topology_key.is_empty() {
             errors.required(field.child("topologyKey"), "can not be empty");
         }
+
         let action = constraint.when_unsatisfiable.as_str();
         validate_one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
         let kind = |one: &TopologySpreadConstraint| {
@@ -30,6 +31,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             let pair = format!("{{{}, {action}}}", constraint.topology_key);
             errors.duplicate(field.child("{topologyKey, whenUnsatisfiable}"), pair);
         }
+
         if let Some(domains) = constraint.min_domains {
             if domains <= 0 {
                 errors.invalid(field.child("minDomains"), domains, NOT_POSITIVE);
@@ -41,6 +43,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
                 errors.invalid(field.child("minDomains"), domains, detail);
             }
         }
+
         validate_one_of(
             constraint.node_affinity_policy.as_deref(),
             &POLICIES,
@@ -53,6 +56,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             field.child("nodeTaintsPolicy"),
             errors,
         );
+
         let selector = constraint.label_selector.as_ref();
         label_keys::validate(selector, constraint.match_label_keys.as_deref(), None, field, errors);
         label_selector::validate(

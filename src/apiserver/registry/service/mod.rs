@@ -63,6 +63,7 @@ impl Strategy for Service {
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
         spec.type_.get_or_insert_with(|| "ClusterIP".into());
+
         spec.session_affinity.get_or_insert_with(|| "None".into());
         if spec.session_affinity.as_deref() == Some("ClientIP") {
             let config = spec.session_affinity_config.get_or_insert_default();
@@ -74,6 +75,7 @@ impl Strategy for Service {
         } else if spec.session_affinity.as_deref() == Some("None") {
             spec.session_affinity_config = None;
         }
+
         for port in spec.ports.iter_mut().flatten() {
             port.protocol.get_or_insert_with(|| "TCP".into());
             let number = port.port;
@@ -84,12 +86,14 @@ impl Strategy for Service {
                 *target = IntOrString::Int(number);
             }
         }
+
         if is_externally_accessible(spec) {
             spec.external_traffic_policy.get_or_insert_with(|| "Cluster".into());
         }
         if spec.kind() != "ExternalName" {
             spec.internal_traffic_policy.get_or_insert_with(|| "Cluster".into());
         }
+
         if spec.kind() == "LoadBalancer" {
             spec.allocate_load_balancer_node_ports.get_or_insert(true);
             let ingress = self
@@ -116,6 +120,7 @@ impl Strategy for Service {
         if old.kind() == "LoadBalancer" && new.kind() != "LoadBalancer" {
             self.status.get_or_insert_default().load_balancer = Some(LoadBalancerStatus::default());
         }
+
         update::drop_type_dependent_fields(new, old);
         update::patch_allocated(new, old);
         update::normalize_cluster_ips(new, old);
@@ -136,17 +141,21 @@ impl Strategy for Service {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
         let before = old.cluster_ips.as_deref().unwrap_or_default();
         let now = new.cluster_ips.as_deref().unwrap_or_default();
+
+        // A cluster IP can be given up only by becoming an ExternalName.
         let is_immutable =
             old.kind() != "ExternalName" && new.kind() != "ExternalName" && !before.is_empty();
         if is_immutable && now.first() != before.first() {
             errors.invalid("spec.clusterIPs[0]", serde_json::json!(now), "may not change once set");
         }
+
         if [old, new].iter().all(|spec| spec.kind() == "LoadBalancer")
             && new.load_balancer_class != old.load_balancer_class
         {
             let class = serde_json::json!(new.load_balancer_class);
             errors.invalid("spec.loadBalancerClass", class, "may not change once set");
         }
+
         let is_checked = old.needs_health_check() && new.needs_health_check();
         if is_checked && new.health_check_node_port != old.health_check_node_port {
             errors.forbidden("spec.healthCheckNodePort", "field is immutable");
@@ -158,6 +167,7 @@ fn default_families(spec: &mut ServiceSpec) {
     if let Some(address) = spec.cluster_ip.clone().filter(|address| !address.is_empty()) {
         spec.cluster_ips.get_or_insert_with(|| vec![address]);
     }
+
     // Manually managed endpoints can be of either family, so a headless Service without a selector
     // defaults to dual-stack.
     let is_headless_without_selector = spec.cluster_ip.as_deref() == Some("None")

@@ -18,6 +18,7 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
         new.internal_traffic_policy
             .take_if(|policy| old.internal_traffic_policy.as_ref() == Some(policy));
     }
+
     if old.may_have_node_ports() && !new.may_have_node_ports() {
         let before: BTreeSet<_> =
             old.ports.iter().flatten().filter_map(|port| port.node_port).collect();
@@ -27,18 +28,21 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
             }
         }
     }
+
     if is_externally_accessible(old)
         && !is_externally_accessible(new)
         && new.external_traffic_policy == old.external_traffic_policy
     {
         new.external_traffic_policy = None;
     }
+
     if old.needs_health_check()
         && !new.needs_health_check()
         && new.health_check_node_port == old.health_check_node_port
     {
         new.health_check_node_port = None;
     }
+
     if new.kind() != "LoadBalancer" {
         new.allocate_load_balancer_node_ports = None;
         if old.kind() == "LoadBalancer" && new.load_balancer_class == old.load_balancer_class {
@@ -58,12 +62,14 @@ pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
             new.cluster_ips.clone_from(&old.cluster_ips);
         }
     }
+
     if new.needs_health_check()
         && old.needs_health_check()
         && new.health_check_node_port.unwrap_or(0) == 0
     {
         new.health_check_node_port = old.health_check_node_port;
     }
+
     if new.needs_node_ports() && old.needs_node_ports() {
         for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
             let same_port =
@@ -80,6 +86,7 @@ pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
     if !is_changed || new.cluster_ips != old.cluster_ips {
         return;
     }
+
     match new.cluster_ip.as_deref().unwrap_or_default() {
         "" => new.cluster_ips = None,
         address => {

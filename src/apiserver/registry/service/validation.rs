@@ -28,6 +28,7 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
         *errors = family_errors;
         return;
     }
+
     let ports = spec.ports.as_deref().unwrap_or_default();
     if ports.is_empty()
         && spec.cluster_ip.as_deref() != Some("None")
@@ -37,9 +38,11 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     }
     validate_type(spec, errors);
     validate_ports(ports, errors);
+
     if let Some(selector) = &spec.selector {
         metadata::validate_labels("spec.selector", selector, errors);
     }
+
     validate_one_of(
         spec.session_affinity.as_deref(),
         &["ClientIP", "None"],
@@ -47,9 +50,11 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
         errors,
     );
     validate_affinity(spec, errors);
+
     for (index, ip) in spec.external_ips.iter().flatten().enumerate() {
         errors.all_invalid(format_args!("spec.externalIPs[{index}]"), ip, names::endpoint_ip(ip));
     }
+
     validate_one_of(
         Some(spec.kind()),
         &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"],
@@ -82,6 +87,7 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
     for (field, _) in given.into_iter().filter(|(_, is_given)| *is_given) {
         errors.forbidden(field, "may not be set for ExternalName services");
     }
+
     match spec.external_name.as_deref().unwrap_or_default().trim_end_matches('.') {
         "" => errors.required("spec.externalName", ""),
         name => errors.all_invalid("spec.externalName", name, names::dns1123_subdomain(name)),
@@ -103,6 +109,7 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
                 }
             }
         }
+
         validate_port_number(port.port, field.child("port"), errors);
         validate_one_of(
             port.protocol.as_deref(),
@@ -110,6 +117,7 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
             field.child("protocol"),
             errors,
         );
+
         match &port.target_port {
             Some(IntOrString::Int(number)) => {
                 validate_port_number(*number, field.child("targetPort"), errors)
@@ -160,6 +168,7 @@ fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
             errors.duplicate(field, family.as_str());
         }
     }
+
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
     validate_one_of(spec.ip_family_policy.as_deref(), &policies, "spec.ipFamilyPolicy", errors);
 }
@@ -169,6 +178,7 @@ fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     let all = spec.ports.iter().flatten().enumerate();
     let given: Vec<_> = all.filter(|(_, port)| port.node_port.unwrap_or(0) != 0).collect();
+
     for (index, _) in given.iter().filter(|_| spec.kind() == "ClusterIP") {
         let detail = "may not be used when `type` is 'ClusterIP'";
         errors.forbidden(format_args!("spec.ports[{index}].nodePort"), detail);
@@ -211,6 +221,7 @@ fn validate_load_balancer(spec: &ServiceSpec, errors: &mut Errors) {
             names::cidr(range),
         );
     }
+
     if spec.allocate_load_balancer_node_ports.is_some() && !is_balancer {
         errors.forbidden("spec.allocateLoadBalancerNodePorts", ONLY_BALANCER);
     }
@@ -231,11 +242,13 @@ fn validate_traffic_policies(spec: &ServiceSpec, errors: &mut Errors) {
         }
         policy => validate_one_of(policy, &policies, "spec.externalTrafficPolicy", errors),
     }
+
     if spec.health_check_node_port.is_some_and(|port| port != 0) && !spec.needs_health_check() {
         let detail =
             "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
         errors.invalid("spec.healthCheckNodePort", json!(spec.health_check_node_port), detail);
     }
+
     validate_one_of(
         spec.internal_traffic_policy.as_deref(),
         &policies,

@@ -19,6 +19,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     if old.is_none() {
         warn_name(object, &mut warnings);
     }
+
     // Template warnings are repeated only when the generation changes.
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
@@ -38,6 +39,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
             }
         }
     }
+
     warnings.into_iter().map(Into::into).collect()
 }
 
@@ -70,6 +72,7 @@ fn warn_name(object: &Object, warnings: &mut Vec<String>) {
         | Object::CronJob(_) => "this is used in Pod names and hostnames",
         _ => return,
     };
+
     let messages = names::dns1123_label(object.name());
     if !messages.is_empty() {
         let messages = messages.join(" ");
@@ -86,6 +89,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     let has_external_ips = spec.external_ips.as_ref().is_some_and(|ips| !ips.is_empty());
     let is_external = spec.type_.as_deref() == Some("ExternalName");
     let is_headless = spec.cluster_ip.as_deref() == Some("None");
+
     if is_headless {
         let affinity = spec.session_affinity.as_deref().unwrap_or("None");
         let ignored = [
@@ -97,6 +101,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
         warnings
             .extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
     }
+
     if has_external_ips && !is_headless && !is_external {
         warnings.push(
             "spec.externalIPs is deprecated and may no longer be implemented in some clusters"

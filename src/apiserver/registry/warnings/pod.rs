@@ -52,6 +52,7 @@ fn node_label_deprecation(key: &str) -> Option<&'static str> {
 pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &mut Vec<String>) {
     let prefix = if path.is_empty() { String::new() } else { format!("{path}.") };
     let spec_path = format!("{prefix}spec");
+
     warn_node_labels(&spec_path, spec, warnings);
     for (key, message) in DEPRECATED_ANNOTATIONS {
         if meta.annotations.as_ref().is_some_and(|annotations| annotations.contains_key(key)) {
@@ -63,12 +64,14 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
             warnings.push(format!("{spec_path}.volumes[{index}].{warning}"));
         }
     }
+
     let aliases = spec.host_aliases.iter().flatten().map(|alias| alias.ip.as_str());
     warn_duplicates(
         aliases,
         |index, ip| format!("{spec_path}.hostAliases[{index}].ip: duplicate ip \"{ip}\""),
         warnings,
     );
+
     let secrets = || spec.image_pull_secrets.iter().flatten().map(|secret| secret.name.as_str());
     warn_duplicates(
         secrets(),
@@ -81,6 +84,7 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
         warnings
             .push(format!("{spec_path}.imagePullSecrets[{index}].name: invalid empty name \"\""));
     }
+
     let init = spec.init_containers.iter().flatten().enumerate();
     let init = init.map(|(index, one)| (format!("{spec_path}.initContainers[{index}]"), one));
     let plain = spec.containers.iter().enumerate();
@@ -92,6 +96,7 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
         warn_shadowed_env(path, container.env.as_deref().unwrap_or_default(), warnings);
     }
     warn_ports(&containers, warnings);
+
     if spec.termination_grace_period_seconds.is_some_and(|seconds| seconds < 0) {
         let path = format!("{spec_path}.terminationGracePeriodSeconds");
         warnings.push(format!(
@@ -108,6 +113,7 @@ fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>)
                 .map(|message| format!("{spec_path}.nodeSelector[{key}]: {message}")),
         );
     }
+
     let mut term = |path: String, term: &NodeSelectorTerm| {
         for (index, one) in term.match_expressions.iter().flatten().enumerate() {
             let warning =
@@ -115,6 +121,7 @@ fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>)
             warnings.extend(node_label_deprecation(&one.key).map(warning));
         }
     };
+
     let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
     let required =
         affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
@@ -122,12 +129,14 @@ fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>)
         let path = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
         term(format!("{spec_path}.{path}[{index}]"), one);
     }
+
     let preferred =
         affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref());
     for (index, one) in preferred.into_iter().flatten().enumerate() {
         let path = "affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution";
         term(format!("{spec_path}.{path}[{index}].preference"), &one.preference);
     }
+
     for (index, one) in spec.topology_spread_constraints.iter().flatten().enumerate() {
         let path = format!("{spec_path}.topologySpreadConstraints[{index}]");
         let key = &one.topology_key;
@@ -192,6 +201,7 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
     if containers.iter().flat_map(|(_, one)| one.ports.iter().flatten()).count() < 2 {
         return;
     }
+
     let listed = || {
         let ports_of =
             |(path, container): &'_ (String, &Container)| -> Vec<(String, ContainerPort)> {
@@ -200,6 +210,8 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
             };
         containers.iter().flat_map(ports_of).collect::<Vec<_>>()
     };
+
+    // Ports of one number and protocol clash unless they differ in host port or address.
     let mut seen: BTreeMap<(i32, String), Vec<(String, ContainerPort)>> = BTreeMap::new();
     for (path, port) in listed() {
         let others = seen
@@ -223,6 +235,7 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
         }
         others.push((path, port));
     }
+
     let mut named: BTreeMap<String, String> = BTreeMap::new();
     for (path, port) in listed() {
         let Some(name) = port.name.filter(|name| !name.is_empty()) else { continue };
@@ -242,6 +255,7 @@ fn warn_affinity(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
             warnings.push(format!("{path}.labelSelector: {NO_SELECTOR}"));
         }
     };
+
     const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
     const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
     let affinity_terms = affinity.pod_affinity.as_ref().map(|one| {
@@ -260,6 +274,7 @@ fn warn_affinity(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
             one.preferred_during_scheduling_ignored_during_execution.as_deref(),
         )
     });
+
     for (which, required, preferred) in affinity_terms.into_iter().chain(anti_affinity_terms) {
         for (index, term) in required.unwrap_or_default().iter().enumerate() {
             check(format!("{spec_path}.affinity.{which}.{REQUIRED}[{index}]"), term);

@@ -42,6 +42,7 @@ pub(super) fn review_subject(
         errors.invalid("spec.user", name, "at least one of user or group must be specified");
     }
     into_result(errors, kind)?;
+
     let texts = |texts: &Vec<String>| texts.iter().map(|text| Arc::from(text.as_str())).collect();
     let extra = spec
         .extra
@@ -72,6 +73,7 @@ pub(super) fn review_local(
             format!("spec.resourceAttributes.namespace must match namespace: {namespace}");
         return Err(Box::new(Status::bad_request(message)));
     }
+
     review.status = Some(review_subject(&review.spec, "LocalSubjectAccessReview", ctx)?);
     Ok(())
 }
@@ -104,6 +106,7 @@ fn evaluate(user: &User, action: Action<'_>, ctx: &ReviewCtx<'_>) -> SubjectAcce
         (None, Some(attrs)) => Attributes::path(user, or_empty(&attrs.verb), or_empty(&attrs.path)),
         (None, None) => Attributes::path(user, "", "/"),
     };
+
     (ctx.on_action)(&attributes);
     let (decision, reason) = ctx.authorizer.decide(&attributes, ctx.store);
     SubjectAccessReviewStatus {

@@ -40,6 +40,7 @@ pub(crate) fn handle(
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }
+
     let mut object = decode::object(ctx.request, warnings)?;
     match &mut object {
         Object::SelfSubjectReview(review) => user::review_self(Arc::make_mut(review), ctx),

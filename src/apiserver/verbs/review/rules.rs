@@ -16,6 +16,7 @@ pub(super) fn review_self(
     if namespace.is_empty() {
         return Err(Box::new(Status::bad_request("no namespace on request")));
     }
+
     let mut status = SubjectRulesReviewStatus::default();
     let mut errors = Vec::new();
     if ctx.authorizer.allows_all() {
@@ -30,6 +31,8 @@ pub(super) fn review_self(
         status.resource_rules.push(rule);
         status.non_resource_rules.push(NonResourceRule { non_resource_urls: all(), verbs });
     }
+
+    // These modes can answer for one action, but cannot list what they allow.
     if node::node_identity(&ctx.request.user).is_some() {
         status.incomplete = true;
         errors.push("node authorizer does not support user rule resolution".to_owned());
@@ -38,6 +41,7 @@ pub(super) fn review_self(
         status.incomplete = true;
         errors.push("webhook authorizer does not support user rule resolution".to_owned());
     }
+
     let mut rules = ctx.authorizer.options.policy.rules_for(&ctx.request.user, namespace);
     if ctx.authorizer.has_rbac() {
         let index = ctx.authorizer.index(ctx.store);
@@ -46,6 +50,7 @@ pub(super) fn review_self(
         errors.extend(missing);
         rules.extend(granted.into_iter().cloned());
     }
+
     for rule in rules {
         if rule.resources.as_ref().is_some_and(|resources| !resources.is_empty()) {
             status.resource_rules.push(ResourceRule {
@@ -62,6 +67,7 @@ pub(super) fn review_self(
                 .push(NonResourceRule { verbs: rule.verbs.clone(), non_resource_urls });
         }
     }
+
     status.evaluation_error = Some(errors.join(", ")).filter(|text| !text.is_empty());
     review.status = Some(status);
     Ok(())

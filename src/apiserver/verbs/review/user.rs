@@ -24,14 +24,17 @@ pub(super) fn review_token(
             "token is required for TokenReview in authentication",
         )));
     }
+
     let wanted = review.spec.audiences.clone().filter(|audiences| !audiences.is_empty());
     let wanted = wanted.unwrap_or_else(|| vec![ISSUER.to_owned()]);
+    // A static token is valid for the API server's own audience only.
     let result = match ctx.authorizer.options.token_file.user(&review.spec.token) {
         Some(user) if wanted.iter().any(|audience| audience == ISSUER) => {
             Ok((User::clone(user), vec![ISSUER.to_owned()]))
         }
         _ => ctx.tokens.authenticate(&review.spec.token, &wanted, ctx.store, ctx.now),
     };
+
     let status = match result {
         Ok((user, audiences)) => TokenReviewStatus {
             authenticated: Some(true),
