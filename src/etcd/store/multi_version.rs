@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::fnv;
+
 use super::alarm::{Alarm, AlarmKind};
 use super::backend::Backend;
 use super::history::{Event, History};
@@ -166,17 +168,13 @@ impl<V: Value> Store<V> {
     /// A digest of keys and revisions, by which two snapshots can be told apart.
     #[must_use]
     pub fn digest(&self) -> u32 {
-        let fold = |hash: u64, word: u64| (hash ^ word).wrapping_mul(0x0100_0000_01b3);
-        let all = KeyRange::prefix("");
-        let hash = self.keys.range(&all).fold(
-            fold(0xcbf2_9ce4_8422_2325, self.revision.0),
-            |hash, entry| {
-                let hash = entry.key.bytes().fold(hash, |hash, byte| fold(hash, u64::from(byte)));
-                [entry.create_revision.0, entry.mod_revision.0, entry.version]
-                    .into_iter()
-                    .fold(hash, fold)
-            },
-        );
+        let mut hash = fnv::mix_64a(fnv::BASIS_64, self.revision.0);
+        for entry in self.keys.range(&KeyRange::prefix("")) {
+            hash = fnv::extend_64a(hash, entry.key.as_bytes());
+            for number in [entry.create_revision.0, entry.mod_revision.0, entry.version] {
+                hash = fnv::mix_64a(hash, number);
+            }
+        }
         (hash ^ (hash >> 32)) as u32
     }
 
