@@ -109,7 +109,9 @@ impl<V: Value> Member<V> {
         self.peers.clear();
         self.lessor.clear();
         self.outputs.clear();
-        (self.leader, self.role, self.cancel_watches_at) = (None, Role::Follower, None);
+        self.leader = None;
+        self.role = Role::Follower;
+        self.cancel_watches_at = None;
     }
 
     /// Stops gracefully: pending requests fail with [`EtcdError::Stopped`].

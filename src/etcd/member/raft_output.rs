@@ -128,7 +128,8 @@ impl<V: Value> Member<V> {
             return;
         }
 
-        (self.leader_elected, self.cancel_watches_at) = (now, None);
+        self.leader_elected = now;
+        self.cancel_watches_at = None;
         // The old leader will not answer these reads.
         let reads = self.requests.iter().filter(|(_, kind)| *kind == Kind::Read);
         for number in reads.map(|(number, _)| number).collect::<Vec<_>>() {

@@ -73,7 +73,9 @@ impl Disk {
     /// Records a snapshot that ends at `index` as persisted. This takes no time: a snapshot is
     /// saved while it is received.
     pub(super) fn reset_to(&mut self, index: Index, hard_state: HardState) {
-        (self.stable_index, self.stable, self.write) = (index, hard_state, None);
+        self.stable_index = index;
+        self.stable = hard_state;
+        self.write = None;
     }
 
     /// Drops the write in progress.

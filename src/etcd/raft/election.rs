@@ -1,6 +1,6 @@
 //! Leader election with PreVote, and role transitions.
 
-use super::entry::{Index, Payload, Term};
+use super::entry::{EntryId, Payload, Term};
 use super::leadership::LeaderState;
 use super::message::{Body, CampaignReason, VoteKind};
 use super::node::{MessageOf, Raft, Role};
@@ -60,8 +60,9 @@ impl<M: StateMachine> Raft<M> {
         &mut self,
         now: SimTime,
         from: MemberId,
-        (term, vote_kind): (Term, VoteKind),
-        (last_term, last_index): (Term, Index),
+        term: Term,
+        vote_kind: VoteKind,
+        last: EntryId,
     ) {
         let can_vote = match vote_kind {
             VoteKind::PreVote => term > self.term,
@@ -69,7 +70,7 @@ impl<M: StateMachine> Raft<M> {
                 self.vote == Some(from) || (self.vote.is_none() && self.leader.is_none())
             }
         };
-        let granted = can_vote && self.log.is_no_newer_than(last_term, last_index);
+        let granted = can_vote && self.log.is_no_newer_than(last);
 
         if granted && vote_kind == VoteKind::Vote {
             self.vote = Some(from);
@@ -86,7 +87,8 @@ impl<M: StateMachine> Raft<M> {
         &mut self,
         now: SimTime,
         from: MemberId,
-        (term, vote_kind): (Term, VoteKind),
+        term: Term,
+        vote_kind: VoteKind,
         granted: bool,
     ) {
         let is_expected = match self.role {
@@ -117,23 +119,24 @@ impl<M: StateMachine> Raft<M> {
     /// Whether this member may campaign: it is a voter and has applied every committed membership
     /// change.
     pub(super) fn is_promotable(&self) -> bool {
-        let unapplied =
+        let mut unapplied =
             self.log.iter_from(self.applied + 1).take_while(|entry| entry.index <= self.commit);
         self.configuration.is_voter(self.id)
-            && !unapplied
-                .into_iter()
-                .any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
+            && !unapplied.any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
     }
 
     /// Starts the PreVote phase.
     pub(super) fn campaign(&mut self, now: SimTime) {
-        (self.role, self.leader) = (Role::PreCandidate, None);
+        self.role = Role::PreCandidate;
+        self.leader = None;
         self.reset_election_timer(now);
         self.request_votes(now, VoteKind::PreVote, CampaignReason::Timeout);
     }
 
     fn become_candidate(&mut self, now: SimTime, reason: CampaignReason) {
-        (self.role, self.leader, self.vote) = (Role::Candidate, None, Some(self.id));
+        self.role = Role::Candidate;
+        self.leader = None;
+        self.vote = Some(self.id);
         self.term = self.term.next();
         self.reset_election_timer(now);
         self.request_votes(now, VoteKind::Vote, reason);
@@ -154,10 +157,13 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn become_leader(&mut self, now: SimTime) {
-        (self.role, self.leader) = (Role::Leader, Some(self.id));
+        self.role = Role::Leader;
+        self.leader = Some(self.id);
         let others = self.configuration.members().filter(|id| *id != self.id);
-        let due = (now + self.settings.heartbeat, now + self.settings.election_timeout);
-        self.leadership = Some(LeaderState::new(others, self.log.last_index(), due));
+        let heartbeat_due = now + self.settings.heartbeat;
+        let quorum_check_due = now + self.settings.election_timeout;
+        self.leadership =
+            Some(LeaderState::new(others, self.log.last_index(), heartbeat_due, quorum_check_due));
 
         // Entries of earlier terms can be committed only behind one of this term.
         self.log.append(self.term, Payload::Empty);
@@ -165,9 +171,12 @@ impl<M: StateMachine> Raft<M> {
 
     pub(super) fn become_follower(&mut self, now: SimTime, term: Term, leader: Option<MemberId>) {
         if term > self.term {
-            (self.term, self.vote) = (term, None);
+            self.term = term;
+            self.vote = None;
         }
-        (self.role, self.leader, self.leadership) = (Role::Follower, leader, None);
+        self.role = Role::Follower;
+        self.leader = leader;
+        self.leadership = None;
         self.votes.clear();
         self.reads.lose_leadership();
         self.reset_election_timer(now);

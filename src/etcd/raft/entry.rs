@@ -25,6 +25,14 @@ impl fmt::Display for Term {
 /// A log index, starting at 1.
 pub type Index = u64;
 
+/// Identifies an entry in every log that has it. Of two last entries, the greater one belongs to
+/// the log that is more up to date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct EntryId {
+    pub(super) term: Term,
+    pub(super) index: Index,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry<C> {
     /// The term of the leader that wrote it.

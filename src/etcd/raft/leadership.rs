@@ -29,7 +29,8 @@ impl LeaderState {
     pub(super) fn new(
         others: impl Iterator<Item = MemberId>,
         last_index: Index,
-        (heartbeat_due, quorum_check_due): (SimTime, SimTime),
+        heartbeat_due: SimTime,
+        quorum_check_due: SimTime,
     ) -> Self {
         Self {
             progress: others.map(|id| (id, Progress::probing(last_index + 1))).collect(),

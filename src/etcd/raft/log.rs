@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::entry::{Entry, Index, Payload, Term};
+use super::entry::{Entry, EntryId, Index, Payload, Term};
 use crate::shared_list::SharedList;
 
 #[derive(Clone, Debug)]
@@ -44,21 +44,21 @@ impl<C> Log<C> {
 
     /// Whether a candidate whose log ends like this may be voted for: its last term is later, or
     /// the same and its log is not shorter.
-    pub(super) fn is_no_newer_than(&self, last_term: Term, last_index: Index) -> bool {
-        (last_term, last_index) >= (self.last_term(), self.last_index())
+    pub(super) fn is_no_newer_than(&self, last: EntryId) -> bool {
+        last >= EntryId { term: self.last_term(), index: self.last_index() }
     }
 
-    /// The greatest index, not above `index`, whose term is not above `term`: where two logs may
+    /// The last entry with neither a greater index nor a later term than `bound`: where two logs may
     /// agree again.
-    pub(super) fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
-        let mut index = index.min(self.last_index());
-        while let Some(found) = self.term_at(index) {
-            if found <= term || index == 0 {
-                return (index, found);
+    pub(super) fn find_conflict_by_term(&self, bound: EntryId) -> EntryId {
+        let mut index = bound.index.min(self.last_index());
+        while let Some(term) = self.term_at(index) {
+            if term <= bound.term || index == 0 {
+                return EntryId { term, index };
             }
             index -= 1;
         }
-        (index, Term(0))
+        EntryId { term: Term(0), index }
     }
 
     pub(super) fn append(&mut self, term: Term, payload: Payload<C>) -> Index {

@@ -95,7 +95,8 @@ impl<M: StateMachine> Raft<M> {
         raft.term = Term(1);
         raft.commit = raft.log.append(raft.term, payload);
 
-        (raft.applied, raft.configuration) = (raft.commit, configuration);
+        raft.applied = raft.commit;
+        raft.configuration = configuration;
         raft.disk = Disk::new(settings.fsync, raft.commit, raft.hard_state());
         raft
     }
@@ -157,11 +158,14 @@ impl<M: StateMachine> Raft<M> {
         self.running = false;
         self.disk.crash();
         self.log.truncate(self.disk.stable_index + 1);
-        (self.term, self.vote) = (self.disk.stable.term, self.disk.stable.vote);
+        self.term = self.disk.stable.term;
+        self.vote = self.disk.stable.vote;
         // What has been applied was committed, even if the disk has an older commit index.
         self.commit = self.disk.stable.commit.min(self.log.last_index()).max(self.applied);
 
-        (self.role, self.leader, self.leadership) = (Role::Follower, None, None);
+        self.role = Role::Follower;
+        self.leader = None;
+        self.leadership = None;
         self.votes.clear();
         self.proposals.clear();
         self.reads = Reads::default();

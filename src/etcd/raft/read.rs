@@ -91,13 +91,14 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn start_reads(&mut self, reads: Vec<(MemberId, Vec<u64>)>) {
-        let (index, Some(leadership)) = (self.commit, &mut self.leadership) else { return };
+        let Some(leadership) = &mut self.leadership else { return };
         if reads.is_empty() {
             return;
         }
 
         leadership.read_round += 1;
         let round = leadership.read_round;
+        let index = self.commit;
         let unconfirmed = |(origin, numbers)| Unconfirmed { round, index, origin, numbers };
         self.reads.unconfirmed.extend(reads.into_iter().map(unconfirmed));
 

@@ -1,7 +1,7 @@
 //! The Ready loop: step messages, persist, send, and apply committed entries. Models the loop
 //! around `Ready` of `server/etcdserver/raft.go`.
 
-use super::entry::Payload;
+use super::entry::{EntryId, Payload};
 use super::message::Body;
 use super::node::{MessageOf, Output, Raft};
 use super::state_machine::StateMachine;
@@ -18,20 +18,24 @@ impl<M: StateMachine> Raft<M> {
     ) {
         let term = message.term;
         self.mark_active(from);
+
         match message.body {
-            Body::Vote { vote_kind: poll, last_index, last_term, .. } => {
-                self.on_vote(now, from, (term, poll), (last_term, last_index));
+            Body::Vote { vote_kind, last_index, last_term, .. } => {
+                let last = EntryId { term: last_term, index: last_index };
+                self.on_vote(now, from, term, vote_kind, last);
             }
-            Body::VoteReply { vote_kind: poll, granted } => {
-                self.on_vote_reply(now, from, (term, poll), granted)
+            Body::VoteReply { vote_kind, granted } => {
+                self.on_vote_reply(now, from, term, vote_kind, granted)
             }
             Body::Append { previous_index, previous_term, entries, commit } => {
                 self.follow(now, from);
-                self.on_append(from, (previous_index, previous_term), entries, commit);
+                let previous = EntryId { term: previous_term, index: previous_index };
+                self.on_append(from, previous, entries, commit);
             }
             Body::Appended(index) => self.on_appended(from, index),
             Body::Rejected { previous_index, hint_index, hint_term } => {
-                self.on_rejected(from, previous_index, (hint_index, hint_term));
+                let hint = EntryId { term: hint_term, index: hint_index };
+                self.on_rejected(from, previous_index, hint);
             }
             Body::Heartbeat { commit, round } => {
                 self.follow(now, from);
@@ -122,11 +126,9 @@ impl<M: StateMachine> Raft<M> {
         }
 
         // Some applied entries stay, so that a slow follower does not need a snapshot.
-        if self.applied + 1
-            >= self.log.first_index()
-                + self.settings.snapshot_count
-                + self.settings.catch_up_entries
-        {
+        let compact_at =
+            self.log.first_index() + self.settings.snapshot_count + self.settings.catch_up_entries;
+        if self.applied + 1 >= compact_at {
             self.log.compact(self.applied - self.settings.catch_up_entries);
         }
 

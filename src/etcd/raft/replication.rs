@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::entry::{Entry, Index, Payload, Proposal, Term};
+use super::entry::{Entry, EntryId, Index, Payload, Proposal};
 use super::message::{Body, Snapshot};
 use super::node::{BodyOf, Output, Raft};
 use super::progress::{Progress, ProgressState};
@@ -100,22 +100,27 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_append(
         &mut self,
         leader: MemberId,
-        (previous_index, previous_term): (Index, Term),
+        previous: EntryId,
         entries: Vec<Arc<Entry<M::Command>>>,
         commit: Index,
     ) {
-        if previous_index < self.commit {
+        if previous.index < self.commit {
             // A stale append: entries up to the commit index never change.
             return self.send(leader, Body::Appended(self.commit));
         }
 
-        if self.log.term_at(previous_index) != Some(previous_term) {
-            let (hint_index, hint_term) =
-                self.log.find_conflict_by_term(previous_index, previous_term);
-            return self.send(leader, Body::Rejected { previous_index, hint_index, hint_term });
+        if self.log.term_at(previous.index) != Some(previous.term) {
+            // The hint lets the leader skip whole terms instead of going back entry by entry.
+            let hint = self.log.find_conflict_by_term(previous);
+            let rejection = Body::Rejected {
+                previous_index: previous.index,
+                hint_index: hint.index,
+                hint_term: hint.term,
+            };
+            return self.send(leader, rejection);
         }
 
-        let last_new = previous_index + entries.len() as Index;
+        let last_new = previous.index + entries.len() as Index;
         for entry in entries {
             match self.log.term_at(entry.index) {
                 Some(term) if term == entry.term => continue,
@@ -142,15 +147,10 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    pub(super) fn on_rejected(
-        &mut self,
-        from: MemberId,
-        previous: Index,
-        (hint, term): (Index, Term),
-    ) {
-        let (agreed, _) = self.log.find_conflict_by_term(hint, term);
+    pub(super) fn on_rejected(&mut self, from: MemberId, previous: Index, hint: EntryId) {
+        let agreed = self.log.find_conflict_by_term(hint);
         if let Some(progress) = self.progress_mut(from) {
-            progress.on_rejected(previous, agreed);
+            progress.on_rejected(previous, agreed.index);
         }
     }
 
@@ -162,7 +162,8 @@ impl<M: StateMachine> Raft<M> {
         progress.on_heartbeat_reply(last_index);
         progress.read_round = progress.read_round.max(round);
         // The member answers, but has not taken the snapshot: assume that it was lost.
-        if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout)
+        if let ProgressState::Snapshot { since, .. } = progress.state
+            && now.since(since) > snapshot_timeout
         {
             progress.become_probe();
         }
@@ -204,7 +205,8 @@ impl<M: StateMachine> Raft<M> {
         }
 
         self.log = super::log::Log::starting_after(snapshot.index, snapshot.term);
-        (self.commit, self.applied) = (snapshot.index, snapshot.index);
+        self.commit = snapshot.index;
+        self.applied = snapshot.index;
         self.machine = snapshot.state.clone();
         self.configuration = snapshot.configuration.clone();
         self.disk.reset_to(snapshot.index, self.hard_state());

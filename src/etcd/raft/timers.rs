@@ -43,8 +43,11 @@ impl<M: StateMachine> Raft<M> {
         let round = leadership.read_round;
         let commit = self.commit;
         // A follower may commit only what is known to match the leader's log.
-        let due: Vec<_> =
-            leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
+        let due: Vec<_> = leadership
+            .progress
+            .iter()
+            .map(|(to, follower)| (*to, follower.matched.min(commit)))
+            .collect();
         for (to, commit) in due {
             self.send(to, Body::Heartbeat { commit, round });
         }
@@ -64,10 +67,12 @@ impl<M: StateMachine> Raft<M> {
 
         let own_id = self.id;
         let progress = &mut leadership.progress;
-        let alive = self
-            .configuration
-            .has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));
-        progress.values_mut().for_each(|progress| progress.active = false);
+        let alive = self.configuration.has_quorum(|id| {
+            id == own_id || progress.get(&id).is_some_and(|follower| follower.active)
+        });
+        for follower in progress.values_mut() {
+            follower.active = false;
+        }
 
         if !alive {
             self.become_follower(now, self.term, None);

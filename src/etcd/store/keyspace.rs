@@ -84,7 +84,9 @@ impl<V> Keyspace<V> {
         self.len -= 1;
 
         match leaf.len() {
-            0 => drop(self.leaves.remove(number)),
+            0 => {
+                self.leaves.remove(number);
+            }
             1..LEAF_MIN => self.merge_with_next(number),
             _ => {}
         }

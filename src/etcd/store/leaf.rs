@@ -113,7 +113,8 @@ impl<V> Leaf<V> {
         };
 
         if at == 0 {
-            (self.first_key, self.first_key_head) = (Arc::clone(&entry.key), Head::of(&entry.key));
+            self.first_key = Arc::clone(&entry.key);
+            self.first_key_head = Head::of(&entry.key);
         }
         Arc::make_mut(&mut self.entries).insert(at, (short, entry));
     }
@@ -121,7 +122,8 @@ impl<V> Leaf<V> {
     pub(super) fn remove(&mut self, at: usize) -> Arc<KeyValue<V>> {
         let (_, removed) = Arc::make_mut(&mut self.entries).remove(at);
         if let Some((_, first)) = self.entries.first().filter(|_| at == 0) {
-            (self.first_key, self.first_key_head) = (Arc::clone(&first.key), Head::of(&first.key));
+            self.first_key = Arc::clone(&first.key);
+            self.first_key_head = Head::of(&first.key);
         }
         removed
     }

@@ -123,8 +123,12 @@ impl<V: Value> Store<V> {
         }
 
         // A key that was last written before `from` has no events, so the search is skipped.
-        let is_unchanged = matches!(range, KeyRange::Key(key) if self.get(key).is_some_and(|entry| entry.mod_revision < from));
-        Ok(self.history.range_since(range, if is_unchanged { self.revision.next() } else { from }))
+        let is_unchanged = match range {
+            KeyRange::Key(key) => self.get(key).is_some_and(|entry| entry.mod_revision < from),
+            KeyRange::Prefix { .. } => false,
+        };
+        let from = if is_unchanged { self.revision.next() } else { from };
+        Ok(self.history.range_since(range, from))
     }
 
     /// The size of the database.

@@ -38,8 +38,7 @@ impl<V: Value> Store<V> {
         });
 
         let ops = if succeeded { &txn.success } else { &txn.failure };
-        let unknown = |op: &Op<V>| matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none());
-        if ops.iter().any(unknown) {
+        if ops.iter().any(|op| self.has_unknown_lease(op)) {
             return Err(EtcdError::LeaseNotFound);
         }
 
@@ -102,6 +101,11 @@ impl<V: Value> Store<V> {
         self.alarms.clear();
     }
 
+    fn has_unknown_lease(&self, op: &Op<V>) -> bool {
+        matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none())
+    }
+
+    /// `known` is a key whose position has been looked up since the last change.
     fn execute(
         &mut self,
         op: &Op<V>,
@@ -113,7 +117,7 @@ impl<V: Value> Store<V> {
                 let known = known.filter(|(known, _)| Arc::ptr_eq(known, key));
                 let position =
                     known.map_or_else(|| self.keys.locate(key), |(_, position)| position);
-                self.put((key, position), value.clone(), *lease, events)
+                self.put(key, position, value.clone(), *lease, events)
             }
             Op::Delete(range) => {
                 let keys: Vec<Key> =
@@ -126,7 +130,8 @@ impl<V: Value> Store<V> {
 
     fn put(
         &mut self,
-        (key, position): (&Key, Position),
+        key: &Key,
+        position: Position,
         value: V,
         lease: Option<LeaseId>,
         events: &mut Vec<Event<V>>,
@@ -139,8 +144,8 @@ impl<V: Value> Store<V> {
         let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
             let key = previous.map_or(key, |previous| &previous.key).clone();
-            let (create_revision, version) =
-                previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
+            let create_revision = previous.map_or(revision, |previous| previous.create_revision);
+            let version = previous.map_or(1, |previous| previous.version + 1);
             let entry =
                 KeyValue { key, create_revision, mod_revision: revision, version, lease, value };
             Arc::clone(written.insert(Arc::new(entry)))
@@ -178,7 +183,9 @@ impl<V: Value> Store<V> {
     fn commit_revision(&mut self, changes: &[Event<V>]) {
         if !changes.is_empty() {
             self.revision = self.revision.next();
-            changes.iter().for_each(|event| self.history.push(event.clone()));
+            for event in changes {
+                self.history.push(event.clone());
+            }
         }
     }
 

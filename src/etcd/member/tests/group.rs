@@ -106,10 +106,10 @@ impl Group {
                 self.done.insert(request.0, (now, result.map(|done| done.revision)));
             }
             Effect::ReadReady { request, result } => {
-                drop(self.done.insert(request.0, (now, result)))
+                self.done.insert(request.0, (now, result));
             }
             Effect::AdminDone { request, result } => {
-                drop(self.responses.insert(request.0, (now, result)))
+                self.responses.insert(request.0, (now, result));
             }
             Effect::Applied { events, .. } => {
                 self.events.entry(from).or_default().extend(events.iter().cloned())
