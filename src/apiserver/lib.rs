@@ -22,6 +22,7 @@ mod allocation;
 mod authentication;
 pub mod authorization;
 mod bootstrap;
+mod compat;
 mod conversion;
 mod custom_resources;
 mod decode;
@@ -57,12 +58,12 @@ pub mod write_options;
 
 pub use authorization::{DEFAULT_MODES, Mode};
 pub use bootstrap::bootstrap_objects;
+#[expect(deprecated, reason = "the old name still works")]
+pub use compat::Ticket;
 pub use effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 pub use health::{Check, Health};
 pub use managed_fields::Ownership;
 pub use options::ServerOptions;
-#[expect(deprecated, reason = "the old name still works")]
-pub use request::Ticket;
 pub use request::{
     Body, CallId, Caller, Credentials, DeleteOptions, ExecOptions, FieldValidation, List,
     LogOptions, Options, Outcome, PatchType, Payload, Propagation, Request, Response, Scale,

@@ -9,6 +9,8 @@ use serde_json::Value;
 use podlab_model::pod_event::PodEvent;
 use podlab_model::{Kind, Object, ObjectKey};
 
+#[expect(deprecated, reason = "the old name still works")]
+pub use super::compat::Ticket;
 pub use super::response::{
     List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind,
 };
@@ -79,16 +81,6 @@ impl Caller {
 /// Correlates a response, or the events of a watch, with the caller's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);
-
-#[deprecated(note = "renamed to `CallId`")]
-pub type Ticket = CallId;
-
-#[deprecated(note = "renamed to `CallId`")]
-#[expect(non_snake_case, reason = "it stands for the constructor of the old name")]
-#[must_use]
-pub fn Ticket(number: u64) -> CallId {
-    CallId(number)
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "each variant is the API verb of that name")]

@@ -143,11 +143,6 @@ impl Stored {
         entry.value.object_at(entry.mod_revision)
     }
 
-    #[deprecated(note = "renamed to `read`")]
-    pub fn of(entry: &KeyValue<Self>) -> Option<Object> {
-        Self::read(entry)
-    }
-
     /// Like `read`, optionally with `metadata.managedFields`.
     #[must_use]
     pub fn read_for_response(entry: &KeyValue<Self>, managed_fields: bool) -> Option<Object> {

@@ -56,16 +56,6 @@ impl ApiServer {
         self.finish_collection_deletions(ctx);
     }
 
-    #[deprecated(note = "renamed to `on_txn_result`")]
-    pub fn on_done(
-        &mut self,
-        id: RequestId,
-        result: Result<TxnResponse<Stored>, EtcdError>,
-        ctx: &mut Ctx<'_>,
-    ) {
-        self.on_txn_result(id, result, ctx);
-    }
-
     /// The first attempt, on the cached state.
     pub(super) fn start_write(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
