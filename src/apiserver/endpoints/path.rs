@@ -91,23 +91,10 @@ pub fn subresource(name: &str) -> Option<Subresource> {
     })
 }
 
+/// A `%` that is not followed by two hexadecimal digits stays as it is.
 #[must_use]
 pub fn percent_decode(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        let ahead = rest.clone().take(2).collect::<Vec<_>>();
-        let code = std::str::from_utf8(&ahead).ok().filter(|code| code.len() == 2 && byte == b'%');
-        match code.and_then(|code| u8::from_str_radix(code, 16).ok()) {
-            Some(decoded) => {
-                bytes.push(decoded);
-                rest.next();
-                rest.next();
-            }
-            None => bytes.push(byte),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_encoding::percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -139,5 +126,11 @@ mod tests {
                 .is_some_and(|found| found.is_watch && found.resource == "pods")
         );
         assert_eq!(summarize("/api/v1/namespaces/a/pods/we%62"), "|v1|pods|a|web|");
+    }
+
+    #[test]
+    fn only_two_hexadecimal_digits_are_an_escape() {
+        assert_eq!(percent_decode("a%3Db%2f%C3%A9"), "a=b/é");
+        assert_eq!(percent_decode("%+5 %zz 100%"), "%+5 %zz 100%");
     }
 }
