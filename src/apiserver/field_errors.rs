@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use serde_json::Value;
 
-use podlab_model::Kind;
+use podlab_model::{Kind, names};
 
 use super::status::{Details, FieldCause, Reason, Status};
 
@@ -134,6 +134,29 @@ impl Errors {
         let message =
             format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
         self.add("FieldValueNotSupported", field, message);
+    }
+
+    /// Requires a value that is set to be one of `allowed`.
+    pub(super) fn one_of(&mut self, field: impl Display, value: Option<&str>, allowed: &[&str]) {
+        if let Some(value) = value
+            && !allowed.contains(&value)
+        {
+            self.unsupported(field, value, allowed);
+        }
+    }
+
+    /// Requires a number that is set to be zero or more.
+    pub(super) fn non_negative(&mut self, field: impl Display, number: Option<impl Into<i64>>) {
+        if let Some(number) = number.map(Into::into).filter(|number| *number < 0) {
+            self.invalid(field, number, "must be greater than or equal to 0");
+        }
+    }
+
+    /// Requires a port between 1 and 65535.
+    pub(super) fn port_number(&mut self, field: impl Display, port: i32) {
+        for message in names::port_number(port.into()) {
+            self.invalid(&field, port, message);
+        }
     }
 
     /// `spec.containers[1].name: Duplicate value: "app"`.

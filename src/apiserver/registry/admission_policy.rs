@@ -11,7 +11,6 @@ use podlab_model::cel;
 use podlab_model::cel::type_check::{self, Declarations};
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
@@ -83,12 +82,7 @@ impl Strategy for ValidatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(
-            spec.failure_policy.as_deref(),
-            &["Fail", "Ignore"],
-            "spec.failurePolicy",
-            errors,
-        );
+        errors.one_of("spec.failurePolicy", spec.failure_policy.as_deref(), &["Fail", "Ignore"]);
         match &spec.match_constraints {
             None => errors.required("spec.matchConstraints", ""),
             Some(_) if !has_rules(spec.match_constraints.as_ref()) => {
@@ -172,12 +166,7 @@ impl Strategy for MutatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(
-            spec.failure_policy.as_deref(),
-            &["Fail", "Ignore"],
-            "spec.failurePolicy",
-            errors,
-        );
+        errors.one_of("spec.failurePolicy", spec.failure_policy.as_deref(), &["Fail", "Ignore"]);
         if spec.match_constraints.is_none() {
             errors.required("spec.matchConstraints", "");
         }
@@ -186,20 +175,14 @@ impl Strategy for MutatingAdmissionPolicy {
         }
 
         let policies = &["Never", "IfNeeded"];
-        validate_one_of(
-            spec.reinvocation_policy.as_deref(),
-            policies,
-            "spec.reinvocationPolicy",
-            errors,
-        );
+        errors.one_of("spec.reinvocationPolicy", spec.reinvocation_policy.as_deref(), policies);
 
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
             let types = &["ApplyConfiguration", "JSONPatch"];
-            validate_one_of(
+            errors.one_of(
+                format_args!("spec.mutations[{index}].patchType"),
                 Some(&one.patch_type),
                 types,
-                format_args!("spec.mutations[{index}].patchType"),
-                errors,
             );
 
             let (field, source) = match one.patch_type.as_str() {
@@ -266,11 +249,10 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
             errors.required("spec.validationActions", "at least one validation action is required");
         }
         for (index, action) in actions.iter().enumerate() {
-            validate_one_of(
+            errors.one_of(
+                format_args!("spec.validationActions[{index}]"),
                 Some(action),
                 &["Audit", "Deny", "Warn"],
-                format_args!("spec.validationActions[{index}]"),
-                errors,
             );
         }
 

@@ -10,7 +10,6 @@ use podlab_model::admissionregistration::{
 };
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Source: `SetDefaults_ValidatingWebhook`, in seconds.
 const DEFAULT_TIMEOUT_SECONDS: i32 = 10;
@@ -48,19 +47,13 @@ macro_rules! webhooks {
                     validate_rules(webhook.rules.as_deref(), &field, errors);
                     let policies = ["Fail", "Ignore"];
                     let policy = webhook.failure_policy.as_deref();
-                    validate_one_of(
-                        policy,
-                        &policies,
-                        format_args!("{field}.failurePolicy"),
-                        errors,
-                    );
+                    errors.one_of(format_args!("{field}.failurePolicy"), policy, &policies);
 
                     let policies = ["Equivalent", "Exact"];
-                    validate_one_of(
+                    errors.one_of(
+                        format_args!("{field}.matchPolicy"),
                         webhook.match_policy.as_deref(),
                         &policies,
-                        format_args!("{field}.matchPolicy"),
-                        errors,
                     );
 
                     if webhook.side_effects.is_empty() {
@@ -68,11 +61,10 @@ macro_rules! webhooks {
                         errors.required(format_args!("{field}.sideEffects"), detail);
                     } else {
                         let effects = ["None", "NoneOnDryRun"];
-                        validate_one_of(
+                        errors.one_of(
+                            format_args!("{field}.sideEffects"),
                             Some(&webhook.side_effects),
                             &effects,
-                            format_args!("{field}.sideEffects"),
-                            errors,
                         );
                     }
 

@@ -8,7 +8,6 @@
 use serde_json::json;
 
 use crate::field_errors::Errors;
-use crate::registry::pod_spec::validate_one_of;
 use crate::request::User;
 use crate::status::Status;
 use podlab_engine::SimTime;
@@ -78,7 +77,7 @@ impl Strategy for CertificateSigningRequest {
             errors.required("spec.usages", "usages must be provided");
         }
         for (index, usage) in spec.usages.iter().flatten().enumerate() {
-            validate_one_of(Some(usage), &USAGES, format_args!("spec.usages[{index}]"), errors);
+            errors.one_of(format_args!("spec.usages[{index}]"), Some(usage), &USAGES);
         }
 
         if spec.signer_name.is_empty() {
@@ -197,12 +196,7 @@ fn validate_conditions(
         if condition.status.is_empty() {
             errors.required(format_args!("{FIELD}[{index}].status"), "");
         } else {
-            validate_one_of(
-                Some(&condition.status),
-                states,
-                format_args!("{FIELD}[{index}].status"),
-                errors,
-            );
+            errors.one_of(format_args!("{FIELD}[{index}].status"), Some(&condition.status), states);
         }
 
         if matches!(type_, "Approved" | "Denied")

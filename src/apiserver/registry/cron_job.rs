@@ -9,8 +9,6 @@ use podlab_model::batch::{CronJob, CronJobStatus};
 use podlab_model::cron::Schedule;
 use podlab_model::{Meta, time};
 
-use super::deployment::validate_non_negative;
-use super::pod_spec::validate_one_of;
 use super::{Strategy, job, pod_template};
 
 /// The names of Jobs add eleven characters. Source: `validateCronJobSpec`,
@@ -50,22 +48,15 @@ impl Strategy for CronJob {
         } else {
             validate_schedule(&spec.schedule, errors);
         }
-        if let Some(seconds) = spec.starting_deadline_seconds.filter(|seconds| *seconds < 0) {
-            errors.invalid(
-                "spec.startingDeadlineSeconds",
-                seconds,
-                "must be greater than or equal to 0",
-            );
-        }
+        errors.non_negative("spec.startingDeadlineSeconds", spec.starting_deadline_seconds);
         if let Some(zone) = spec.time_zone.as_deref() {
             validate_time_zone(zone, errors);
         }
 
-        validate_one_of(
+        errors.one_of(
+            "spec.concurrencyPolicy",
             spec.concurrency_policy.as_deref(),
             &["Allow", "Forbid", "Replace"],
-            "spec.concurrencyPolicy",
-            errors,
         );
 
         // Each Job gets a selector of its own, so the template may not have one.
@@ -86,16 +77,8 @@ impl Strategy for CronJob {
             );
         }
 
-        validate_non_negative(
-            spec.successful_jobs_history_limit,
-            "spec.successfulJobsHistoryLimit",
-            errors,
-        );
-        validate_non_negative(
-            spec.failed_jobs_history_limit,
-            "spec.failedJobsHistoryLimit",
-            errors,
-        );
+        errors.non_negative("spec.successfulJobsHistoryLimit", spec.successful_jobs_history_limit);
+        errors.non_negative("spec.failedJobsHistoryLimit", spec.failed_jobs_history_limit);
 
         let name = self.metadata.name();
         if name.len() > NAME_LENGTH_MAX {

@@ -10,7 +10,6 @@ use podlab_model::storage::{
 };
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 impl Strategy for CSIDriver {
     has_generation!();
@@ -28,15 +27,10 @@ impl Strategy for CSIDriver {
 
     fn validate(&self, errors: &mut Errors) {
         let policies = ["ReadWriteOnceWithFSType", "File", "None"];
-        validate_one_of(
-            self.spec.fs_group_policy.as_deref(),
-            &policies,
-            "spec.fsGroupPolicy",
-            errors,
-        );
+        errors.one_of("spec.fsGroupPolicy", self.spec.fs_group_policy.as_deref(), &policies);
         for (index, mode) in self.spec.volume_lifecycle_modes.iter().flatten().enumerate() {
             let field = format!("spec.volumeLifecycleModes[{index}]");
-            validate_one_of(Some(mode), &["Persistent", "Ephemeral"], field, errors);
+            errors.one_of(field, Some(mode), &["Persistent", "Ephemeral"]);
         }
     }
 

@@ -11,7 +11,6 @@ use podlab_model::metav1::IntOrString;
 
 use super::deployment::{
     int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-    validate_non_negative,
 };
 use super::{Strategy, internal_form, pod_template};
 
@@ -68,7 +67,7 @@ impl Strategy for DaemonSet {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         pod_template::validate("daemonset", &spec.selector, Some(&spec.template), errors);
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
 
         if let Some(strategy) = &spec.update_strategy {
             let kind = strategy.type_.as_deref().unwrap_or_default();
@@ -90,7 +89,7 @@ impl Strategy for DaemonSet {
             }
         }
 
-        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
+        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

@@ -43,19 +43,15 @@ impl Strategy for Deployment {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        errors.non_negative("spec.replicas", spec.replicas);
         pod_template::validate("deployment", &spec.selector, Some(&spec.template), errors);
         if let Some(strategy) = &spec.strategy {
             validate_strategy(strategy, errors);
         }
 
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        validate_non_negative(
-            spec.progress_deadline_seconds,
-            "spec.progressDeadlineSeconds",
-            errors,
-        );
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
+        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
+        errors.non_negative("spec.progressDeadlineSeconds", spec.progress_deadline_seconds);
 
         if let Some(deadline) = spec.progress_deadline_seconds
             && deadline <= spec.min_ready_seconds.unwrap_or(0)
@@ -77,12 +73,6 @@ impl Strategy for Deployment {
     fn spec_differs(&self, old: &Self) -> bool {
         // Annotations count too, because the controller copies them to the ReplicaSet.
         self.spec != old.spec || self.metadata.annotations != old.metadata.annotations
-    }
-}
-
-pub(super) fn validate_non_negative(number: Option<i32>, field: &str, errors: &mut Errors) {
-    if let Some(number) = number.filter(|number| *number < 0) {
-        errors.invalid(field, number, "must be greater than or equal to 0");
     }
 }
 

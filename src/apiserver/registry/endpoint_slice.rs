@@ -9,7 +9,6 @@ use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::names;
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Endpoints in one slice. Source: `validation.maxEndpoints`.
 const ENDPOINTS_MAX: i64 = 1000;
@@ -32,12 +31,7 @@ impl Strategy for EndpointSlice {
         if self.address_type.is_empty() {
             errors.required("addressType", "");
         } else {
-            validate_one_of(
-                Some(&self.address_type),
-                &["FQDN", "IPv4", "IPv6"],
-                "addressType",
-                errors,
-            );
+            errors.one_of("addressType", Some(&self.address_type), &["FQDN", "IPv4", "IPv6"]);
         }
 
         validate_ports(self.ports.as_deref().unwrap_or_default(), Path::new("ports"), errors);
@@ -76,12 +70,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
             errors.duplicate(field.child("name"), name);
         }
 
-        validate_one_of(
-            port.protocol.as_deref(),
-            &["SCTP", "TCP", "UDP"],
-            field.child("protocol"),
-            errors,
-        );
+        errors.one_of(field.child("protocol"), port.protocol.as_deref(), &["SCTP", "TCP", "UDP"]);
         if let Some(protocol) = &port.app_protocol {
             errors.all_invalid(field.child("appProtocol"), protocol, names::label_key(protocol));
         }

@@ -7,7 +7,6 @@ use podlab_model::core::{EndpointAddress, Endpoints};
 use podlab_model::names;
 
 use super::Strategy;
-use super::pod_spec::{validate_one_of, validate_port_number};
 
 impl Strategy for Endpoints {
     fn set_defaults(&mut self) {
@@ -41,13 +40,12 @@ impl Strategy for Endpoints {
                     ),
                 }
 
-                validate_port_number(port.port, format_args!("{field}.port"), errors);
+                errors.port_number(format_args!("{field}.port"), port.port);
                 let protocols = ["SCTP", "TCP", "UDP"];
-                validate_one_of(
+                errors.one_of(
+                    format_args!("{field}.protocol"),
                     port.protocol.as_deref(),
                     &protocols,
-                    format_args!("{field}.protocol"),
-                    errors,
                 );
             }
         }

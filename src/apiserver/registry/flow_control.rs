@@ -5,7 +5,6 @@ use podlab_engine::SimTime;
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Source: `FlowSchemaDefaultMatchingPrecedence`, and `FlowSchemaMaxMatchingPrecedence`.
 const DEFAULT_PRECEDENCE: i32 = 1000;
@@ -77,7 +76,7 @@ impl Strategy for PriorityLevelConfiguration {
             "Exempt" if spec.limited.is_some() => {
                 errors.forbidden("spec.limited", "must be nil if the type is not Limited");
             }
-            kind => validate_one_of(Some(kind), &["Exempt", "Limited"], "spec.type", errors),
+            kind => errors.one_of("spec.type", Some(kind), &["Exempt", "Limited"]),
         }
     }
 }

@@ -12,7 +12,6 @@ use podlab_model::autoscaling::{
 use podlab_model::{Quantity, names};
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Source: `autoscaling.DefaultCPUUtilization`.
 const DEFAULT_CPU_PERCENT: i32 = 80;
@@ -140,11 +139,10 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
         _ => {}
     }
 
-    validate_one_of(
+    errors.one_of(
+        field.child("selectPolicy"),
         rules.select_policy.as_deref(),
         &["Disabled", "Max", "Min"],
-        field.child("selectPolicy"),
-        errors,
     );
 
     let list = field.child("policies");
@@ -153,7 +151,7 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
     }
     for (index, policy) in rules.policies.iter().flatten().enumerate() {
         let field = list.index(index);
-        validate_one_of(Some(&policy.type_), &["Percent", "Pods"], field.child("type"), errors);
+        errors.one_of(field.child("type"), Some(&policy.type_), &["Percent", "Pods"]);
         for (name, number) in [("value", policy.value), ("periodSeconds", policy.period_seconds)] {
             if number <= 0 {
                 errors.invalid(field.child(name), number, "must be greater than zero");
@@ -213,7 +211,7 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
         validate_source(metric, first, field.child(first), errors);
     }
 
-    validate_one_of(Some(&metric.type_), &METRIC_TYPES, field.child("type"), errors);
+    errors.one_of(field.child("type"), Some(&metric.type_), &METRIC_TYPES);
     let expected = lower_camel(&metric.type_);
     if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&expected.as_str()) {
         errors.required(

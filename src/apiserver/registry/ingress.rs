@@ -14,7 +14,6 @@ use podlab_model::networking::{
 };
 
 use super::Strategy;
-use super::pod_spec::{validate_one_of, validate_port_number};
 
 const PATH_TYPES: [&str; 3] = ["Exact", "ImplementationSpecific", "Prefix"];
 /// Source: `invalidPathSequences`, `invalidPathSuffixes`.
@@ -161,7 +160,7 @@ fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Er
         (Some(_), Some(_)) => errors.invalid(field, "", "cannot set both port name & port number"),
         (None, None) => errors.required(field, "port name or number is required"),
         (Some(number), None) => {
-            validate_port_number(number, format_args!("{field}.service.port.number"), errors)
+            errors.port_number(format_args!("{field}.service.port.number"), number)
         }
         (None, Some(name)) => {
             errors.all_invalid(
@@ -200,11 +199,10 @@ impl Strategy for IngressClass {
             errors.required(format_args!("spec.parameters.{name}"), "");
         }
 
-        validate_one_of(
+        errors.one_of(
+            "spec.parameters.scope",
             parameters.scope.as_deref(),
             &["Cluster", "Namespace"],
-            "spec.parameters.scope",
-            errors,
         );
         if parameters.scope.as_deref() == Some("Namespace") && parameters.namespace.is_none() {
             errors

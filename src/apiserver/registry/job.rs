@@ -12,8 +12,6 @@ use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::selector::Selector;
 
-use super::deployment::validate_non_negative;
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, pod_failure_policy, pod_template};
 
 /// The labels that join Pods to their Job. Source: `batch.ControllerUidLabel` and its legacy form.
@@ -239,15 +237,13 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
 /// Also used for the `jobTemplate` of CronJobs.
 pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     let at = |name: &str| format!("{field}.{name}");
-    validate_non_negative(spec.parallelism, &at("parallelism"), errors);
-    validate_non_negative(spec.completions, &at("completions"), errors);
-    if let Some(seconds) = spec.active_deadline_seconds.filter(|seconds| *seconds < 0) {
-        errors.invalid(at("activeDeadlineSeconds"), seconds, "must be greater than or equal to 0");
-    }
-    validate_non_negative(spec.backoff_limit, &at("backoffLimit"), errors);
-    validate_non_negative(spec.ttl_seconds_after_finished, &at("ttlSecondsAfterFinished"), errors);
-    validate_non_negative(spec.backoff_limit_per_index, &at("backoffLimitPerIndex"), errors);
-    validate_non_negative(spec.max_failed_indexes, &at("maxFailedIndexes"), errors);
+    errors.non_negative(at("parallelism"), spec.parallelism);
+    errors.non_negative(at("completions"), spec.completions);
+    errors.non_negative(at("activeDeadlineSeconds"), spec.active_deadline_seconds);
+    errors.non_negative(at("backoffLimit"), spec.backoff_limit);
+    errors.non_negative(at("ttlSecondsAfterFinished"), spec.ttl_seconds_after_finished);
+    errors.non_negative(at("backoffLimitPerIndex"), spec.backoff_limit_per_index);
+    errors.non_negative(at("maxFailedIndexes"), spec.max_failed_indexes);
 
     if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
         errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
@@ -260,11 +256,10 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
         );
     }
 
-    validate_one_of(
+    errors.one_of(
+        at("completionMode"),
         spec.completion_mode.as_deref(),
         &["Indexed", "NonIndexed"],
-        at("completionMode"),
-        errors,
     );
     if spec.completion_mode.as_deref() == Some("Indexed") {
         validate_indexed(spec, &at, errors);
@@ -297,12 +292,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     } else {
         &["Failed", "TerminatingOrFailed"]
     };
-    validate_one_of(
-        spec.pod_replacement_policy.as_deref(),
-        policies,
-        at("podReplacementPolicy"),
-        errors,
-    );
+    errors.one_of(at("podReplacementPolicy"), spec.pod_replacement_policy.as_deref(), policies);
 
     pod_template::validate_template(&spec.template, &at("template"), errors);
     validate_restart_policy(
@@ -352,11 +342,10 @@ fn validate_restart_policy(
             errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);
         }
         policy => {
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.spec.restartPolicy"),
                 Some(policy),
                 &["OnFailure", "Never"],
-                format_args!("{field}.spec.restartPolicy"),
-                errors,
             );
         }
     }

@@ -14,12 +14,6 @@ impl Strategy for Lease {
         if let Some(seconds) = spec.lease_duration_seconds.filter(|seconds| *seconds <= 0) {
             errors.invalid("spec.leaseDurationSeconds", seconds, "must be greater than 0");
         }
-        if let Some(transitions) = spec.lease_transitions.filter(|count| *count < 0) {
-            errors.invalid(
-                "spec.leaseTransitions",
-                transitions,
-                "must be greater than or equal to 0",
-            );
-        }
+        errors.non_negative("spec.leaseTransitions", spec.lease_transitions);
     }
 }

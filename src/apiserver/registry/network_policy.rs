@@ -12,7 +12,6 @@ use podlab_model::networking::{
 
 use podlab_engine::SimTime;
 
-use super::pod_spec::validate_one_of;
 use super::{Strategy, label_selector};
 
 impl Strategy for NetworkPolicy {
@@ -54,11 +53,10 @@ impl Strategy for NetworkPolicy {
         }
 
         for (index, type_) in spec.policy_types.iter().flatten().enumerate() {
-            validate_one_of(
+            errors.one_of(
+                format_args!("spec.policyTypes[{index}]"),
                 Some(type_),
                 &["Ingress", "Egress"],
-                format_args!("spec.policyTypes[{index}]"),
-                errors,
             );
         }
     }
@@ -67,20 +65,15 @@ impl Strategy for NetworkPolicy {
 fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut Errors) {
     for (index, port) in ports.unwrap_or_default().iter().enumerate() {
         let field = format!("{field}.ports[{index}]");
-        validate_one_of(
+        errors.one_of(
+            format_args!("{field}.protocol"),
             port.protocol.as_deref(),
             &["SCTP", "TCP", "UDP"],
-            format_args!("{field}.protocol"),
-            errors,
         );
 
         match &port.port {
             Some(IntOrString::Int(number)) => {
-                super::pod_spec::validate_port_number(
-                    *number,
-                    format_args!("{field}.port"),
-                    errors,
-                );
+                errors.port_number(format_args!("{field}.port"), *number);
                 if port.end_port.is_some_and(|end| end < *number) {
                     // Upstream reports the value of `port`, not of `endPort`.
                     let detail = "must be greater than or equal to `port`";

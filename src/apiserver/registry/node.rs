@@ -7,7 +7,6 @@ use crate::field_path::Path;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form};
 
 impl Strategy for Node {
@@ -94,11 +93,10 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
         if taint.effect.is_empty() {
             errors.required(field.child("effect"), "");
         } else {
-            validate_one_of(
+            errors.one_of(
+                field.child("effect"),
                 Some(&taint.effect),
                 &["NoSchedule", "PreferNoSchedule", "NoExecute"],
-                field.child("effect"),
-                errors,
             );
         }
 

@@ -7,7 +7,7 @@ use podlab_engine::SimTime;
 use podlab_model::core::{PersistentVolume, PersistentVolumeSpec, PersistentVolumeStatus};
 use podlab_model::{Quantity, names, time};
 
-use super::pod_spec::{validate_node_selector, validate_one_of};
+use super::pod_spec::validate_node_selector;
 use super::volume::validate_no_backsteps;
 use super::{Strategy, internal_form};
 
@@ -80,11 +80,10 @@ impl Strategy for PersistentVolume {
         validate_capacity(spec, field.child("capacity"), errors);
 
         let policy = spec.persistent_volume_reclaim_policy.as_deref();
-        validate_one_of(
+        errors.one_of(
+            "spec.persistentVolumeReclaimPolicy",
             policy,
             &["Delete", "Recycle", "Retain"],
-            "spec.persistentVolumeReclaimPolicy",
-            errors,
         );
 
         if let Some(affinity) = &spec.node_affinity {
@@ -111,7 +110,7 @@ impl Strategy for PersistentVolume {
         if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
             errors.all_invalid("spec.storageClassName", class, names::dns1123_subdomain(class));
         }
-        validate_one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, "spec.volumeMode", errors);
+        errors.one_of("spec.volumeMode", spec.volume_mode.as_deref(), &VOLUME_MODES);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -161,7 +160,7 @@ pub(super) fn validate_access_modes(
         errors.required(field, required_detail);
     }
     for mode in modes {
-        validate_one_of(Some(mode), &ACCESS_MODES, field, errors);
+        errors.one_of(field, Some(mode), &ACCESS_MODES);
     }
 
     let is_once_pod = |mode: &String| mode == "ReadWriteOncePod";

@@ -10,7 +10,6 @@ use podlab_model::core::{
 use podlab_model::{Quantity, names};
 
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, label_selector};
 
 const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
@@ -125,7 +124,7 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
         errors.all_invalid(path.child("storageClassName"), class, names::dns1123_subdomain(class));
     }
-    validate_one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, path.child("volumeMode"), errors);
+    errors.one_of(path.child("volumeMode"), spec.volume_mode.as_deref(), &VOLUME_MODES);
 }
 
 fn requested_storage(spec: &PersistentVolumeClaimSpec) -> Option<&str> {

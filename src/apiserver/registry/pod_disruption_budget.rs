@@ -1,16 +1,12 @@
 //! PodDisruptionBudgets. Source: `pkg/apis/policy/validation/validation.go`,
 //! `pkg/registry/policy/poddisruptionbudget`.
 
-use serde_json::json;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
-use podlab_model::metav1::IntOrString;
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 
-use super::deployment::{int_or_percent_value, validate_int_or_percent};
-use super::pod_spec::validate_one_of;
+use super::deployment::{validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, label_selector};
 
 impl Strategy for PodDisruptionBudget {
@@ -45,20 +41,15 @@ impl Strategy for PodDisruptionBudget {
             let Some(value) = value else { continue };
             let field = format!("spec.{name}");
             validate_int_or_percent(value, &field, errors);
-            if matches!(value, IntOrString::String(_))
-                && int_or_percent_value(value).is_some_and(|percent| percent > 100)
-            {
-                errors.invalid(field, json!(value), "must not be greater than 100%");
-            }
+            validate_at_most_100_percent(value, &field, errors);
         }
 
         label_selector::validate(spec.selector.as_ref(), Path::new("spec.selector"), errors);
         let policies = ["AlwaysAllow", "IfHealthyBudget"];
-        validate_one_of(
+        errors.one_of(
+            "spec.unhealthyPodEvictionPolicy",
             spec.unhealthy_pod_eviction_policy.as_deref(),
             &policies,
-            "spec.unhealthyPodEvictionPolicy",
-            errors,
         );
     }
 }

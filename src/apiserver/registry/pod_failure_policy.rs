@@ -10,8 +10,6 @@ use crate::field_path::Path;
 use podlab_model::batch::{JobSpec, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
 use podlab_model::names;
 
-use super::pod_spec::validate_one_of;
-
 const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
 /// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`,
 /// `maxPodFailurePolicyOnPodConditionsPatterns`.
@@ -40,7 +38,7 @@ fn validate_rule(
         "FailIndex" if spec.backoff_limit_per_index.is_none() => {
             errors.invalid(action, "FailIndex", "requires the backoffLimitPerIndex to be set");
         }
-        other => validate_one_of(Some(other), &ACTIONS, action, errors),
+        other => errors.one_of(action, Some(other), &ACTIONS),
     }
 
     if let Some(codes) = &rule.on_exit_codes {
@@ -56,11 +54,10 @@ fn validate_rule(
             &condition.type_,
             names::label_key(&condition.type_),
         );
-        validate_one_of(
+        errors.one_of(
+            field.child("status"),
             condition.status.as_deref(),
             &["False", "True", "Unknown"],
-            field.child("status"),
-            errors,
         );
     }
 
@@ -85,7 +82,7 @@ fn validate_exit_codes(
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    validate_one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
+    errors.one_of(field.child("operator"), Some(&codes.operator), &["In", "NotIn"]);
 
     let pod = spec.template.spec.as_ref();
     let mut containers = pod

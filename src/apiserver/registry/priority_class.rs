@@ -6,7 +6,6 @@ use podlab_model::Meta;
 use podlab_model::scheduling::PriorityClass;
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Higher values are reserved for system classes. Source: `HighestUserDefinablePriority`.
 const USER_PRIORITY_MAX: i32 = 1_000_000_000;
@@ -55,7 +54,7 @@ impl Strategy for PriorityClass {
         }
 
         let policies = ["PreemptLowerPriority", "Never"];
-        validate_one_of(self.preemption_policy.as_deref(), &policies, "preemptionPolicy", errors);
+        errors.one_of("preemptionPolicy", self.preemption_policy.as_deref(), &policies);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

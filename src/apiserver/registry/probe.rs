@@ -99,9 +99,7 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         ("failureThreshold", probe.failure_threshold),
     ];
     for (name, number) in numbers {
-        if let Some(number) = number.filter(|number| *number < 0) {
-            errors.invalid(field.child(name), number, "must be greater than or equal to 0");
-        }
+        errors.non_negative(field.child(name), number);
     }
 
     let grace = field.child("terminationGracePeriodSeconds");
@@ -166,9 +164,10 @@ fn validate_handler(
                 .for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
         }
         "grpc" => {
-            handler.grpc.into_iter().for_each(|grpc| {
-                super::pod_spec::validate_port_number(grpc.port, path.child("port"), errors)
-            });
+            handler
+                .grpc
+                .into_iter()
+                .for_each(|grpc| errors.port_number(path.child("port"), grpc.port));
         }
         "sleep" => {
             let seconds = handler.sleep.map_or(0, |sleep| sleep.seconds);
@@ -192,12 +191,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
         errors.required(field.child("path"), "");
     }
     validate_port(&get.port, field.child("port"), errors);
-    super::pod_spec::validate_one_of(
-        get.scheme.as_deref(),
-        &["HTTP", "HTTPS"],
-        field.child("scheme"),
-        errors,
-    );
+    errors.one_of(field.child("scheme"), get.scheme.as_deref(), &["HTTP", "HTTPS"]);
     for header in get.http_headers.iter().flatten() {
         errors.all_invalid(
             field.child("httpHeaders"),
@@ -209,7 +203,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
 
 fn validate_port(port: &IntOrString, field: Path<'_>, errors: &mut Errors) {
     match port {
-        IntOrString::Int(number) => super::pod_spec::validate_port_number(*number, field, errors),
+        IntOrString::Int(number) => errors.port_number(field, *number),
         IntOrString::String(name) => errors.all_invalid(field, name, names::port_name(name)),
     }
 }

@@ -10,7 +10,6 @@ use podlab_model::rbac::{
     ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
 };
 
-use super::pod_spec::validate_one_of;
 use super::{Strategy, label_selector};
 
 const API_GROUP: &str = "rbac.authorization.k8s.io";
@@ -144,8 +143,8 @@ fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mu
 }
 
 fn validate_role_ref(role: &RoleRef, kinds: &[&str], errors: &mut Errors) {
-    validate_one_of(role.api_group.as_deref(), &[API_GROUP], "roleRef.apiGroup", errors);
-    validate_one_of(Some(&role.kind), kinds, "roleRef.kind", errors);
+    errors.one_of("roleRef.apiGroup", role.api_group.as_deref(), &[API_GROUP]);
+    errors.one_of("roleRef.kind", Some(&role.kind), kinds);
     if role.name.is_empty() {
         errors.required("roleRef.name", "");
     } else {
@@ -170,15 +169,13 @@ fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: 
                         names::dns1123_subdomain(&subject.name),
                     );
                 }
-                validate_one_of(Some(group), &[""], field("apiGroup"), errors);
+                errors.one_of(field("apiGroup"), Some(group), &[""]);
                 // In a RoleBinding the namespace defaults to that of the binding.
                 if !is_namespaced && subject.namespace.as_ref().is_none_or(String::is_empty) {
                     errors.required(field("namespace"), "");
                 }
             }
-            "User" | "Group" => {
-                validate_one_of(Some(group), &[API_GROUP], field("apiGroup"), errors)
-            }
+            "User" | "Group" => errors.one_of(field("apiGroup"), Some(group), &[API_GROUP]),
             other => errors.unsupported(field("kind"), other, &["ServiceAccount", "User", "Group"]),
         }
     }

@@ -4,7 +4,6 @@ use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{ReplicaSet, ReplicaSetStatus};
 
-use super::deployment::validate_non_negative;
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicaSet {
@@ -32,8 +31,8 @@ impl Strategy for ReplicaSet {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        errors.non_negative("spec.replicas", spec.replicas);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
         // Upstream's messages say "deployment" for a ReplicaSet too.
         pod_template::validate("deployment", &spec.selector, spec.template.as_ref(), errors);
     }

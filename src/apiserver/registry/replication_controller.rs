@@ -8,7 +8,6 @@ use podlab_engine::SimTime;
 use podlab_model::core::{ReplicationController, ReplicationControllerStatus};
 use podlab_model::selector::Labels;
 
-use super::deployment::validate_non_negative;
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicationController {
@@ -46,12 +45,12 @@ impl Strategy for ReplicationController {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
         let selector = spec.selector.clone().unwrap_or_default();
         if selector.is_empty() {
             errors.required("spec.selector", "");
         }
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        errors.non_negative("spec.replicas", spec.replicas);
 
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
         let labels =

@@ -17,9 +17,7 @@ impl Strategy for ControllerRevision {
         if self.data.is_none() {
             errors.required("data", "data is mandatory");
         }
-        if self.revision < 0 {
-            errors.invalid("revision", self.revision, "must be greater than or equal to 0");
-        }
+        errors.non_negative("revision", Some(self.revision));
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

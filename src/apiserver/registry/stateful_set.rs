@@ -16,9 +16,7 @@ use podlab_model::{Meta, names};
 
 use super::deployment::{
     int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-    validate_non_negative,
 };
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
 
 const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', \
@@ -97,7 +95,7 @@ impl Strategy for StatefulSet {
             }
 
             let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
-            validate_non_negative(partition, "spec.updateStrategy.rollingUpdate.partition", errors);
+            errors.non_negative("spec.updateStrategy.rollingUpdate.partition", partition);
             if let Some(unavailable) = max_unavailable(self) {
                 let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
                 validate_int_or_percent(unavailable, field, errors);
@@ -111,17 +109,15 @@ impl Strategy for StatefulSet {
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.whenDeleted"),
                 retention.when_deleted.as_deref(),
                 &policies,
-                format_args!("{field}.whenDeleted"),
-                errors,
             );
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.whenScaled"),
                 retention.when_scaled.as_deref(),
                 &policies,
-                format_args!("{field}.whenScaled"),
-                errors,
             );
         }
 
@@ -134,13 +130,12 @@ impl Strategy for StatefulSet {
             );
         }
 
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        validate_non_negative(
-            spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
+        errors.non_negative("spec.replicas", spec.replicas);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
+        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
+        errors.non_negative(
             "spec.ordinals.start",
-            errors,
+            spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
         );
         if let Some(name) = spec.service_name.as_deref().filter(|name| !name.is_empty()) {
             errors.all_invalid("spec.serviceName", name, names::dns1123_label(name));

@@ -9,7 +9,6 @@ use podlab_model::names;
 use podlab_model::storage::StorageClass;
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 impl Strategy for StorageClass {
     fn set_defaults(&mut self) {
@@ -31,14 +30,9 @@ impl Strategy for StorageClass {
             errors.invalid("parameters", "", "field can not be empty.");
         }
 
-        validate_one_of(
-            self.reclaim_policy.as_deref(),
-            &["Delete", "Retain"],
-            "reclaimPolicy",
-            errors,
-        );
+        errors.one_of("reclaimPolicy", self.reclaim_policy.as_deref(), &["Delete", "Retain"]);
         let modes = ["Immediate", "WaitForFirstConsumer"];
-        validate_one_of(self.volume_binding_mode.as_deref(), &modes, "volumeBindingMode", errors);
+        errors.one_of("volumeBindingMode", self.volume_binding_mode.as_deref(), &modes);
 
         let list = Path::new("allowedTopologies");
         for (index, term) in self.allowed_topologies.iter().flatten().enumerate() {

@@ -7,7 +7,7 @@ use crate::field_path::Path;
 use podlab_model::core::{Container, DownwardAPIVolumeFile, KeyToPath, Volume};
 use podlab_model::names;
 
-use super::pod_spec::{environment, validate_one_of};
+use super::pod_spec::environment;
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;
@@ -156,7 +156,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
             let Some(source) = &volume.host_path else { return };
             require(Some(&source.path), "path", errors);
             validate_no_backsteps(&source.path, field.child("path"), errors);
-            validate_one_of(source.type_.as_deref(), &HOST_PATH_TYPES, field.child("type"), errors);
+            errors.one_of(field.child("type"), source.type_.as_deref(), &HOST_PATH_TYPES);
         }
         "secret" => {
             let Some(source) = &volume.secret else { return };
@@ -179,12 +179,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         }
         "image" => {
             let policy = volume.image.as_ref().and_then(|image| image.pull_policy.as_deref());
-            validate_one_of(
-                policy,
-                &["Always", "IfNotPresent", "Never"],
-                field.child("pullPolicy"),
-                errors,
-            );
+            errors.one_of(field.child("pullPolicy"), policy, &["Always", "IfNotPresent", "Never"]);
         }
         "nfs" => {
             let Some(source) = &volume.nfs else { return };
@@ -382,11 +377,10 @@ pub(super) fn validate_mounts(
         validate_descending_path(&expression, field.child("subPathExpr"), errors);
 
         let propagation = ["Bidirectional", "HostToContainer", "None"];
-        validate_one_of(
+        errors.one_of(
+            field.child("mountPropagation"),
             mount.mount_propagation.as_deref(),
             &propagation,
-            field.child("mountPropagation"),
-            errors,
         );
     }
 }

@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 
 use crate::field_errors::Errors;
 use crate::registry::internal_form;
-use crate::registry::pod_spec::validate_one_of;
 use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition,
     CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceValidation,
@@ -38,7 +37,7 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
     if spec.scope.is_empty() {
         errors.required("spec.scope", "");
     } else {
-        validate_one_of(Some(&spec.scope), &["Cluster", "Namespaced"], "spec.scope", errors);
+        errors.one_of("spec.scope", Some(&spec.scope), &["Cluster", "Namespaced"]);
     }
     validate_versions(spec, errors);
     validate_names(definition, errors);
@@ -62,12 +61,7 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
 fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Errors) {
     const CLIENT: &str = "spec.conversion.webhookClientConfig";
     const VERSIONS: &str = "spec.conversion.conversionReviewVersions";
-    validate_one_of(
-        Some(&conversion.strategy),
-        &["None", "Webhook"],
-        "spec.conversion.strategy",
-        errors,
-    );
+    errors.one_of("spec.conversion.strategy", Some(&conversion.strategy), &["None", "Webhook"]);
 
     let webhook = conversion.webhook.clone().unwrap_or_default();
     let versions = webhook.conversion_review_versions;

@@ -11,9 +11,7 @@ use crate::registry::{probe, resources, volume};
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 
-use super::{
-    RESTART_POLICIES, environment, security_context, validate_one_of, validate_port_number,
-};
+use super::{RESTART_POLICIES, environment, security_context};
 
 const PULL_POLICIES: [&str; 3] = ["Always", "IfNotPresent", "Never"];
 const MESSAGE_POLICIES: [&str; 2] = ["File", "FallbackToLogsOnError"];
@@ -74,27 +72,25 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
         errors.required(field.child("image"), "");
     }
     let policy = container.termination_message_policy.as_deref();
-    validate_one_of(policy, &MESSAGE_POLICIES, field.child("terminationMessagePolicy"), errors);
+    errors.one_of(field.child("terminationMessagePolicy"), policy, &MESSAGE_POLICIES);
 
     validate_ports(container, field.child("ports"), errors);
     environment::validate(container, field, errors);
     volume::validate_mounts(container, field.child("volumeMounts"), volumes, errors);
-    validate_one_of(
+    errors.one_of(
+        field.child("imagePullPolicy"),
         container.image_pull_policy.as_deref(),
         &PULL_POLICIES,
-        field.child("imagePullPolicy"),
-        errors,
     );
 
     resources::validate(container.resources.as_ref(), field.child("resources"), errors);
     if let Some(context) = &container.security_context {
         security_context::validate_container(context, field.child("securityContext"), errors);
     }
-    validate_one_of(
+    errors.one_of(
+        field.child("restartPolicy"),
         container.restart_policy.as_deref(),
         &RESTART_POLICIES,
-        field.child("restartPolicy"),
-        errors,
     );
 }
 
@@ -126,17 +122,15 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
         if port.container_port == 0 {
             errors.required(field.child("containerPort"), "");
         } else {
-            validate_port_number(port.container_port, field.child("containerPort"), errors);
+            errors.port_number(field.child("containerPort"), port.container_port);
         }
         if let Some(host_port) = port.host_port.filter(|port| *port != 0) {
-            validate_port_number(host_port, field.child("hostPort"), errors);
+            errors.port_number(field.child("hostPort"), host_port);
         }
 
         match port.protocol.as_deref().unwrap_or_default() {
             "" => errors.required(field.child("protocol"), ""),
-            protocol => {
-                validate_one_of(Some(protocol), &PROTOCOLS, field.child("protocol"), errors)
-            }
+            protocol => errors.one_of(field.child("protocol"), Some(protocol), &PROTOCOLS),
         }
     }
 }

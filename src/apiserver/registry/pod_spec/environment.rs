@@ -5,8 +5,6 @@ use crate::field_path::Path;
 use podlab_model::core::{Container, EnvVarSource, ObjectFieldSelector, ResourceFieldSelector};
 use podlab_model::names;
 
-use super::validate_one_of;
-
 /// Allowed in `fieldRef`. Source: `validEnvDownwardAPIFieldPathExpressions`.
 const FIELDS: [&str; 9] = [
     "metadata.name",
@@ -137,7 +135,7 @@ pub(in crate::registry) fn validate_field_ref(
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
         Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
         None if is_downward_api_field(path) => {
-            validate_one_of(Some(path), allowed, field.child("fieldPath"), errors)
+            errors.one_of(field.child("fieldPath"), Some(path), allowed)
         }
         None => {
             let detail = format!("error converting fieldPath: field label not supported: {path}");
@@ -170,6 +168,6 @@ pub(in crate::registry) fn validate_resource_field_ref(
     } else if resource.is_empty() {
         errors.required(field.child("resource"), "");
     } else if !is_huge {
-        validate_one_of(Some(resource), &RESOURCES, field.child("resource"), errors);
+        errors.one_of(field.child("resource"), Some(resource), &RESOURCES);
     }
 }

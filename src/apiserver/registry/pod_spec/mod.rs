@@ -38,13 +38,8 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     container::validate_all(spec, field, &volumes, errors);
     container::validate_host_ports(spec, field, is_pod, errors);
 
-    validate_one_of(
-        spec.restart_policy.as_deref(),
-        &RESTART_POLICIES,
-        field.child("restartPolicy"),
-        errors,
-    );
-    validate_one_of(spec.dns_policy.as_deref(), &DNS_POLICIES, field.child("dnsPolicy"), errors);
+    errors.one_of(field.child("restartPolicy"), spec.restart_policy.as_deref(), &RESTART_POLICIES);
+    errors.one_of(field.child("dnsPolicy"), spec.dns_policy.as_deref(), &DNS_POLICIES);
     if let Some(selector) = &spec.node_selector {
         super::metadata::validate_labels(field.child("nodeSelector"), selector, errors);
     }
@@ -75,12 +70,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     }
 
     let policies = ["PreemptLowerPriority", "Never"];
-    validate_one_of(
-        spec.preemption_policy.as_deref(),
-        &policies,
-        field.child("preemptionPolicy"),
-        errors,
-    );
+    errors.one_of(field.child("preemptionPolicy"), spec.preemption_policy.as_deref(), &policies);
 }
 
 fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
@@ -122,24 +112,5 @@ fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         if let Some(value) = value.as_deref().filter(|value| !value.is_empty()) {
             errors.all_invalid(field.child(name), value, names::dns1123_label(value));
         }
-    }
-}
-
-pub(super) fn validate_one_of(
-    value: Option<&str>,
-    allowed: &[&str],
-    field: impl std::fmt::Display,
-    errors: &mut Errors,
-) {
-    if let Some(value) = value
-        && !allowed.contains(&value)
-    {
-        errors.unsupported(field, value, allowed);
-    }
-}
-
-pub(super) fn validate_port_number(port: i32, field: impl std::fmt::Display, errors: &mut Errors) {
-    for message in names::port_number(port.into()) {
-        errors.invalid(&field, port, message);
     }
 }

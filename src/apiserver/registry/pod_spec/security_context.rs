@@ -8,8 +8,6 @@ use crate::field_path::Path;
 use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext, Sysctl};
 use podlab_model::names;
 
-use super::validate_one_of;
-
 const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
 /// Source: `SysctlMaxLength`, `SysctlContainSlashFmt`.
 const SYSCTL_LENGTH_MAX: usize = 253;
@@ -41,31 +39,28 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         errors,
     );
     let changes = ["Always", "OnRootMismatch"];
-    validate_one_of(
+    errors.one_of(
+        field.child("fsGroupChangePolicy"),
         context.fs_group_change_policy.as_deref(),
         &changes,
-        field.child("fsGroupChangePolicy"),
-        errors,
     );
 
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     let policies = ["Merge", "Strict"];
-    validate_one_of(
+    errors.one_of(
+        field.child("supplementalGroupsPolicy"),
         context.supplemental_groups_policy.as_deref(),
         &policies,
-        field.child("supplementalGroupsPolicy"),
-        errors,
     );
 }
 
 pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
     validate_id(context.run_as_user, field.child("runAsUser"), errors);
     validate_id(context.run_as_group, field.child("runAsGroup"), errors);
-    validate_one_of(
+    errors.one_of(
+        field.child("procMount"),
         context.proc_mount.as_deref(),
         &["Default", "Unmasked"],
-        field.child("procMount"),
-        errors,
     );
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
 
@@ -124,7 +119,7 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     let Some(profile) = profile else { return };
     match profile.type_.as_str() {
         "" => errors.required(field.child("type"), "type is required when seccompProfile is set"),
-        type_ => validate_one_of(Some(type_), &PROFILES, field.child("type"), errors),
+        type_ => errors.one_of(field.child("type"), Some(type_), &PROFILES),
     }
 
     let is_local = profile.type_ == "Localhost";

@@ -5,8 +5,6 @@ use crate::field_path::Path;
 use podlab_model::core::Toleration;
 use podlab_model::names;
 
-use super::validate_one_of;
-
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 pub(in crate::registry) fn validate(
@@ -50,7 +48,7 @@ pub(in crate::registry) fn validate(
         }
 
         if !effect.is_empty() {
-            validate_one_of(Some(&effect), &EFFECTS, field.child("effect"), errors);
+            errors.one_of(field.child("effect"), Some(&effect), &EFFECTS);
         }
     }
 }

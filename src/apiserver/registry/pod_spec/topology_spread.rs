@@ -5,7 +5,7 @@ use crate::field_path::Path;
 use crate::registry::label_selector;
 use podlab_model::core::{PodSpec, TopologySpreadConstraint};
 
-use super::{label_keys, validate_one_of};
+use super::label_keys;
 
 const ACTIONS: [&str; 2] = ["DoNotSchedule", "ScheduleAnyway"];
 const POLICIES: [&str; 2] = ["Honor", "Ignore"];
@@ -23,7 +23,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         }
 
         let action = constraint.when_unsatisfiable.as_str();
-        validate_one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
+        errors.one_of(field.child("whenUnsatisfiable"), Some(action), &ACTIONS);
         let kind = |one: &TopologySpreadConstraint| {
             (one.topology_key.clone(), one.when_unsatisfiable.clone())
         };
@@ -44,17 +44,15 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             }
         }
 
-        validate_one_of(
+        errors.one_of(
+            field.child("nodeAffinityPolicy"),
             constraint.node_affinity_policy.as_deref(),
             &POLICIES,
-            field.child("nodeAffinityPolicy"),
-            errors,
         );
-        validate_one_of(
+        errors.one_of(
+            field.child("nodeTaintsPolicy"),
             constraint.node_taints_policy.as_deref(),
             &POLICIES,
-            field.child("nodeTaintsPolicy"),
-            errors,
         );
 
         let selector = constraint.label_selector.as_ref();

@@ -10,7 +10,6 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::internal_form;
 use crate::registry::metadata;
-use crate::registry::pod_spec::{validate_one_of, validate_port_number};
 use podlab_model::core::{ServicePort, ServiceSpec};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
@@ -43,23 +42,17 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
         metadata::validate_labels("spec.selector", selector, errors);
     }
 
-    validate_one_of(
-        spec.session_affinity.as_deref(),
-        &["ClientIP", "None"],
-        "spec.sessionAffinity",
-        errors,
-    );
+    errors.one_of("spec.sessionAffinity", spec.session_affinity.as_deref(), &["ClientIP", "None"]);
     validate_affinity(spec, errors);
 
     for (index, ip) in spec.external_ips.iter().flatten().enumerate() {
         errors.all_invalid(format_args!("spec.externalIPs[{index}]"), ip, names::endpoint_ip(ip));
     }
 
-    validate_one_of(
+    errors.one_of(
+        "spec.type",
         Some(spec.kind()),
         &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"],
-        "spec.type",
-        errors,
     );
     validate_node_ports(spec, errors);
     validate_unique_ports(ports, errors);
@@ -110,17 +103,12 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
             }
         }
 
-        validate_port_number(port.port, field.child("port"), errors);
-        validate_one_of(
-            port.protocol.as_deref(),
-            &["SCTP", "TCP", "UDP"],
-            field.child("protocol"),
-            errors,
-        );
+        errors.port_number(field.child("port"), port.port);
+        errors.one_of(field.child("protocol"), port.protocol.as_deref(), &["SCTP", "TCP", "UDP"]);
 
         match &port.target_port {
             Some(IntOrString::Int(number)) => {
-                validate_port_number(*number, field.child("targetPort"), errors)
+                errors.port_number(field.child("targetPort"), *number)
             }
             Some(IntOrString::String(name)) => {
                 errors.all_invalid(field.child("targetPort"), name, names::port_name(name));
@@ -163,14 +151,14 @@ fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
     let families = spec.ip_families.as_deref().unwrap_or_default();
     for (index, family) in families.iter().enumerate() {
         let field = format!("spec.ipFamilies[{index}]");
-        validate_one_of(Some(family), &["IPv4", "IPv6"], &field, errors);
+        errors.one_of(&field, Some(family), &["IPv4", "IPv6"]);
         if families[..index].contains(family) {
             errors.duplicate(field, family.as_str());
         }
     }
 
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
-    validate_one_of(spec.ip_family_policy.as_deref(), &policies, "spec.ipFamilyPolicy", errors);
+    errors.one_of("spec.ipFamilyPolicy", spec.ip_family_policy.as_deref(), &policies);
 }
 
 /// Node ports must be unique, and are forbidden for `ClusterIP`.
@@ -240,7 +228,7 @@ fn validate_traffic_policies(spec: &ServiceSpec, errors: &mut Errors) {
             let detail = "may only be set for externally-accessible services";
             errors.invalid("spec.externalTrafficPolicy", policy, detail);
         }
-        policy => validate_one_of(policy, &policies, "spec.externalTrafficPolicy", errors),
+        policy => errors.one_of("spec.externalTrafficPolicy", policy, &policies),
     }
 
     if spec.health_check_node_port.is_some_and(|port| port != 0) && !spec.needs_health_check() {
@@ -249,17 +237,7 @@ fn validate_traffic_policies(spec: &ServiceSpec, errors: &mut Errors) {
         errors.invalid("spec.healthCheckNodePort", json!(spec.health_check_node_port), detail);
     }
 
-    validate_one_of(
-        spec.internal_traffic_policy.as_deref(),
-        &policies,
-        "spec.internalTrafficPolicy",
-        errors,
-    );
+    errors.one_of("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_deref(), &policies);
     let distributions = ["PreferClose", "PreferSameZone", "PreferSameNode"];
-    validate_one_of(
-        spec.traffic_distribution.as_deref(),
-        &distributions,
-        "spec.trafficDistribution",
-        errors,
-    );
+    errors.one_of("spec.trafficDistribution", spec.traffic_distribution.as_deref(), &distributions);
 }
