@@ -12,7 +12,7 @@ use podlab_model::{Kind, Meta};
 use super::admission::{lookup, lookup_all};
 use super::conversion;
 use super::request::{Body, Request, Verb};
-use super::status::{Reason, Status};
+use super::status::Status;
 use super::stored::Stored;
 
 /// Replaces the request's kind with the one from the current definition.
@@ -41,11 +41,7 @@ pub(super) fn resolve_kind(
         kinds_of(definition).into_iter().find(|kind| kind.info().version == version)
     });
     let Some(Kind::Custom(kind)) = served else {
-        return Err(Box::new(Status::new(
-            404,
-            Reason::NotFound,
-            "the server could not find the requested resource",
-        )));
+        return Err(Box::new(Status::no_route()));
     };
 
     if request.verb == Verb::Create

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use podlab_model::{Kind, names};
 
-use super::status::{Details, FieldCause, Reason, Status};
+use super::status::{Details, FieldCause, Reason, Status, aggregate, group_kind};
 
 /// The validation errors of one object, in the order found.
 #[derive(Clone, Debug, Default)]
@@ -207,13 +207,12 @@ impl Errors {
     /// 422: `Pod "web" is invalid: …`.
     #[must_use]
     pub(super) fn into_status(self, kind: Kind, name: &str) -> Status {
-        let info = kind.info();
-        let group_kind = if info.group.is_empty() {
-            info.name.to_owned()
-        } else {
-            format!("{}.{}", info.name, info.group)
-        };
-        self.into_invalid(&group_kind, name)
+        self.into_invalid(&group_kind(kind), name)
+    }
+
+    /// Fails like `into_invalid` if there are errors, for a request body without a name.
+    pub(super) fn into_result(self, group_kind: &str) -> Result<(), Box<Status>> {
+        if self.is_empty() { Ok(()) } else { Err(Box::new(self.into_invalid(group_kind, ""))) }
     }
 
     /// 422 for something other than an object, such as a patch.
@@ -221,29 +220,17 @@ impl Errors {
     pub(super) fn into_invalid(self, group_kind: &str, name: &str) -> Status {
         let texts: Vec<_> =
             self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
-        let summary = match &texts[..] {
-            [only] => only.clone(),
-            _ => format!("[{}]", texts.join(", ")),
-        };
-
-        let mut status = Status::new(
-            422,
-            Reason::Invalid,
-            format!("{group_kind} \"{name}\" is invalid: {summary}"),
-        );
+        let message = format!("{group_kind} \"{name}\" is invalid: {}", aggregate(&texts));
 
         let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
-        let name = name.to_owned();
-        let group = group.to_owned();
-        let kind = kind.to_owned();
-        status.details = Some(Box::new(Details {
-            name,
-            group,
-            kind,
+        let details = Details {
+            name: name.to_owned(),
+            group: group.to_owned(),
+            kind: kind.to_owned(),
             causes: self.causes,
             ..Details::default()
-        }));
-        status
+        };
+        Status { details: Some(Box::new(details)), ..Status::new(422, Reason::Invalid, message) }
     }
 }
 

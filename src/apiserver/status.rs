@@ -148,6 +148,26 @@ impl Status {
         Self::new(404, Reason::NotFound, message).with_details(kind, name)
     }
 
+    /// 404 for a path that the server does not serve.
+    pub(crate) fn no_route() -> Self {
+        Self::new(404, Reason::NotFound, "the server could not find the requested resource")
+    }
+
+    /// 405.
+    pub(crate) fn method_not_allowed() -> Self {
+        let message = "the server does not allow this method on the requested resource";
+        Self::new(405, Reason::MethodNotAllowed, message)
+    }
+
+    /// 429 that tells the client to try again in a second.
+    pub(crate) fn retry_soon(message: &str) -> Self {
+        let details = Details { retry_after_seconds: Some(1), ..Details::default() };
+        Self {
+            details: Some(Box::new(details)),
+            ..Self::new(429, Reason::TooManyRequests, message)
+        }
+    }
+
     /// 409: `pods "web" already exists`.
     #[must_use]
     pub fn already_exists(kind: Kind, name: &str) -> Self {
@@ -265,6 +285,24 @@ impl Status {
         }
 
         value
+    }
+}
+
+/// Several messages as one. Source: `apimachinery/pkg/util/errors`, `Aggregate`.
+pub(crate) fn aggregate(messages: &[String]) -> String {
+    match messages {
+        [only] => only.clone(),
+        several => format!("[{}]", several.join(", ")),
+    }
+}
+
+/// `Deployment.apps`; for the core group, the kind alone.
+pub(crate) fn group_kind(kind: Kind) -> String {
+    let info = kind.info();
+    if info.group.is_empty() {
+        info.name.to_owned()
+    } else {
+        format!("{}.{}", info.name, info.group)
     }
 }
 

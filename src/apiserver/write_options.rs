@@ -8,7 +8,7 @@ use super::request::Verb;
 use super::status::Status;
 
 /// The longest name of a field manager. Source: `FieldManagerMaxLength`.
-const MANAGER_LENGTH_MAX: usize = 128;
+pub(crate) const MANAGER_LENGTH_MAX: usize = 128;
 /// In the order in which upstream lists them.
 const VALIDATIONS: [&str; 4] = ["", "Ignore", "Strict", "Warn"];
 const POLICIES: [&str; 4] = ["Foreground", "Background", "Orphan", "nil"];
@@ -51,10 +51,7 @@ impl WriteOptions<'_> {
             }
         }
 
-        if errors.is_empty() {
-            return Ok(());
-        }
-        Err(Box::new(errors.into_invalid(&format!("{name}.meta.k8s.io"), "")))
+        errors.into_result(&format!("{name}.meta.k8s.io"))
     }
 
     fn check_propagation(&self, errors: &mut Errors) {

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::status::Status;
+use crate::status::{Status, aggregate};
 use podlab_model::core::{Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, PodSpec};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::quantity::Quantity;
-use podlab_model::{Kind, Object, Pod, core};
+use podlab_model::{Object, Pod, core};
 
 use super::{AdmissionCtx, display_name, lookup_all};
 
@@ -105,14 +105,10 @@ pub(super) fn validate(object: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Bo
             _ => return Ok(()),
         }
 
-        let reason = match errors.as_slice() {
-            [] => continue,
-            [one] => one.clone(),
-            several => format!("[{}]", several.join(", ")),
-        };
-        let kind =
-            if matches!(object, Object::Pod(_)) { Kind::Pod } else { Kind::PersistentVolumeClaim };
-        return Err(Box::new(Status::forbidden(kind, display_name(object.meta()), &reason)));
+        if !errors.is_empty() {
+            let name = display_name(object.meta());
+            return Err(Box::new(Status::forbidden(object.kind(), name, &aggregate(&errors))));
+        }
     }
     Ok(())
 }

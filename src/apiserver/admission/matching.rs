@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::status::aggregate;
 use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{
@@ -171,11 +172,7 @@ pub(super) fn matches_conditions(
         }
     }
 
-    match errors.as_slice() {
-        [] => Ok(true),
-        [one] => Err(one.clone()),
-        several => Err(format!("[{}]", several.join(", "))),
-    }
+    if errors.is_empty() { Ok(true) } else { Err(aggregate(&errors)) }
 }
 
 /// The CEL variables `object`, `oldObject` and `request`.

@@ -36,6 +36,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Resource};
 
 use super::authorization::Authorizer;
+use super::registry::display_name;
 use super::request::{Request, Subresource, Verb};
 use super::status::Status;
 use super::storage_key;
@@ -281,16 +282,6 @@ pub(super) fn lookup<R: Resource>(
 pub(super) fn lookup_all<R: Resource>(store: &Store<Stored>, namespace: &str) -> Vec<Arc<R>> {
     let range = storage_key::range(R::KIND, namespace);
     store.iter(&range).filter_map(|entry| Stored::read_as::<R>(entry)).collect()
-}
-
-/// The name for error messages: the `generateName` prefix if the name has not been generated yet.
-fn display_name(meta: &podlab_model::metav1::ObjectMeta) -> &str {
-    use podlab_model::Meta;
-    if meta.name().is_empty() {
-        meta.generate_name.as_deref().unwrap_or_default()
-    } else {
-        meta.name()
-    }
 }
 
 fn is_create(request: &Request) -> bool {

@@ -2,6 +2,7 @@
 //!
 //! Source: `plugin/pkg/admission/priority/admission.go`.
 
+use crate::registry::SYSTEM_CLASSES;
 use crate::request::{Request, Verb};
 use crate::status::Status;
 use podlab_model::scheduling::PriorityClass;
@@ -10,8 +11,6 @@ use podlab_model::{Kind, Meta, Pod};
 use super::{AdmissionCtx, display_name, lookup, lookup_all};
 
 const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
-/// The classes that every cluster has. Source: `pkg/apis/scheduling/v1/helpers.go`.
-const SYSTEM_CLASSES: [&str; 2] = ["system-node-critical", "system-cluster-critical"];
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     let class_name = pod.spec.priority_class_name.clone().filter(|name| !name.is_empty());
@@ -80,7 +79,9 @@ pub(super) fn validate_class(
 
 /// Source: `pkg/registry/scheduling/priorityclass/storage/storage.go`, `Delete`.
 pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
-    if request.kind == Kind::PriorityClass && SYSTEM_CLASSES.contains(&&*request.name) {
+    if request.kind == Kind::PriorityClass
+        && SYSTEM_CLASSES.iter().any(|(name, ..)| **name == *request.name)
+    {
         let reason = "this is a system priority class and cannot be deleted";
         return Err(Box::new(Status::forbidden(Kind::PriorityClass, &request.name, reason)));
     }

@@ -3,6 +3,7 @@
 //!
 //! Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 
+use crate::registry::pod::is_mirror;
 use crate::request::Request;
 use crate::status::{Reason, Status};
 use podlab_engine::Stream;
@@ -12,7 +13,7 @@ use podlab_model::core::{
     ServiceAccountTokenProjection, Volume, VolumeMount, VolumeProjection,
 };
 use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
 
@@ -24,17 +25,10 @@ const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 const TOKEN_SECONDS: i64 = 60 * 60 + 7;
 /// File mode in the token volume. Source: `ProjectedVolumeSourceDefaultMode`.
 const MODE: i32 = 0o644;
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     // A mirror Pod only reports what a kubelet runs from a file, so its spec is left alone.
-    let is_mirror = pod
-        .metadata
-        .common()
-        .annotations
-        .as_ref()
-        .is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
-    if is_mirror {
+    if is_mirror(pod) {
         return Ok(());
     }
 

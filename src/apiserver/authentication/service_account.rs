@@ -6,6 +6,8 @@ use std::sync::Arc;
 
 use podlab_model::names;
 
+use crate::request::User;
+
 const PREFIX: &str = "system:serviceaccount:";
 
 /// `system:serviceaccount:NAMESPACE:NAME`.
@@ -27,4 +29,12 @@ pub(crate) fn split_user_name(user: &str) -> Option<(&str, &str)> {
     let is_valid =
         names::dns1123_label(namespace).is_empty() && names::dns1123_subdomain(name).is_empty();
     is_valid.then_some((namespace, name))
+}
+
+/// The user that a ServiceAccount authenticates as, without a UID.
+#[must_use]
+pub(crate) fn user(namespace: &str, name: &str) -> User {
+    let mut groups = groups_of(namespace);
+    groups.push(User::AUTHENTICATED.into());
+    User { name: user_name(namespace, name).into(), groups, ..User::default() }
 }

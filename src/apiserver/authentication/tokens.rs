@@ -20,13 +20,14 @@ use podlab_model::jwt::{
 use podlab_model::{Kind, Meta, Object, Pod, Resource, time};
 
 use super::ISSUER;
-use super::service_account::{groups_of, user_name};
+use super::service_account::{self, user_name};
 
 /// Source: `MinTokenAgeSec`, `SetDefaults_TokenRequestSpec`.
 const TTL_SECONDS_MIN: i64 = 600;
 const DEFAULT_TTL_SECONDS: i64 = 3600;
 const TTL_SECONDS_MAX: i64 = 1 << 32;
 
+const INVALIDATED: &str = "[invalid bearer token, service account token has been invalidated]";
 const PRIVATE_CLAIM: &str = "kubernetes.io";
 const EXTRA_PREFIX: &str = "authentication.kubernetes.io/";
 
@@ -163,11 +164,7 @@ fn validate_ttl(ttl: i64) -> Result<(), Box<Status>> {
         );
     }
 
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(Box::new(errors.into_invalid("TokenRequest.authentication.k8s.io", "")))
-    }
+    errors.into_result("TokenRequest.authentication.k8s.io")
 }
 
 fn find(
@@ -265,17 +262,10 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         object.is_some_and(|object| object.uid() == uid)
     };
     if !still_exists(Kind::ServiceAccount, &name, &uid) {
-        return Err("[invalid bearer token, service account token has been invalidated]".into());
+        return Err(INVALIDATED.into());
     }
 
-    let mut groups = groups_of(&namespace);
-    groups.push(User::AUTHENTICATED.into());
-    let mut user = User {
-        name: user_name(&namespace, &name).into(),
-        groups,
-        uid: uid.as_str().into(),
-        ..User::default()
-    };
+    let mut user = User { uid: uid.into(), ..service_account::user(&namespace, &name) };
 
     let mut add_extra = |key: &str, value: &str| {
         drop(user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]))
@@ -290,7 +280,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         // A Pod-bound token names the node but is not bound to it.
         let is_binding = field != "node" || private["pod"].is_null();
         if is_binding && !still_exists(kind, &name, &uid) {
-            return Err("[invalid bearer token, service account token has been invalidated]".into());
+            return Err(INVALIDATED.into());
         }
         if field != "secret" {
             add_extra(&format!("{field}-name"), &name);
@@ -310,17 +300,15 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
         secret.as_ref().and_then(Secret::of).filter(|secret| !secret.metadata.is_terminating());
     let stored = secret.and_then(|secret| secret.data.as_ref()?.get("token"));
     if stored.is_none_or(|stored| stored.0 != token.as_bytes()) {
-        return Err("[invalid bearer token, service account token has been invalidated]".into());
+        return Err(INVALIDATED.into());
     }
 
     let account = find(Kind::ServiceAccount, namespace, name, store).ok();
     if account.is_none_or(|account| account.uid() != uid) {
-        return Err("[invalid bearer token, service account token has been invalidated]".into());
+        return Err(INVALIDATED.into());
     }
 
-    let mut groups = groups_of(namespace);
-    groups.push(User::AUTHENTICATED.into());
-    Ok(User { name: user_name(namespace, name).into(), groups, uid: uid.into(), ..User::default() })
+    Ok(User { uid: uid.into(), ..service_account::user(namespace, name) })
 }
 
 /// `["a" "b"]`, as Go prints lists.

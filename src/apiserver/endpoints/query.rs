@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
+use crate::field_errors::Errors;
 use crate::request::VersionMatch;
 use crate::{
-    DeleteOptions, Details, ExecOptions, FieldCause, FieldValidation, LogOptions, Options,
-    Propagation, Reason, Status, Verb, WriteOptions,
+    DeleteOptions, ExecOptions, FieldValidation, LogOptions, Options, Propagation, Status, Verb,
+    WriteOptions,
 };
 
 use super::path::percent_decode;
@@ -130,16 +131,9 @@ impl Query {
             "Exact" => Ok(Some(VersionMatch::Exact)),
             "NotOlderThan" => Ok(Some(VersionMatch::NotOlderThan)),
             other => {
-                let supported = "supported values: \"Exact\", \"NotOlderThan\", \"\"";
-                let message = format!("Unsupported value: \"{other}\": {supported}");
-                let field = "resourceVersionMatch".to_owned();
-                let why = format!("ListOptions.meta.k8s.io \"\" is invalid: {field}: {message}");
-                let cause = FieldCause { reason: "FieldValueNotSupported".into(), message, field };
-                let group = "meta.k8s.io".into();
-                let kind = "ListOptions".into();
-                let details = Details { group, kind, causes: vec![cause], ..Details::default() };
-                let status = Status::new(422, Reason::Invalid, why);
-                Err(Box::new(Status { details: Some(Box::new(details)), ..status }))
+                let mut errors = Errors::default();
+                errors.unsupported("resourceVersionMatch", other, &["Exact", "NotOlderThan", ""]);
+                Err(Box::new(errors.into_invalid("ListOptions.meta.k8s.io", "")))
             }
         }
     }

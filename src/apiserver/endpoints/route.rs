@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use crate::{Body, Credentials, Reason, Request, Status, Subresource, Verb};
+use crate::{Body, Credentials, Request, Status, Subresource, Verb};
 use podlab_model::Kind;
 
 use super::accept::{Accept, Encoding};
@@ -38,8 +38,7 @@ impl Route {
             "DELETE" if is_collection => Verb::DeleteCollection,
             "DELETE" => Verb::Delete,
             _ => {
-                let message = "the server does not allow this method on the requested resource";
-                return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
+                return Err(Box::new(Status::method_not_allowed()));
             }
         })
     }

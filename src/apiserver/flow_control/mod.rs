@@ -22,7 +22,7 @@ use podlab_etcd::Store;
 
 use crate::authorization::Attributes;
 use crate::effect::Inbound;
-use crate::status::{Details, Reason, Status};
+use crate::status::Status;
 use crate::stored::Stored;
 use configuration::Configuration;
 use work::Work;
@@ -180,7 +180,5 @@ impl FlowControl {
 /// As client-go words the server's plain-text response.
 fn too_many_requests() -> Box<Status> {
     let message = "the server has received too many requests and has asked us to try again later";
-    let mut status = Status::new(429, Reason::TooManyRequests, message);
-    status.details = Some(Box::new(Details { retry_after_seconds: Some(1), ..Details::default() }));
-    Box::new(status)
+    Box::new(Status::retry_soon(message))
 }

@@ -61,6 +61,15 @@ pub(crate) fn generate_name(prefix: &str, random: &mut Stream) -> String {
     [&prefix[..end], &random.name_suffix(GENERATED_SUFFIX_LENGTH)].concat()
 }
 
+/// The name for error messages: the `generateName` prefix if the name has not been generated yet.
+pub(crate) fn display_name(meta: &ObjectMeta) -> &str {
+    if meta.name().is_empty() {
+        meta.generate_name.as_deref().unwrap_or_default()
+    } else {
+        meta.name()
+    }
+}
+
 pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
     let meta = object.meta();
     if let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty()) {

@@ -107,12 +107,13 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_model::apps::StatefulSet;
 use podlab_model::feature_gates::FeatureGates;
-use podlab_model::{Meta, Object, Resource, names, with_kinds};
+use podlab_model::{Object, Resource, names, with_kinds};
 
 use super::field_errors::Errors;
 use super::status::Status;
 
-pub(super) use metadata::{fill_for_create, generate_name};
+pub(super) use metadata::{display_name, fill_for_create, generate_name};
+pub(super) use pod_template::Template;
 pub(super) use priority_class::SYSTEM_CLASSES;
 pub(super) use service::ServiceSpecExt;
 
@@ -302,13 +303,7 @@ fn into_result(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
         return Ok(());
     }
 
-    let meta = object.meta();
-    let name = if meta.name().is_empty() {
-        meta.generate_name.as_deref().unwrap_or_default()
-    } else {
-        meta.name()
-    };
-    Err(Box::new(errors.into_status(object.kind(), name)))
+    Err(Box::new(errors.into_status(object.kind(), display_name(object.meta()))))
 }
 
 /// Whether an update of this kind must specify a resourceVersion.

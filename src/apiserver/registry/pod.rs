@@ -12,10 +12,11 @@ use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus,
     Toleration,
 };
-use podlab_model::{LazyPodStatus, Pod, time};
+use podlab_model::{LazyPodStatus, Meta, Pod, time};
 
 use super::{Strategy, internal_form, pod_spec, pod_subresources, qos, resources};
 
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than `spec.containers[*].image`,\
     `spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),\
     `spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
@@ -286,4 +287,13 @@ fn validate_node_affinity_update(
             errors.invalid(format_args!("{field}[{index}]"), serde_json::json!(new), detail);
         }
     }
+}
+
+/// Whether this is the mirror Pod by which a kubelet reports a static Pod.
+pub(crate) fn is_mirror(pod: &Pod) -> bool {
+    pod.metadata
+        .common()
+        .annotations
+        .as_ref()
+        .is_some_and(|all| all.contains_key(MIRROR_ANNOTATION))
 }

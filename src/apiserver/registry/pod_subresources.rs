@@ -16,8 +16,6 @@ use podlab_model::{Meta, Object, Pod};
 use super::{internal_form, pod_spec, qos, resources};
 
 type ResourceList = BTreeMap<String, WireQuantity>;
-/// Marks the mirror Pod of a static Pod.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 /// The stored Pod with the ephemeral containers that were sent.
 ///
@@ -81,7 +79,7 @@ fn copy_resources(into: &mut [Container], sent: &[Container]) {
 
 /// Source: `ValidatePodResize`.
 fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
-    if old.metadata.annotation(MIRROR_ANNOTATION).is_some() {
+    if super::pod::is_mirror(old) {
         errors.forbidden("", "static pods cannot be resized");
         return;
     }
@@ -187,10 +185,8 @@ fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<St
 pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
     container.termination_message_policy.get_or_insert_with(|| "File".into());
-    let is_latest = pod_spec::is_latest(container.image.as_deref().unwrap_or_default());
-    container
-        .image_pull_policy
-        .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+    let image = container.image.as_deref();
+    container.image_pull_policy.get_or_insert_with(|| pod_spec::default_pull_policy(image));
 }
 
 fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {

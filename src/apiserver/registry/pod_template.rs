@@ -1,12 +1,48 @@
 //! Pod templates of workloads, and the PodTemplate kind.
 
+use std::sync::LazyLock;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::core::{PodTemplate, PodTemplateSpec};
-use podlab_model::metav1::LabelSelector;
+use podlab_model::Object;
+use podlab_model::core::{PodSpec, PodTemplate, PodTemplateSpec};
+use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::selector::{Labels, Selector};
 
 use super::{Strategy, label_selector, pod_spec};
+
+/// The Pod template of a workload.
+pub(crate) struct Template<'a> {
+    /// Its field path in the workload.
+    pub(crate) path: &'static str,
+    pub(crate) meta: &'a ObjectMeta,
+    pub(crate) spec: &'a PodSpec,
+}
+
+impl<'a> Template<'a> {
+    /// `None` for a kind without a template, and for a template without a spec.
+    pub(crate) fn of(object: &'a Object) -> Option<Self> {
+        const PATH: &str = "spec.template";
+        static NO_METADATA: LazyLock<ObjectMeta> = LazyLock::new(ObjectMeta::default);
+
+        let (path, template) = match object {
+            Object::ReplicationController(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
+            Object::ReplicaSet(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
+            Object::Deployment(one) => (PATH, &one.spec.as_ref()?.template),
+            Object::DaemonSet(one) => (PATH, &one.spec.as_ref()?.template),
+            Object::StatefulSet(one) => (PATH, &one.spec.as_ref()?.template),
+            Object::Job(one) => (PATH, &one.spec.as_ref()?.template),
+            Object::CronJob(one) => {
+                ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template)
+            }
+            Object::PodTemplate(one) => ("template", one.template.as_ref()?),
+            _ => return None,
+        };
+
+        let meta = template.metadata.as_ref().unwrap_or(&NO_METADATA);
+        Some(Self { path, meta, spec: template.spec.as_ref()? })
+    }
+}
 
 pub(super) fn set_defaults(template: &mut PodTemplateSpec) {
     if let Some(spec) = &mut template.spec {

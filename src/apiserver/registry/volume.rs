@@ -7,7 +7,7 @@ use crate::field_path::Path;
 use podlab_model::core::{Container, DownwardAPIVolumeFile, KeyToPath, Volume};
 use podlab_model::names;
 
-use super::pod_spec::environment;
+use super::pod_spec::{default_pull_policy, environment};
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;
@@ -47,10 +47,7 @@ pub(super) fn set_defaults(volume: &mut Volume) {
         config_map.default_mode.get_or_insert(DEFAULT_MODE);
     }
     if let Some(image) = &mut volume.image {
-        let is_latest = super::pod_spec::is_latest(image.reference.as_deref().unwrap_or_default());
-        image
-            .pull_policy
-            .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+        image.pull_policy.get_or_insert_with(|| default_pull_policy(image.reference.as_deref()));
     }
     if let Some(host_path) = &mut volume.host_path {
         host_path.type_.get_or_insert_default();

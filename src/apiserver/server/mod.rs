@@ -38,7 +38,7 @@ use super::options::ServerOptions;
 use super::pack_queue::PackQueue;
 use super::pod_interner::PodInterner;
 use super::request::{CallId, Caller, Payload, Subresource, Verb};
-use super::status::{Details, Reason, Status};
+use super::status::{Reason, Status};
 use super::stored::Stored;
 use super::verbs;
 use super::verbs::review::ReviewCtx;
@@ -416,21 +416,13 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
     let subresource = authorization::subresource_name(request.subresource);
     let info = request.kind.info();
     if !subresource.is_empty() && !info.subresources.contains(&subresource) {
-        return Err(Box::new(Status::new(
-            404,
-            Reason::NotFound,
-            "the server could not find the requested resource",
-        )));
+        return Err(Box::new(Status::no_route()));
     }
 
     let lacks_namespace =
         request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
     if lacks_namespace && request.verb != Verb::Create {
-        return Err(Box::new(Status::new(
-            404,
-            Reason::NotFound,
-            "the server could not find the requested resource",
-        )));
+        return Err(Box::new(Status::no_route()));
     }
 
     let needs_name =
@@ -440,8 +432,7 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
         request.kind.is_namespaced() && (needs_name || request.verb == Verb::Create);
     if (needs_name && request.name.is_empty()) || (needs_namespace && request.namespace.is_empty())
     {
-        let message = "the server does not allow this method on the requested resource";
-        return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
+        return Err(Box::new(Status::method_not_allowed()));
     }
     Ok(())
 }
@@ -453,9 +444,7 @@ fn etcd_status(error: EtcdError) -> Box<Status> {
 
 /// 429 while the cache is not filled yet.
 fn initializing() -> Box<Status> {
-    let mut status = Status::new(429, Reason::TooManyRequests, "storage is (re)initializing");
-    status.details = Some(Box::new(Details { retry_after_seconds: Some(1), ..Details::default() }));
-    Box::new(status)
+    Box::new(Status::retry_soon("storage is (re)initializing"))
 }
 
 #[cfg(test)]

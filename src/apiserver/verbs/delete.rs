@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use crate::allocation::AllocationChanges;
 use crate::request::{Body, DeleteOptions, Payload, Propagation, Subresource};
-use crate::status::{Details, Reason, Status};
+use crate::status::{Details, Reason, Status, group_kind};
 use crate::stored::{Record, Stored};
 use crate::{admission, storage_key};
 use podlab_engine::SimDuration;
@@ -227,12 +227,7 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
 /// Unlike other conflicts, the message names the kind rather than the resource. Source:
 /// `rest.BeforeDelete`.
 fn precondition_failed(key: &ObjectKey, reason: &str) -> Box<Status> {
-    let info = key.kind.info();
-    let kind = if info.group.is_empty() {
-        info.name.to_owned()
-    } else {
-        format!("{}.{}", info.name, info.group)
-    };
+    let kind = group_kind(key.kind);
     let message = format!("Operation cannot be fulfilled on {kind} \"{}\": {reason}", key.name);
     Box::new(Status { message, ..Status::conflict(key.kind, &key.name, reason) })
 }

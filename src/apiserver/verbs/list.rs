@@ -80,11 +80,7 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
         errors.forbidden(field, "resourceVersionMatch is forbidden when continue is provided");
     }
 
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(Box::new(errors.into_invalid("ListOptions.meta.k8s.io", "")))
-    }
+    errors.into_result("ListOptions.meta.k8s.io")
 }
 
 /// Reads the objects that a request selects.

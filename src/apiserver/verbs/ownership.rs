@@ -6,13 +6,11 @@ use crate::authorization::subresource_name;
 use crate::managed_fields::{Managers, Ownership, Submitted, SubmittedManagers, Writer};
 use crate::request::Subresource;
 use crate::stored::Stored;
+use crate::write_options::MANAGER_LENGTH_MAX;
 use podlab_etcd::KeyValue;
 use podlab_model::{Meta, Object};
 
 use super::WriteCtx;
-
-/// Source: `FieldManagerMaxLength`.
-const MANAGER_LENGTH_MAX: usize = 128;
 
 impl WriteCtx<'_> {
     /// The request's `fieldManager`, or else the user agent up to the first `/`.

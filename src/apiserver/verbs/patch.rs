@@ -10,6 +10,7 @@ use crate::field_errors::Errors;
 use crate::request::{Body, FieldValidation, Options, PatchType, Subresource};
 use crate::status::{Details, Reason, Status};
 use crate::stored::Stored;
+use crate::write_options::MANAGER_LENGTH_MAX;
 use crate::{decode, go_json, registry};
 use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
@@ -20,8 +21,6 @@ use podlab_printers::manifest;
 
 use super::{CurrentEntry, Step, WriteCtx, apply, object_of, update};
 
-/// The longest name of a field manager. Source: `FieldManagerMaxLength`.
-const MANAGER_LENGTH_MAX: usize = 128;
 /// Source: `maxJSONPatchOperations`.
 const OPERATIONS_MAX: usize = 10_000;
 
@@ -242,11 +241,7 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
         errors.too_long("fieldManager", MANAGER_LENGTH_MAX);
     }
 
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(Box::new(errors.into_invalid("PatchOptions.meta.k8s.io", "")))
-    }
+    errors.into_result("PatchOptions.meta.k8s.io")
 }
 
 /// Custom objects have no merge keys. Source: `negotiation.NewUnsupportedMediaTypeError`.

@@ -15,6 +15,7 @@ mod restricted;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::field_errors::Errors;
+use crate::registry::Template;
 use crate::status::Status;
 use podlab_model::core::{Container, Namespace, PodSpec};
 use podlab_model::metav1::ObjectMeta;
@@ -101,28 +102,10 @@ fn namespace_policy(ctx: &AdmissionCtx<'_>) -> Option<Policy> {
 
 /// The metadata and spec of a Pod, or of a workload's Pod template.
 fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
-    let template = match object {
-        Object::Pod(pod) => return Some((&pod.metadata, &pod.spec)),
-        Object::PodTemplate(workload) => workload.template.as_ref(),
-        Object::ReplicationController(workload) => {
-            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
-        }
-        Object::ReplicaSet(workload) => {
-            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
-        }
-        Object::Deployment(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::DaemonSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::StatefulSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::Job(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::CronJob(workload) => {
-            workload.spec.job_template.spec.as_ref().map(|spec| &spec.template)
-        }
-        _ => None,
-    }?;
-
-    static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
-        std::sync::LazyLock::new(ObjectMeta::default);
-    Some((template.metadata.as_ref().unwrap_or(&NO_METADATA), template.spec.as_ref()?))
+    match object {
+        Object::Pod(pod) => Some((&pod.metadata, &pod.spec)),
+        _ => Template::of(object).map(|template| (template.meta, template.spec)),
+    }
 }
 
 /// Whether a Pod update needs to be evaluated. Source: `isSignificantPodUpdate`.

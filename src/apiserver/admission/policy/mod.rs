@@ -8,8 +8,8 @@ mod params;
 
 use serde_json::{Value, json};
 
+use crate::authentication::service_account;
 use crate::authorization::{self, Decision};
-use crate::request::User;
 use crate::status::{FieldCause, Reason, Status};
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
@@ -211,11 +211,10 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
         let Some(check) = rights.take_pending() else { return computed };
 
         // The check is for the requester, unless the expression names a ServiceAccount.
-        let account = check.account.split_once(':').map(|(namespace, name)| {
-            let namespace_group = format!("system:serviceaccounts:{namespace}");
-            let groups = ["system:serviceaccounts", namespace_group.as_str(), User::AUTHENTICATED];
-            User::new(&format!("system:serviceaccount:{namespace}:{name}"), &groups)
-        });
+        let account = check
+            .account
+            .split_once(':')
+            .map(|(namespace, name)| service_account::user(namespace, name));
 
         let attributes = authorization::Attributes {
             user: account.as_ref().unwrap_or(&ctx.request.user),

@@ -4,18 +4,12 @@
 use podlab_model::core::{Container, PodSpec, Volume, VolumeProjection};
 use podlab_model::{Kind, Meta, Pod};
 
-/// Mirror Pods grant no access, because kubelets create them. Source: `Graph.AddPod`.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+use crate::registry::pod::is_mirror;
 
 /// Whether a Pod names an object of its namespace.
 pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
-    if pod
-        .metadata
-        .common()
-        .annotations
-        .as_ref()
-        .is_some_and(|annotations| annotations.contains_key(MIRROR_ANNOTATION))
-    {
+    // Mirror Pods grant no access, because kubelets create them. Source: `Graph.AddPod`.
+    if is_mirror(pod) {
         return false;
     }
 

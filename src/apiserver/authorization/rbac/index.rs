@@ -3,15 +3,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::admission::{lookup, lookup_all};
+use crate::authentication::service_account;
 use crate::authorization::{Attributes, Decision};
 use crate::request::User;
-use crate::storage_key;
+use crate::status::aggregate;
 use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::rbac::{
     ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
 };
-use podlab_model::{Kind, Meta, Resource};
+use podlab_model::{Kind, Meta};
 
 use super::rule;
 
@@ -52,24 +54,17 @@ impl Index {
     #[must_use]
     pub fn from_store(store: &Store<Stored>) -> Self {
         let mut index = Self::default();
-        for_each_object(store, Kind::ClusterRoleBinding, |binding: &Arc<ClusterRoleBinding>| {
+        for binding in lookup_all::<ClusterRoleBinding>(store, "") {
             let text = format!("ClusterRoleBinding \"{}\"", binding.metadata.name());
             index.add(None, text, &binding.role_ref, binding.subjects.as_deref(), store);
-        });
+        }
 
-        for_each_object(store, Kind::RoleBinding, |binding: &Arc<RoleBinding>| {
-            let name = binding.metadata.name();
+        for binding in lookup_all::<RoleBinding>(store, "") {
             let namespace = binding.metadata.namespace();
-            let text = format!("RoleBinding \"{name}/{namespace}\"");
-            index.add(
-                Some(namespace.into()),
-                text,
-                &binding.role_ref,
-                binding.subjects.as_deref(),
-                store,
-            );
-        });
-
+            let text = format!("RoleBinding \"{}/{namespace}\"", binding.metadata.name());
+            let subjects = binding.subjects.as_deref();
+            index.add(Some(namespace.into()), text, &binding.role_ref, subjects, store);
+        }
         index
     }
 
@@ -233,23 +228,10 @@ pub fn referenced_rules(
 
 fn resolve_role(role: &RoleRef, namespace: &str, store: &Store<Stored>) -> Rules {
     if role.kind == "Role" {
-        let found = get::<Role>(store, namespace, &role.name);
+        let found = lookup::<Role>(store, namespace, &role.name);
         found.map_or(Rules::Missing, Rules::Role)
     } else {
-        get::<ClusterRole>(store, "", &role.name).map_or(Rules::Missing, Rules::ClusterRole)
-    }
-}
-
-fn get<R: Resource>(store: &Store<Stored>, namespace: &str, name: &str) -> Option<Arc<R>> {
-    let entry = store.get(&storage_key::for_object(R::KIND, namespace, name))?;
-    Stored::read_as::<R>(entry)
-}
-
-fn for_each_object<R: Resource>(store: &Store<Stored>, kind: Kind, mut visit: impl FnMut(&Arc<R>)) {
-    for entry in store.iter(&storage_key::range(kind, "")) {
-        if let Some(object) = Stored::read_as::<R>(entry) {
-            visit(&object);
-        }
+        lookup::<ClusterRole>(store, "", &role.name).map_or(Rules::Missing, Rules::ClusterRole)
     }
 }
 
@@ -261,17 +243,9 @@ fn subject_key(subject: &Subject, namespace: &str) -> Option<SubjectKey> {
         "ServiceAccount" => {
             let own =
                 subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(namespace);
-            let name = format!("system:serviceaccount:{own}:{}", subject.name);
+            let name = service_account::user_name(own, &subject.name);
             (!own.is_empty()).then(|| SubjectKey::User(name.into()))
         }
         _ => None,
-    }
-}
-
-/// Several errors as one. Source: `apimachinery/pkg/util/errors`, `Aggregate`.
-fn aggregate(errors: &[String]) -> String {
-    match errors {
-        [one] => one.clone(),
-        several => format!("[{}]", several.join(", ")),
     }
 }

@@ -33,14 +33,8 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
 }
 
 fn default_container(container: &mut Container, host_network: bool) {
-    // What `latest` names can change at any time, so it is pulled for every start.
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
-        let policy = if is_latest(container.image.as_deref().unwrap_or_default()) {
-            "Always"
-        } else {
-            "IfNotPresent"
-        };
-        container.image_pull_policy = Some(policy.into());
+        container.image_pull_policy = Some(default_pull_policy(container.image.as_deref()));
     }
 
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
@@ -62,8 +56,13 @@ fn default_container(container: &mut Container, host_network: bool) {
     probe::set_defaults(container);
 }
 
+/// What `latest` names can change at any time, so such an image is pulled for every start.
+pub(in crate::registry) fn default_pull_policy(image: Option<&str>) -> String {
+    if is_latest(image.unwrap_or_default()) { "Always" } else { "IfNotPresent" }.into()
+}
+
 /// Whether an image is named without a tag or digest, or with the tag `latest`.
-pub(in crate::registry) fn is_latest(image: &str) -> bool {
+fn is_latest(image: &str) -> bool {
     let name = image.rsplit('/').next().unwrap_or_default();
     match (name.split_once('@'), name.split_once(':')) {
         (Some(_), _) => false,

@@ -8,9 +8,11 @@ mod pod;
 
 use std::sync::Arc;
 
-use podlab_model::core::{PersistentVolume, PodTemplateSpec, Service};
+use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Meta, Object, names};
+
+use super::Template;
 
 /// The warnings about a new object, or (with `old`) about a change.
 #[must_use]
@@ -29,36 +31,13 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
         _ if is_unchanged => {}
         _ => {
-            if let Some((path, template)) = pod_template(object) {
-                static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
-                    std::sync::LazyLock::new(ObjectMeta::default);
-                let meta = template.metadata.as_ref().unwrap_or(&NO_METADATA);
-                if let Some(spec) = &template.spec {
-                    pod::collect(path, meta, spec, &mut warnings);
-                }
+            if let Some(template) = Template::of(object) {
+                pod::collect(template.path, template.meta, template.spec, &mut warnings);
             }
         }
     }
 
     warnings.into_iter().map(Into::into).collect()
-}
-
-/// The field path and the Pod template of a workload.
-fn pod_template(object: &Object) -> Option<(&'static str, &PodTemplateSpec)> {
-    const PATH: &str = "spec.template";
-    Some(match object {
-        Object::ReplicationController(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
-        Object::ReplicaSet(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
-        Object::Deployment(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::DaemonSet(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::StatefulSet(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::Job(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::CronJob(one) => {
-            ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template)
-        }
-        Object::PodTemplate(one) => ("template", one.template.as_ref()?),
-        _ => return None,
-    })
 }
 
 /// Names that become host names should be DNS labels.

@@ -23,7 +23,7 @@ pub(super) fn review_self(
     let action = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
     let mut errors = Errors::default();
     validate_action(action, &mut errors);
-    into_result(errors, "SelfSubjectAccessReview")?;
+    errors.into_result("SelfSubjectAccessReview.authorization.k8s.io")?;
     review.status = Some(evaluate(&ctx.request.user, action, ctx));
     Ok(())
 }
@@ -41,7 +41,7 @@ pub(super) fn review_subject(
     if name.is_empty() && spec.groups.as_ref().is_none_or(Vec::is_empty) {
         errors.invalid("spec.user", name, "at least one of user or group must be specified");
     }
-    into_result(errors, kind)?;
+    errors.into_result(&format!("{kind}.authorization.k8s.io"))?;
 
     let texts = |texts: &Vec<String>| texts.iter().map(|text| Arc::from(text.as_str())).collect();
     let extra = spec
@@ -89,14 +89,6 @@ fn validate_action(action: Action<'_>, errors: &mut Errors) {
         ),
         (None, None) => errors.invalid("spec.resourceAttributes", serde_json::Value::Null, ONE_OF),
         _ => {}
-    }
-}
-
-fn into_result(errors: Errors, kind: &str) -> Result<(), Box<Status>> {
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(Box::new(errors.into_invalid(&format!("{kind}.authorization.k8s.io"), "")))
     }
 }
 

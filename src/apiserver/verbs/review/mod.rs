@@ -12,7 +12,7 @@ use crate::authentication::Tokens;
 use crate::authorization::{Attributes, Authorizer};
 use crate::decode;
 use crate::request::{Payload, Request, Verb};
-use crate::status::{Reason, Status};
+use crate::status::Status;
 use crate::stored::Stored;
 use podlab_engine::SimTime;
 use podlab_etcd::Store;
@@ -37,8 +37,7 @@ pub(crate) fn handle(
     warnings: &mut Vec<Arc<str>>,
 ) -> Result<Payload, Box<Status>> {
     if ctx.request.verb != Verb::Create {
-        let message = "the server does not allow this method on the requested resource";
-        return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
+        return Err(Box::new(Status::method_not_allowed()));
     }
 
     let mut object = decode::object(ctx.request, warnings)?;
