@@ -177,6 +177,7 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
         }
     }
 
-    (object.metadata.labels, object.metadata.annotations) = (after.labels, after.annotations);
+    object.metadata.labels = after.labels;
+    object.metadata.annotations = after.annotations;
     Ok(object.into())
 }

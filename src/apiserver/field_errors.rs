@@ -96,10 +96,9 @@ impl Errors {
     }
 
     pub(super) fn append(&mut self, other: Self) {
-        other
-            .causes
-            .into_iter()
-            .for_each(|cause| self.add(&cause.reason, cause.field, cause.message));
+        for cause in other.causes {
+            self.add(&cause.reason, cause.field, cause.message);
+        }
     }
 
     /// One `Invalid value` for each of `messages`.

@@ -62,12 +62,8 @@ impl<'a> Attributes<'a> {
         if !self.request.name.is_empty() {
             return &self.request.name;
         }
-        let name_len = |value: &'_ Value| value["metadata"]["name"].as_str().map(str::len);
-        match (name_len(&self.object), name_len(&self.old)) {
-            (Some(_), _) => self.object["metadata"]["name"].as_str().unwrap_or_default(),
-            (None, Some(_)) => self.old["metadata"]["name"].as_str().unwrap_or_default(),
-            _ => "",
-        }
+        let old_name = self.old["metadata"]["name"].as_str();
+        self.object["metadata"]["name"].as_str().or(old_name).unwrap_or_default()
     }
 
     /// The name for error messages: the `generateName` prefix if the name has not been generated
@@ -122,12 +118,13 @@ impl<'a> Attributes<'a> {
     }
 
     fn options(&self) -> Value {
-        let (kind, options) = match self.operation {
-            "CREATE" => ("CreateOptions", &self.request.options),
-            "DELETE" => ("DeleteOptions", &self.request.options),
+        let options = &self.request.options;
+        let kind = match self.operation {
+            "CREATE" => "CreateOptions",
+            "DELETE" => "DeleteOptions",
             "CONNECT" => return Value::Null,
-            _ if self.request.verb == Verb::Patch => ("PatchOptions", &self.request.options),
-            _ => ("UpdateOptions", &self.request.options),
+            _ if self.request.verb == Verb::Patch => "PatchOptions",
+            _ => "UpdateOptions",
         };
 
         let mut fields = Map::new();

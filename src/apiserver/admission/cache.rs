@@ -110,8 +110,8 @@ impl AdmissionCache {
 
         // The draws come in the order of a full admission: token volume, UID, name.
         let pod = Arc::make_mut(pod);
-        (pod.spec, pod.status) =
-            (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
+        pod.spec = Arc::clone(&known.admitted.spec);
+        pod.status = Arc::clone(&known.admitted.status);
         pod.set_token_volume(
             [TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat(),
         );

@@ -92,7 +92,9 @@ impl ModeCheck<'_> {
         }
 
         for (key, values) in &self.target.extra {
-            values.iter().try_for_each(|value| self.authorize(GROUP, "userextras", key, value))?;
+            for value in values {
+                self.authorize(GROUP, "userextras", key, value)?;
+            }
         }
 
         add_authentication_group(&mut user);

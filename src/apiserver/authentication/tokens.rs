@@ -268,7 +268,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     let mut user = User { uid: uid.into(), ..service_account::user(&namespace, &name) };
 
     let mut add_extra = |key: &str, value: &str| {
-        drop(user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]))
+        user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]);
     };
     add_extra("credential-id", &format!("JTI={}", text(&claims["jti"])));
     for (field, kind) in [("pod", Kind::Pod), ("secret", Kind::Secret), ("node", Kind::Node)] {

@@ -88,7 +88,8 @@ impl Line {
 
         // A wildcard subject means every authenticated user, not anonymous ones.
         if line.user == "*" || line.group == "*" {
-            (line.user, line.group) = (String::new(), User::AUTHENTICATED.into());
+            line.user = String::new();
+            line.group = User::AUTHENTICATED.into();
         }
         Ok(line)
     }

@@ -192,11 +192,9 @@ impl Authorizer {
             if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
             }
-            self.allowed
-                .entry(address)
-                .or_insert_with(|| (Arc::clone(user), Vec::new()))
-                .1
-                .push(action);
+            let (_, actions) =
+                self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new()));
+            actions.push(action);
         }
 
         Ok(())
@@ -269,13 +267,20 @@ impl Authorizer {
         attributes: &Attributes<'_>,
         store: &Store<Stored>,
     ) -> Vec<Opinion> {
-        let mut is_decided = attributes.user.is_in(User::MASTERS);
-        let asked = self.options.modes.iter().map_while(|mode| {
-            let opinion = (!is_decided).then(|| self.opinion(*mode, attributes, store))?;
-            is_decided = matches!(opinion.decision, Some(Decision::Allow | Decision::Deny));
-            Some(opinion)
-        });
-        asked.collect()
+        if attributes.user.is_in(User::MASTERS) {
+            return Vec::new();
+        }
+
+        let mut opinions = Vec::new();
+        for mode in &self.options.modes {
+            let opinion = self.opinion(*mode, attributes, store);
+            let is_decided = matches!(opinion.decision, Some(Decision::Allow | Decision::Deny));
+            opinions.push(opinion);
+            if is_decided {
+                break;
+            }
+        }
+        opinions
     }
 
     /// The `spec` of the review to send, if the chain reaches the webhook and has no valid answer

@@ -163,7 +163,8 @@ impl BindingEntry {
 /// The driver's objects are not part of upstream's policy, so they lack its label and annotation.
 fn without_bootstrap_metadata(mut object: Object) -> Object {
     let metadata = object.meta_mut();
-    (metadata.labels, metadata.annotations) = (None, None);
+    metadata.labels = None;
+    metadata.annotations = None;
     object
 }
 

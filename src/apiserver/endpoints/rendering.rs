@@ -3,7 +3,7 @@
 //! Source: `apiserver/pkg/endpoints/handlers/response.go`,
 //! `pkg/printers/internalversion/printers.go`.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::{List, Payload, Scale, WatchEvent, WatchEventKind};
 use podlab_engine::SimTime;
@@ -139,18 +139,13 @@ impl Rendering {
     }
 
     fn row(&self, object: &Object, now: SimTime) -> Value {
-        let mut row = Map::new();
-        row.insert("cells".into(), table::cells(object, now).into());
+        let mut row = json!({"cells": table::cells(object, now)});
         match self.include {
             IncludeObjectPolicy::None => {}
-            IncludeObjectPolicy::Metadata => {
-                drop(row.insert("object".into(), metadata_only(object)))
-            }
-            IncludeObjectPolicy::Object => {
-                drop(row.insert("object".into(), self.served_object(object)))
-            }
+            IncludeObjectPolicy::Metadata => row["object"] = metadata_only(object),
+            IncludeObjectPolicy::Object => row["object"] = self.served_object(object),
         }
-        Value::Object(row)
+        row
     }
 
     /// Renders a watch event. For tables, only the first event has column definitions.

@@ -270,23 +270,23 @@ fn update_last_applied(object: &mut Value, configuration: &Value) {
 }
 
 /// `spec.containers[0].image` as `.spec.containers[name="app"].image`.
-fn typed_path(value: &Value, path: &str, shape: MergeSchema<'_>) -> String {
+fn typed_path(value: &Value, path: &str, mut shape: MergeSchema<'_>) -> String {
     let mut formatted = String::new();
     let mut here = value;
-    let mut shape = shape;
-    for step in path_segments(path) {
-        match step {
-            Ok(name) => {
+    for segment in path_segments(path) {
+        match segment {
+            Segment::Field(name) => {
                 formatted.push_str(&format!(".{name}"));
-                (here, shape) = (&here[name], shape.field(name));
+                here = &here[name];
+                shape = shape.field(name);
             }
-            Err(index) => {
-                let element =
-                    shape.path_element(&here[index]).ok().filter(|_| shape.is_associative());
-                formatted.push_str(
-                    &element.map_or_else(|| format!("[{index}]"), |element| element.to_string()),
-                );
-                (here, shape) = (&here[index], shape.elements());
+            Segment::Index(index) => {
+                here = &here[index];
+                match shape.path_element(here).ok().filter(|_| shape.is_associative()) {
+                    Some(keys) => formatted.push_str(&keys.to_string()),
+                    None => formatted.push_str(&format!("[{index}]")),
+                }
+                shape = shape.elements();
             }
         }
     }
@@ -294,20 +294,22 @@ fn typed_path(value: &Value, path: &str, shape: MergeSchema<'_>) -> String {
 }
 
 fn value_at<'v>(value: &'v Value, path: &str) -> &'v Value {
-    path_segments(path).into_iter().fold(value, |here, step| match step {
-        Ok(name) => &here[name],
-        Err(index) => &here[index],
+    path_segments(path).fold(value, |here, segment| match segment {
+        Segment::Field(name) => &here[name],
+        Segment::Index(index) => &here[index],
     })
 }
 
-/// `Ok` is a field name, `Err` a list index.
-fn path_segments(path: &str) -> Vec<Result<&str, usize>> {
-    let parts = path.split(['.', '[']).filter(|part| !part.is_empty());
-    parts
-        .map(|part| {
-            part.strip_suffix(']').and_then(|index| index.parse().ok()).map_or(Ok(part), Err)
-        })
-        .collect()
+enum Segment<'a> {
+    Field(&'a str),
+    Index(usize),
+}
+
+fn path_segments(path: &str) -> impl Iterator<Item = Segment<'_>> {
+    path.split(['.', '[']).filter(|part| !part.is_empty()).map(|part| {
+        let index = part.strip_suffix(']').and_then(|digits| digits.parse().ok());
+        index.map_or(Segment::Field(part), Segment::Index)
+    })
 }
 
 /// The message of structured-merge-diff for a wrong type. Source: `typed/validate.go`.

@@ -36,7 +36,9 @@ impl Strategy for HorizontalPodAutoscaler {
                 ..MetricSpec::default()
             }]);
         }
-        spec.metrics.iter_mut().flatten().for_each(canonicalize_target);
+        for metric in spec.metrics.iter_mut().flatten() {
+            canonicalize_target(metric);
+        }
 
         let Some(behavior) = &mut spec.behavior else { return };
         // Once `behavior` is set, both directions get default rules.
@@ -97,13 +99,12 @@ impl Strategy for HorizontalPodAutoscaler {
             errors.forbidden(metrics, detail);
         }
 
-        let behavior = Path::new("spec.behavior");
-        for (name, rules) in spec
-            .behavior
-            .iter()
-            .flat_map(|all| [("scaleUp", &all.scale_up), ("scaleDown", &all.scale_down)])
-        {
-            rules.iter().for_each(|rules| validate_rules(rules, behavior.child(name), errors));
+        let Some(behavior) = &spec.behavior else { return };
+        if let Some(rules) = &behavior.scale_up {
+            validate_rules(rules, Path::new("spec.behavior.scaleUp"), errors);
+        }
+        if let Some(rules) = &behavior.scale_down {
+            validate_rules(rules, Path::new("spec.behavior.scaleDown"), errors);
         }
     }
 }

@@ -273,18 +273,20 @@ pub(super) fn validate(object: &Object) -> Result<(), Box<Status>> {
 
 /// Validates an update; fails with 422.
 pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
-    let mut errors = Errors::default();
     fn check<S: Strategy>(typed: &Arc<S>, old: &Object, errors: &mut Errors) {
         let old = S::of(old);
         if !S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
-        old.into_iter().for_each(|old| typed.validate_update(old, errors));
+        if let Some(old) = old {
+            typed.validate_update(old, errors);
+        }
         if S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
     }
 
+    let mut errors = Errors::default();
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
     into_result(errors, object)

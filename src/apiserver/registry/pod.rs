@@ -32,10 +32,9 @@ impl Strategy for Pod {
         }
         pod_spec::set_defaults(spec);
 
-        spec.ephemeral_containers
-            .iter_mut()
-            .flatten()
-            .for_each(pod_subresources::default_ephemeral_container);
+        for container in spec.ephemeral_containers.iter_mut().flatten() {
+            pod_subresources::default_ephemeral_container(container);
+        }
         spec.enable_service_links.get_or_insert(true);
 
         sync_pod_ips(&mut self.status);

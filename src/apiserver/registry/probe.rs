@@ -59,14 +59,13 @@ pub(super) fn validate_all(
         for (name, hook) in [("postStart", &lifecycle.post_start), ("preStop", &lifecycle.pre_stop)]
         {
             let Some(hook) = hook else { continue };
-            let handler = Handler {
-                exec: hook.exec.as_ref(),
-                http_get: hook.http_get.as_ref(),
-                tcp_socket: hook.tcp_socket.as_ref(),
-                grpc: None,
-                sleep: hook.sleep.as_ref(),
-            };
-            validate_handler(&handler, grace, field.child(name), errors);
+            let actions = [
+                hook.exec.as_ref().map(Action::Exec),
+                hook.http_get.as_ref().map(Action::HttpGet),
+                hook.tcp_socket.as_ref().map(Action::TcpSocket),
+                hook.sleep.as_ref().map(Action::Sleep),
+            ];
+            validate_handler(&actions, grace, field.child(name), errors);
         }
     }
 
@@ -82,14 +81,13 @@ pub(super) fn validate_all(
 }
 
 fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Errors) {
-    let handler = Handler {
-        exec: probe.exec.as_ref(),
-        http_get: probe.http_get.as_ref(),
-        tcp_socket: probe.tcp_socket.as_ref(),
-        grpc: probe.grpc.as_ref(),
-        sleep: None,
-    };
-    validate_handler(&handler, None, field, errors);
+    let actions = [
+        probe.exec.as_ref().map(Action::Exec),
+        probe.http_get.as_ref().map(Action::HttpGet),
+        probe.tcp_socket.as_ref().map(Action::TcpSocket),
+        probe.grpc.as_ref().map(Action::Grpc),
+    ];
+    validate_handler(&actions, None, field, errors);
 
     let numbers = [
         ("initialDelaySeconds", probe.initial_delay_seconds),
@@ -121,68 +119,62 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
     }
 }
 
-/// The action of a probe or hook. Exactly one field must be set.
-struct Handler<'a> {
-    exec: Option<&'a ExecAction>,
-    http_get: Option<&'a HTTPGetAction>,
-    tcp_socket: Option<&'a TCPSocketAction>,
-    grpc: Option<&'a GRPCAction>,
-    sleep: Option<&'a SleepAction>,
+/// What a probe or hook does.
+enum Action<'a> {
+    Exec(&'a ExecAction),
+    HttpGet(&'a HTTPGetAction),
+    TcpSocket(&'a TCPSocketAction),
+    Grpc(&'a GRPCAction),
+    Sleep(&'a SleepAction),
 }
 
-/// Validates the first action and forbids any other. Source: `validateHandler`.
+impl Action<'_> {
+    fn field_name(&self) -> &'static str {
+        match self {
+            Self::Exec(_) => "exec",
+            Self::HttpGet(_) => "httpGet",
+            Self::TcpSocket(_) => "tcpSocket",
+            Self::Grpc(_) => "grpc",
+            Self::Sleep(_) => "sleep",
+        }
+    }
+}
+
+/// Validates the first action that is set and forbids any other. Source: `validateHandler`.
 fn validate_handler(
-    handler: &Handler<'_>,
+    actions: &[Option<Action<'_>>],
     grace: Option<i64>,
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    let given = [
-        ("exec", handler.exec.is_some()),
-        ("httpGet", handler.http_get.is_some()),
-        ("tcpSocket", handler.tcp_socket.is_some()),
-        ("grpc", handler.grpc.is_some()),
-        ("sleep", handler.sleep.is_some()),
-    ];
-    let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
+    let mut given = actions.iter().flatten();
     let Some(first) = given.next() else {
         return errors.required(field, "must specify a handler type");
     };
 
-    let path = field.child(first);
+    let path = field.child(first.field_name());
     match first {
-        "exec"
-            if handler.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) =>
-        {
-            errors.required(path.child("command"), "");
+        Action::Exec(exec) => {
+            if exec.command.as_ref().is_none_or(Vec::is_empty) {
+                errors.required(path.child("command"), "");
+            }
         }
-        "httpGet" => handler.http_get.into_iter().for_each(|get| validate_http(get, path, errors)),
-        "tcpSocket" => {
-            handler
-                .tcp_socket
-                .into_iter()
-                .for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
-        }
-        "grpc" => {
-            handler
-                .grpc
-                .into_iter()
-                .for_each(|grpc| errors.port_number(path.child("port"), grpc.port));
-        }
-        "sleep" => {
-            let seconds = handler.sleep.map_or(0, |sleep| sleep.seconds);
-            if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&seconds)) {
+        Action::HttpGet(get) => validate_http(get, path, errors),
+        Action::TcpSocket(socket) => validate_port(&socket.port, path.child("port"), errors),
+        Action::Grpc(grpc) => errors.port_number(path.child("port"), grpc.port),
+        Action::Sleep(sleep) => {
+            if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&sleep.seconds)) {
                 let detail = format!(
                     "must be non-negative and less than terminationGracePeriodSeconds ({grace})"
                 );
-                errors.invalid(path, seconds, detail);
+                errors.invalid(path, sleep.seconds, detail);
             }
         }
-        _ => {}
     }
 
     for other in given {
-        errors.forbidden(field.child(other), "may not specify more than 1 handler type");
+        errors
+            .forbidden(field.child(other.field_name()), "may not specify more than 1 handler type");
     }
 }
 

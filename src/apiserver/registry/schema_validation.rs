@@ -3,7 +3,7 @@
 //! Source:
 //! `apiextensions-apiserver/pkg/apiserver/{validation,schema/listtype}`; the texts of `kube-openapi/pkg/validation/errors`.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::field_errors::Errors;
 use podlab_model::apiextensions::JSONSchemaProps;
@@ -32,33 +32,37 @@ fn check_at(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Er
             check_number(number.as_f64().unwrap_or(0.0), value, schema, path, errors)
         }
         Value::Array(elements) => check_list(elements, schema, path, errors),
-        Value::Object(fields) => {
-            let missing =
-                schema.required.iter().flatten().filter(|name| !fields.contains_key(*name));
-            missing.for_each(|name| errors.required(child_path(path, name), ""));
-
-            let count = fields.len() as i64;
-            if let Some(max) = schema.max_properties.filter(|max| count > *max) {
-                errors.too_many(path, count, max);
-            }
-            if let Some(min) = schema.min_properties.filter(|min| count < *min) {
-                errors.invalid(
-                    path,
-                    count,
-                    format!("{path} in body should have at least {min} properties"),
-                );
-            }
-
-            for (name, value) in fields {
-                if let Some(schema) = field(schema, name) {
-                    check_at(value, schema, &child_path(path, name), errors);
-                }
-            }
-        }
+        Value::Object(fields) => check_object(fields, schema, path, errors),
         Value::Null | Value::Bool(_) => {}
     }
 
     check_composition(value, schema, path, errors);
+}
+
+fn check_object(
+    fields: &Map<String, Value>,
+    schema: &JSONSchemaProps,
+    path: &str,
+    errors: &mut Errors,
+) {
+    for name in schema.required.iter().flatten().filter(|name| !fields.contains_key(*name)) {
+        errors.required(child_path(path, name), "");
+    }
+
+    let count = fields.len() as i64;
+    if let Some(max) = schema.max_properties.filter(|max| count > *max) {
+        errors.too_many(path, count, max);
+    }
+    if let Some(min) = schema.min_properties.filter(|min| count < *min) {
+        let detail = format!("{path} in body should have at least {min} properties");
+        errors.invalid(path, count, detail);
+    }
+
+    for (name, value) in fields {
+        if let Some(schema) = field(schema, name) {
+            check_at(value, schema, &child_path(path, name), errors);
+        }
+    }
 }
 
 /// Returns whether the value has the schema's type.
@@ -254,11 +258,14 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
         schema.any_of.as_ref().filter(|any| !is_int_or_string && !any.iter().any(passes))
     {
         errors.invalid(NIL_PATH, "", format!("{path:?} must validate at least one schema (anyOf)"));
-        any.first().into_iter().for_each(|first| errors.append(errors_for(first)));
+        if let Some(first) = any.first() {
+            errors.append(errors_for(first));
+        }
     }
 
     if let Some(one) = &schema.one_of {
-        let found = match one.iter().filter(|schema| passes(schema)).count() {
+        let valid = one.iter().filter(|schema| passes(schema)).count();
+        let found = match valid {
             1 => None,
             0 => Some("Found none valid".to_owned()),
             count => Some(format!("Found {count} valid alternatives")),
@@ -266,11 +273,11 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
         if let Some(found) = found {
             let detail = format!("{path:?} must validate one and only one schema (oneOf). {found}");
             errors.invalid(NIL_PATH, "", detail);
-            let is_none = !one.iter().any(passes);
-            one.first()
-                .filter(|_| is_none)
-                .into_iter()
-                .for_each(|first| errors.append(errors_for(first)));
+            if valid == 0
+                && let Some(first) = one.first()
+            {
+                errors.append(errors_for(first));
+            }
         }
     }
 

@@ -28,13 +28,16 @@ pub(super) fn validate(object: &Object, old: &Object, errors: &mut Errors) {
         (Object::Service(new), _) => validate_service(new, errors),
         (Object::Node(new), _) => validate_node(new, errors),
         (Object::Deployment(new), _) => {
-            new.status.iter().for_each(|status| validate_deployment(status, errors))
+            let Some(status) = &new.status else { return };
+            validate_deployment(status, errors);
         }
         (Object::StatefulSet(new), _) => {
-            new.status.iter().for_each(|status| validate_stateful_set(status, errors))
+            let Some(status) = &new.status else { return };
+            validate_stateful_set(status, errors);
         }
         (Object::DaemonSet(new), _) => {
-            new.status.iter().for_each(|status| validate_daemon_set(status, errors))
+            let Some(status) = &new.status else { return };
+            validate_daemon_set(status, errors);
         }
         (Object::ReplicaSet(new), _) => {
             let Some(status) = &new.status else { return };

@@ -55,7 +55,7 @@ pub(super) fn set_defaults(volume: &mut Volume) {
 
     if let Some(downward) = &mut volume.downward_api {
         downward.default_mode.get_or_insert(DEFAULT_MODE);
-        downward.items.iter_mut().flatten().for_each(default_downward);
+        default_downward(&mut downward.items);
     }
 
     if let Some(projected) = &mut volume.projected {
@@ -65,14 +65,14 @@ pub(super) fn set_defaults(volume: &mut Volume) {
                 token.expiration_seconds.get_or_insert(DEFAULT_TOKEN_EXPIRATION);
             }
             if let Some(downward) = &mut source.downward_api {
-                downward.items.iter_mut().flatten().for_each(default_downward);
+                default_downward(&mut downward.items);
             }
         }
     }
 }
 
-fn default_downward(file: &mut DownwardAPIVolumeFile) {
-    if let Some(field) = &mut file.field_ref {
+fn default_downward(files: &mut Option<Vec<DownwardAPIVolumeFile>>) {
+    for field in files.iter_mut().flatten().filter_map(|file| file.field_ref.as_mut()) {
         field.api_version.get_or_insert_with(|| "v1".into());
     }
 }
@@ -193,7 +193,9 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         "downwardAPI" => {
             let Some(source) = &volume.downward_api else { return };
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
-            source.items.iter().flatten().for_each(|file| validate_downward(file, field, errors));
+            for file in source.items.iter().flatten() {
+                validate_downward(file, field, errors);
+            }
         }
         "projected" => validate_projected(volume, field, errors),
         _ => {}
@@ -222,11 +224,9 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
 
         if let Some(downward) = &source.downward_api {
             let item_field = item_field.child("downwardAPI");
-            downward
-                .items
-                .iter()
-                .flatten()
-                .for_each(|file| validate_downward(file, item_field, errors));
+            for file in downward.items.iter().flatten() {
+                validate_downward(file, item_field, errors);
+            }
         }
 
         if let Some(token) = &source.service_account_token {

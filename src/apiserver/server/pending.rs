@@ -111,7 +111,8 @@ impl Pending {
             request,
         };
         let mut pending = Self::new(Box::new(inbound), SimTime::ZERO);
-        (pending.stage, pending.deadline) = (stage, SimTime::MAX);
+        pending.stage = stage;
+        pending.deadline = SimTime::MAX;
         pending
     }
 }
@@ -222,10 +223,10 @@ impl ApiServer {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
-                payload
-                    .objects_mut()
-                    .iter_mut()
-                    .for_each(|object| conversion::relabel(object, kind));
+                for object in payload.objects_mut() {
+                    conversion::relabel(object, kind);
+                }
+
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let mut warnings = std::mem::take(&mut pending.warnings);

@@ -99,7 +99,7 @@ impl ApiServer {
         }
         let mut request_random = pending.random.clone();
         let owned_body = take_body(&mut pending, may_call_webhooks);
-        let mut work = WriteCtx {
+        let mut write_ctx = WriteCtx {
             now: ctx.now,
             store: ctx.store,
             inbound: &pending.inbound,
@@ -120,8 +120,8 @@ impl ApiServer {
                 .then_some(&mut self.admission_cache),
         };
 
-        let step = run_verb(&mut work, current);
-        if let Some(object) = work.owned_body.take() {
+        let step = run_verb(&mut write_ctx, current);
+        if let Some(object) = write_ctx.owned_body.take() {
             pending.inbound.request.body = Body::Object(object);
         }
 
@@ -241,7 +241,8 @@ impl ApiServer {
 
         if write.has_generated_name && pending.attempts < NAME_TRIES {
             // A new name needs new webhook calls.
-            (pending.random, pending.calls) = (None, Calls::default());
+            pending.random = None;
+            pending.calls = Calls::default();
             return self.attempt_write(pending, &None, true, ctx);
         }
 
@@ -288,20 +289,20 @@ impl ApiServer {
     }
 }
 
-fn run_verb(work: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
-    let current = &work.in_requested_version(current)?;
-    let request = &work.inbound.request;
+fn run_verb(write_ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+    let current = &write_ctx.in_requested_version(current)?;
+    let request = &write_ctx.inbound.request;
     match (request.verb, request.subresource) {
-        (_, part) if part.is_upgraded() => verbs::proxy::attempt(work),
-        (Verb::Create, Subresource::Binding) => verbs::binding::attempt(work, current),
-        (Verb::Create, Subresource::Eviction) => verbs::eviction::attempt(work, current),
+        (_, part) if part.is_upgraded() => verbs::proxy::attempt(write_ctx),
+        (Verb::Create, Subresource::Binding) => verbs::binding::attempt(write_ctx, current),
+        (Verb::Create, Subresource::Eviction) => verbs::eviction::attempt(write_ctx, current),
         (verb, subresource) if verbs::scale::is_write(verb, subresource) => {
-            verbs::scale::attempt(work, current)
+            verbs::scale::attempt(write_ctx, current)
         }
-        (Verb::Create, _) => verbs::create::attempt(work),
-        (Verb::Patch, _) => verbs::patch::attempt(work, current),
-        (Verb::Delete, _) => verbs::delete::attempt(work, current),
-        _ => verbs::update::attempt(work, current),
+        (Verb::Create, _) => verbs::create::attempt(write_ctx),
+        (Verb::Patch, _) => verbs::patch::attempt(write_ctx, current),
+        (Verb::Delete, _) => verbs::delete::attempt(write_ctx, current),
+        _ => verbs::update::attempt(write_ctx, current),
     }
 }
 

@@ -54,10 +54,14 @@ impl Index {
         mut visit: impl FnMut(WatchId, Option<&str>),
     ) {
         let object = change.object();
-        self.cluster_wide.iter().for_each(|id| visit(*id, None));
+        for id in &self.cluster_wide {
+            visit(*id, None);
+        }
 
         let mut visit_bucket = |buckets: &Buckets, key: &str, node: Option<&str>| {
-            buckets.get(key).into_iter().flatten().for_each(|id| visit(*id, node));
+            for id in buckets.get(key).into_iter().flatten() {
+                visit(*id, node);
+            }
         };
         if !self.by_namespace.is_empty() {
             visit_bucket(&self.by_namespace, object.namespace(), None);

@@ -174,7 +174,9 @@ impl Watches {
     pub(super) fn disconnect(&mut self, caller: Caller) {
         let range = (caller, CallId(0))..=(caller, CallId(u64::MAX));
         let call_ids: Vec<_> = self.by_call_id.range(range).map(|(key, _)| key.1).collect();
-        call_ids.into_iter().for_each(|call_id| self.close(caller, call_id));
+        for call_id in call_ids {
+            self.close(caller, call_id);
+        }
     }
 
     /// Closes all watches and notifies the callers.
@@ -251,18 +253,15 @@ impl Watches {
                 continue;
             }
 
-            let Some(change) = Change::from_event(event, || {
-                events.iter().find_map(deletion_cause).unwrap_or_default()
-            }) else {
-                continue;
-            };
+            let deleted_by = || events.iter().find_map(deletion_cause).unwrap_or_default();
+            let Some(change) = Change::from_event(event, deleted_by) else { continue };
 
             // A changed definition changes how the objects of its kind are served.
             if let Some(Object::CustomResourceDefinition(definition)) = &change.after {
                 let served = kinds_of(definition);
-                self.watches
-                    .values_mut()
-                    .for_each(|watch| watch.selection.follow_definition(&served));
+                for watch in self.watches.values_mut() {
+                    watch.selection.follow_definition(&served);
+                }
             }
 
             let Some(index) = self.index.get(&change.kind()) else { continue };

@@ -66,8 +66,8 @@ pub(super) fn validate(
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
-            for denial in with_authorization(ctx, |rights| {
-                evaluate_policy(&spec, binding, attrs, ctx, rights)
+            for denial in with_authorization(ctx, |authorizer| {
+                evaluate_policy(&spec, binding, attrs, ctx, authorizer)
             }) {
                 let rejection = apply_validation_actions(name, binding, denial, attrs, ctx);
                 first_rejection = first_rejection.or(rejection);
@@ -137,7 +137,7 @@ fn evaluate_policy(
     binding: &ValidatingAdmissionPolicyBinding,
     attrs: &Attributes<'_>,
     ctx: &AdmissionCtx<'_>,
-    rights: &CelAuthorizer,
+    authorizer: &CelAuthorizer,
 ) -> Vec<Denial> {
     let fails_closed = spec.failure_policy.as_deref() != Some("Ignore");
     let failed = |message: String| {
@@ -156,7 +156,7 @@ fn evaluate_policy(
 
     let mut denials = Vec::new();
     for param in params {
-        let scope = policy_scope(attrs, &param, ctx, rights);
+        let scope = policy_scope(attrs, &param, ctx, authorizer);
         match matching::matches_conditions(
             spec.match_conditions.as_deref().unwrap_or_default(),
             &scope,
@@ -183,7 +183,7 @@ fn policy_scope(
     attrs: &Attributes<'_>,
     param: &Value,
     ctx: &AdmissionCtx<'_>,
-    rights: &CelAuthorizer,
+    authorizer: &CelAuthorizer,
 ) -> Scope {
     let namespace = match attrs.request.kind {
         Kind::Namespace => None,
@@ -200,15 +200,15 @@ fn policy_scope(
 
     let scope =
         matching::cel_scope(attrs).with("params", param).with("namespaceObject", &namespace);
-    scope.with_authorizer(rights, resource)
+    scope.with_authorizer(authorizer, resource)
 }
 
 /// Reruns `compute` until every `authorizer` check that its expressions make has been resolved.
 fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer) -> T) -> T {
-    let rights = CelAuthorizer::default();
+    let authorizer = CelAuthorizer::default();
     loop {
-        let computed = compute(&rights);
-        let Some(check) = rights.take_pending() else { return computed };
+        let computed = compute(&authorizer);
+        let Some(check) = authorizer.take_pending() else { return computed };
 
         // The check is for the requester, unless the expression names a ServiceAccount.
         let account = check
@@ -229,7 +229,7 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
         };
 
         let (decision, reason) = ctx.authorizer.decide(&attributes, ctx.store);
-        rights.record_decision(&check, decision == Decision::Allow, &reason);
+        authorizer.record_decision(&check, decision == Decision::Allow, &reason);
     }
 }
 

@@ -75,9 +75,9 @@ pub(in crate::admission) fn mutate(
             }
 
             // An authorization check makes the policy run again, so each run starts from a copy.
-            let (new, found) = with_authorization(ctx, |rights| {
+            let (new, found) = with_authorization(ctx, |authorizer| {
                 let mut new = object.clone();
-                let errors = invoke(&spec, binding, &mut new, old, ctx, rights);
+                let errors = invoke(&spec, binding, &mut new, old, ctx, authorizer);
                 (new, errors)
             });
             *object = new;
@@ -107,7 +107,7 @@ fn invoke(
     object: &mut Object,
     old: Option<&Object>,
     ctx: &AdmissionCtx<'_>,
-    rights: &CelAuthorizer,
+    authorizer: &CelAuthorizer,
 ) -> Vec<PolicyError> {
     let attrs = Attributes::new(ctx.request, Some(object), old);
     let reference = binding.spec.as_ref().and_then(|spec| spec.param_ref.as_ref());
@@ -123,7 +123,7 @@ fn invoke(
     let invalid = |message| PolicyError { message, reason: Reason::Invalid };
     for param in params {
         let attrs = Attributes::new(ctx.request, Some(object), old);
-        let scope = policy_scope(&attrs, &param, ctx, rights);
+        let scope = policy_scope(&attrs, &param, ctx, authorizer);
         match matching::matches_conditions(
             spec.match_conditions.as_deref().unwrap_or_default(),
             &scope,
@@ -139,7 +139,7 @@ fn invoke(
         for mutation in spec.mutations.iter().flatten() {
             // Each mutation sees the result of the one before.
             let attrs = Attributes::new(ctx.request, Some(object), old);
-            let scope = policy_scope(&attrs, &param, ctx, rights);
+            let scope = policy_scope(&attrs, &param, ctx, authorizer);
             let (scope, _) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
             match apply_mutation(mutation, object, &attrs.object, &scope) {
                 Ok(Some(new)) => *object = new,

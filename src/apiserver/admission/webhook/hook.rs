@@ -28,18 +28,21 @@ pub(super) struct Hook {
     pub(super) ignores_failures: bool,
     pub(super) timeout: SimDuration,
     /// `reinvocationPolicy: IfNeeded`.
-    pub(super) asks_again: bool,
+    pub(super) is_reinvocable: bool,
 }
 
 macro_rules! hooks {
-    ($function:ident, $configuration:ty, $type:ty, |$webhook:ident| $asks_again:expr) => {
+    ($function:ident, $configuration:ty, $type:ty, |$webhook:ident| $is_reinvocable:expr) => {
         /// The webhooks of a configuration, in its order.
         pub(super) fn $function(configuration: &$configuration) -> Vec<Hook> {
             let name: Arc<str> = configuration.metadata.name().into();
             let hook = |$webhook: &$type| {
-                let asks_again = $asks_again;
+                let is_reinvocable = $is_reinvocable;
                 Hook {
-                    name: (Arc::clone(&name), $webhook.name.as_str().into()),
+                    name: HookName {
+                        configuration: Arc::clone(&name),
+                        webhook: $webhook.name.as_str().into(),
+                    },
                     client: $webhook.client_config.clone(),
                     rules: $webhook.rules.clone().unwrap_or_default(),
                     match_policy: $webhook.match_policy.clone(),
@@ -53,7 +56,7 @@ macro_rules! hooks {
                             .and_then(|it| u64::try_from(it).ok())
                             .unwrap_or(TIMEOUT_SECONDS),
                     ),
-                    asks_again,
+                    is_reinvocable,
                 }
             };
             configuration.webhooks.iter().flatten().map(hook).collect()
@@ -61,8 +64,8 @@ macro_rules! hooks {
     };
 }
 
-hooks!(of_mutating, MutatingWebhookConfiguration, MutatingWebhook, |webhook| webhook
+hooks!(mutating_hooks, MutatingWebhookConfiguration, MutatingWebhook, |webhook| webhook
     .reinvocation_policy
     .as_deref()
     == Some("IfNeeded"));
-hooks!(of_validating, ValidatingWebhookConfiguration, ValidatingWebhook, |_webhook| false);
+hooks!(validating_hooks, ValidatingWebhookConfiguration, ValidatingWebhook, |_webhook| false);

@@ -57,7 +57,7 @@ pub(super) fn mutate(
             is_changed = true;
             to_reinvoke = reinvocable.clone();
         }
-        if hook.asks_again {
+        if hook.is_reinvocable {
             reinvocable.push(index);
         }
     }
@@ -87,10 +87,11 @@ fn call_mutating_hook(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
     let attributes = Attributes::new(ctx.request, Some(object), old);
-    let Some(patch) = ask_mutating_hook(&attributes, old, hook, round, ctx)? else {
-        return Ok(None);
+    let patch = match ask_mutating_hook(&attributes, old, hook, round, ctx)? {
+        Answer::NotCalled => return Ok(None),
+        Answer::Allowed => return Ok(Some(false)),
+        Answer::Patched(patch) => patch,
     };
-    let Some(patch) = patch else { return Ok(Some(false)) };
 
     let before = attributes.object;
     let after = response::apply_patch(hook, &before, &patch)?;
@@ -113,13 +114,13 @@ pub(super) fn consult_mutating(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
     for hook in &mutating_hooks(ctx) {
-        let Some(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)?.flatten() else {
+        let Answer::Patched(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)? else {
             continue;
         };
         if response::apply_patch(hook, &attributes.object, &patch).ok().as_ref()
             != Some(&attributes.object)
         {
-            let name = &hook.name.1;
+            let name = &hook.name.webhook;
             return Err(Box::new(Status::internal(&format!(
                 "admission webhook \"{name}\" attempted to modify the object, which is not supported for this operation"
             ))));
@@ -128,16 +129,24 @@ pub(super) fn consult_mutating(
     Ok(())
 }
 
-/// Returns the webhook's patch, if it has one; `None` if it does not match the request.
+/// What a mutating webhook that does not deny a request makes of it.
+enum Answer {
+    /// The webhook does not match the request.
+    NotCalled,
+    Allowed,
+    /// With a base64-encoded JSON patch.
+    Patched(Value),
+}
+
 fn ask_mutating_hook(
     attributes: &Attributes<'_>,
     old: Option<&Object>,
     hook: &Hook,
     round: u8,
     ctx: &mut AdmissionCtx<'_>,
-) -> Result<Option<Option<Value>>, Box<Status>> {
+) -> Result<Answer, Box<Status>> {
     if !hook.should_call(attributes, ctx.store)? {
-        return Ok(None);
+        return Ok(Answer::NotCalled);
     }
 
     let key = CallKey::new(hook, true, round, old);
@@ -147,7 +156,7 @@ fn ask_mutating_hook(
 
     let Admitted { patch, warnings } = response::interpret(hook, result)?;
     ctx.warnings.extend(warnings);
-    Ok(Some(patch))
+    Ok(patch.map_or(Answer::Allowed, Answer::Patched))
 }
 
 /// Calls the validating webhooks in parallel.
@@ -193,12 +202,12 @@ pub(super) fn validate(
 
 fn mutating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
     let all = lookup_all::<MutatingWebhookConfiguration>(ctx.store, "");
-    all.iter().flat_map(|one| hook::of_mutating(one)).collect()
+    all.iter().flat_map(|one| hook::mutating_hooks(one)).collect()
 }
 
 fn validating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
     let all = lookup_all::<ValidatingWebhookConfiguration>(ctx.store, "");
-    all.iter().flat_map(|one| hook::of_validating(one)).collect()
+    all.iter().flat_map(|one| hook::validating_hooks(one)).collect()
 }
 
 impl Hook {
@@ -228,5 +237,9 @@ impl Hook {
     }
 }
 
-/// The name of the configuration and of the webhook in it.
-pub(super) type HookName = (Arc<str>, Arc<str>);
+/// Identifies a webhook: its own name is unique only within its configuration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct HookName {
+    configuration: Arc<str>,
+    webhook: Arc<str>,
+}

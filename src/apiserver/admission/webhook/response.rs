@@ -23,7 +23,7 @@ pub(super) struct Admitted {
 
 /// Fails if the webhook denied the request, or if the call failed and the webhook fails closed.
 pub(super) fn interpret(hook: &Hook, result: CallResult) -> Result<Admitted, Box<Status>> {
-    let name = &hook.name.1;
+    let name = &hook.name.webhook;
     let response = match result {
         Ok(response) => response,
         Err(_) if hook.ignores_failures => return Ok(Admitted::default()),
@@ -73,7 +73,7 @@ pub(super) fn apply_patch(
     let bytes: ByteString =
         serde_json::from_value(patch.clone()).map_err(|error| failed(error.to_string()))?;
     let operations: Value = serde_json::from_slice(&bytes.0).map_err(|error| {
-        let name = &hook.name.1;
+        let name = &hook.name.webhook;
         failed(format!("received invalid patch from admission webhook \"{name}\": {error}"))
     })?;
     patch::apply_json(object, &operations).map_err(|error| failed(error.to_string()))

@@ -53,7 +53,9 @@ impl Graph {
         }
         match self.pods.get_mut(node) {
             Some(pods) => Arc::make_mut(pods).push(Arc::clone(key)),
-            None => drop(self.pods.insert(node.into(), Arc::new(vec![Arc::clone(key)]))),
+            None => {
+                self.pods.insert(node.into(), Arc::new(vec![Arc::clone(key)]));
+            }
         }
     }
 

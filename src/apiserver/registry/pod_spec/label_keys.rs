@@ -42,7 +42,8 @@ pub(in crate::registry) fn fill_in(pod: &mut Pod) {
     // Pods of one template share their spec; copy it only on a change.
     if spreads != pod.spec.topology_spread_constraints || affinity != pod.spec.affinity {
         let spec = pod.spec_mut();
-        (spec.topology_spread_constraints, spec.affinity) = (spreads, affinity);
+        spec.topology_spread_constraints = spreads;
+        spec.affinity = affinity;
     }
 }
 

@@ -11,7 +11,8 @@ use super::{ServiceSpecExt, is_externally_accessible};
 pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpec) {
     if old.kind() != "ExternalName" && new.kind() == "ExternalName" {
         if new.cluster_ip == old.cluster_ip && new.cluster_ips == old.cluster_ips {
-            (new.cluster_ip, new.cluster_ips) = (None, None);
+            new.cluster_ip = None;
+            new.cluster_ips = None;
         }
         new.ip_families.take_if(|families| old.ip_families.as_ref() == Some(families));
         new.ip_family_policy.take_if(|policy| old.ip_family_policy.as_ref() == Some(policy));

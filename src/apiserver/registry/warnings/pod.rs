@@ -198,53 +198,56 @@ fn warn_shadowed_env(path: &str, variables: &[EnvVar], warnings: &mut Vec<String
 }
 
 fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
+    // Most Pods have at most one port, and need no paths formatted.
     if containers.iter().flat_map(|(_, one)| one.ports.iter().flatten()).count() < 2 {
         return;
     }
 
-    let listed = || {
-        let ports_of =
-            |(path, container): &'_ (String, &Container)| -> Vec<(String, ContainerPort)> {
-                let ports = container.ports.iter().flatten().cloned().enumerate();
-                ports.map(|(index, port)| (format!("{path}.ports[{index}]"), port)).collect()
-            };
-        containers.iter().flat_map(ports_of).collect::<Vec<_>>()
-    };
-
-    // Ports of one number and protocol clash unless they differ in host port or address.
-    let mut seen: BTreeMap<(i32, String), Vec<(String, ContainerPort)>> = BTreeMap::new();
-    for (path, port) in listed() {
-        let others = seen
-            .entry((port.container_port, port.protocol.clone().unwrap_or_default()))
-            .or_default();
-        for (other_path, other) in others.iter() {
-            let host = |port: &ContainerPort| {
-                (port.host_ip.clone().unwrap_or_default(), port.host_port.unwrap_or(0))
-            };
-            let mine = host(&port);
-            let theirs = host(other);
-            if mine == theirs {
-                warnings.push(format!("{path}: duplicate port definition with {other_path}"));
-            } else if mine.1 == 0 || theirs.1 == 0 {
-                warnings.push(format!("{path}: overlapping port definition with {other_path}"));
-            } else if mine.1 == theirs.1 && mine.0.is_empty() != theirs.0.is_empty() {
-                warnings.push(format!(
-                    "{path}: dangerously ambiguous port definition with {other_path}"
-                ));
-            }
+    let mut ports = Vec::new();
+    for (path, container) in containers {
+        for (index, port) in container.ports.iter().flatten().enumerate() {
+            ports.push((format!("{path}.ports[{index}]"), port));
         }
-        others.push((path, port));
     }
 
-    let mut named: BTreeMap<String, String> = BTreeMap::new();
-    for (path, port) in listed() {
-        let Some(name) = port.name.filter(|name| !name.is_empty()) else { continue };
-        match named.get(&name) {
-            Some(other) => warnings.push(format!(
-                "{path}: duplicate port name \"{name}\" with {other}, services and probes that select ports by name will use {other}"
-            )),
-            None => drop(named.insert(name, path)),
+    let mut by_number: BTreeMap<(i32, &str), Vec<(&str, &ContainerPort)>> = BTreeMap::new();
+    for (path, port) in &ports {
+        let protocol = port.protocol.as_deref().unwrap_or_default();
+        let earlier = by_number.entry((port.container_port, protocol)).or_default();
+        for (other_path, other) in earlier.iter() {
+            if let Some(clash) = port_clash(port, other) {
+                warnings.push(format!("{path}: {clash} port definition with {other_path}"));
+            }
         }
+        earlier.push((path, port));
+    }
+
+    let mut by_name: BTreeMap<&str, &str> = BTreeMap::new();
+    for (path, port) in &ports {
+        let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) else { continue };
+        let first = *by_name.entry(name).or_insert(path);
+        if first != path {
+            warnings.push(format!(
+                "{path}: duplicate port name \"{name}\" with {first}, services and probes that \
+                 select ports by name will use {first}"
+            ));
+        }
+    }
+}
+
+/// How two ports of the same number and protocol clash, if they do.
+fn port_clash(one: &ContainerPort, other: &ContainerPort) -> Option<&'static str> {
+    let [ip, other_ip] = [one, other].map(|port| port.host_ip.as_deref().unwrap_or_default());
+    let [host_port, other_host_port] = [one, other].map(|port| port.host_port.unwrap_or(0));
+
+    if ip == other_ip && host_port == other_host_port {
+        Some("duplicate")
+    } else if host_port == 0 || other_host_port == 0 {
+        Some("overlapping")
+    } else if host_port == other_host_port && ip.is_empty() != other_ip.is_empty() {
+        Some("dangerously ambiguous")
+    } else {
+        None
     }
 }
 
