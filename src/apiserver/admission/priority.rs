@@ -13,44 +13,36 @@ use super::{AdmissionCtx, display_name, lookup, lookup_all};
 const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let class_name = pod.spec.priority_class_name.clone().filter(|name| !name.is_empty());
-    let (value, policy, class) = match class_name {
-        Some(name) => match lookup::<PriorityClass>(ctx.store, "", &name) {
-            Some(class) => (class.value.unwrap_or(0), class.preemption_policy.clone(), None),
-            None => {
-                let reason = format!("no PriorityClass with name {name} was found");
-                return Err(Box::new(Status::forbidden(
-                    Kind::Pod,
-                    display_name(&pod.metadata),
-                    &reason,
-                )));
-            }
-        },
-        None => match default_class(ctx) {
-            Some(class) => (
-                class.value.unwrap_or(0),
-                class.preemption_policy.clone(),
-                Some(class.metadata.name().to_owned()),
-            ),
-            None => (0, None, None),
+    let forbidden = |reason: String| {
+        Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason))
+    };
+
+    let class = match pod.spec.priority_class_name.as_deref().unwrap_or_default() {
+        "" => default_class(ctx),
+        name => match lookup::<PriorityClass>(ctx.store, "", name) {
+            None => return Err(forbidden(format!("no PriorityClass with name {name} was found"))),
+            found => found,
         },
     };
+    let class = class.as_deref();
+    let value = class.and_then(|class| class.value).unwrap_or(0);
+    let policy = class
+        .and_then(|class| class.preemption_policy.as_deref())
+        .unwrap_or(DEFAULT_PREEMPTION_POLICY);
 
     // A Pod may repeat the priority of its class, but not choose another.
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
-        let reason = format!(
-            "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
-             computed {value} from the given PriorityClass name"
-        );
-        return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
+        return Err(forbidden(format!(
+            "the integer value of priority ({given}) must not be provided in pod spec; priority \
+             admission controller computed {value} from the given PriorityClass name"
+        )));
     }
 
     let spec = pod.spec_mut();
     spec.priority = Some(value);
-    spec.preemption_policy
-        .get_or_insert_with(|| policy.unwrap_or_else(|| DEFAULT_PREEMPTION_POLICY.into()));
-    if class.is_some() {
-        spec.priority_class_name = class;
+    spec.preemption_policy.get_or_insert_with(|| policy.into());
+    if let Some(class) = class {
+        spec.priority_class_name = Some(class.metadata.name().to_owned());
     }
     Ok(())
 }

@@ -49,9 +49,9 @@ pub(crate) fn charges(
         // The status counts, not the spec: until the controller has filled it in, usage is unknown.
         let hard = quota.status.as_ref().and_then(|status| status.hard.as_ref());
         let Some(hard) = hard.filter(|hard| !hard.is_empty()) else {
-            if limits_any(quota, &usage) {
-                let resources =
-                    limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
+            let resources =
+                limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
+            if !resources.is_empty() {
                 let names: Vec<_> = resources.keys().map(String::as_str).collect();
                 return Err(format!(
                     "status unknown for quota: {}, resources: {}",
@@ -95,31 +95,33 @@ pub(crate) fn apply_charge(
     let hard = status.hard.clone().unwrap_or_default();
     let used = status.used.get_or_insert_default();
 
-    let mut exceeded = Vec::new();
+    // One `resource=amount` in each list for every resource that is over its limit.
+    let mut requested = Vec::new();
+    let mut in_use = Vec::new();
+    let mut limited = Vec::new();
     for (resource, delta) in &charge.delta {
         let current = amount(used, resource).unwrap_or(Quantity::ZERO);
         let total = current + *delta;
         if let Some(limit) = amount(&hard, resource)
             && total > limit
         {
-            exceeded.push((resource, *delta, current, limit));
+            requested.push(format!("{resource}={delta}"));
+            in_use.push(format!("{resource}={current}"));
+            limited.push(format!("{resource}={limit}"));
         }
         used.insert(resource.clone(), WireQuantity(total.to_string()));
     }
 
-    if exceeded.is_empty() {
+    if requested.is_empty() {
         return Ok(charged);
     }
 
-    let list = |pick: fn(&(&String, Quantity, Quantity, Quantity)) -> Quantity| {
-        exceeded.iter().map(|one| format!("{}={}", one.0, pick(one))).collect::<Vec<_>>().join(",")
-    };
     Err(format!(
         "exceeded quota: {}, requested: {}, used: {}, limited: {}",
         quota.metadata.name(),
-        list(|one| one.1),
-        list(|one| one.2),
-        list(|one| one.3)
+        requested.join(","),
+        in_use.join(","),
+        limited.join(",")
     ))
 }
 
@@ -134,10 +136,6 @@ fn limited_usage(hard: Option<&BTreeMap<String, WireQuantity>>, usage: &Usage) -
         .filter(|(resource, _)| is_limited(resource))
         .map(|(name, amount)| (name.clone(), *amount))
         .collect()
-}
-
-fn limits_any(quota: &ResourceQuota, usage: &Usage) -> bool {
-    !limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), usage).is_empty()
 }
 
 /// A quota on requests or limits requires every container to specify them. Source:

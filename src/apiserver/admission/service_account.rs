@@ -35,8 +35,8 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
     let pod_name = display_name(&pod.metadata).to_owned();
     let namespace = &ctx.request.namespace;
     let spec = pod.spec_mut();
-    let name = spec.service_account_name.get_or_insert_with(|| DEFAULT.into()).clone();
-    let name = if name.is_empty() { DEFAULT.to_owned() } else { name };
+    let given = spec.service_account_name.as_deref().filter(|name| !name.is_empty());
+    let name = given.unwrap_or(DEFAULT).to_owned();
     spec.service_account_name = Some(name.clone());
     // `serviceAccount` is the deprecated alias of `serviceAccountName`.
     spec.service_account = Some(name.clone());

@@ -119,14 +119,16 @@ fn app_armor(
     let values: Vec<&str> =
         values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
-    let detail = || {
-        format!(
-            "{} must not set AppArmor profile type to {}",
-            offenders.join(" and "),
-            quoted(&values)
-        )
-    };
-    (!offenders.is_empty()).then(|| Violation::new(reason, detail()))
+    if offenders.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must not set AppArmor profile type to {}",
+        offenders.join(" and "),
+        quoted(&values)
+    );
+    Some(Violation::new(reason, detail))
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -137,22 +139,27 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
             .context
             .and_then(|context| context.capabilities.as_ref()?.add.as_deref())
             .unwrap_or_default();
-        let before = bad.len();
-        for capability in added.iter().filter(|one| !ALLOWED_CAPABILITIES.contains(&one.as_str())) {
-            values.insert(capability.as_str());
-            bad.truncate(before);
+        let forbidden: Vec<&str> = added
+            .iter()
+            .map(String::as_str)
+            .filter(|name| !ALLOWED_CAPABILITIES.contains(name))
+            .collect();
+        if !forbidden.is_empty() {
             bad.push(one.name);
         }
+        values.extend(forbidden);
     }
 
-    let detail = || {
-        format!(
-            "{} must not include {} in securityContext.capabilities.add",
-            format_containers(&bad),
-            quoted_set(&values)
-        )
-    };
-    (!bad.is_empty()).then(|| Violation::new("non-default capabilities", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must not include {} in securityContext.capabilities.add",
+        format_containers(&bad),
+        quoted_set(&values)
+    );
+    Some(Violation::new("non-default capabilities", detail))
 }
 
 fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
@@ -172,8 +179,12 @@ fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
 fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
     let volumes = spec.volumes.iter().flatten().filter(|volume| volume.host_path.is_some());
     let names: Vec<_> = volumes.map(|volume| volume.name.as_str()).collect();
-    let detail = || format!("{} {}", plural("volume", "volumes", names.len()), quoted(&names));
-    (!names.is_empty()).then(|| Violation::new("hostPath volumes", detail()))
+    if names.is_empty() {
+        return None;
+    }
+
+    let detail = format!("{} {}", plural("volume", "volumes", names.len()), quoted(&names));
+    Some(Violation::new("hostPath volumes", detail))
 }
 
 fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -188,13 +199,15 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
         ports.extend(taken.iter().map(ToString::to_string));
     }
 
-    let detail = || {
-        let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
-        let uses = plural("uses", "use", bad.len());
-        let noun = plural("hostPort", "hostPorts", ports.len());
-        format!("{} {uses} {noun} {list}", format_containers(&bad))
-    };
-    (!bad.is_empty()).then(|| Violation::new("hostPort", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
+    let uses = plural("uses", "use", bad.len());
+    let noun = plural("hostPort", "hostPorts", ports.len());
+    let detail = format!("{} {uses} {noun} {list}", format_containers(&bad));
+    Some(Violation::new("hostPort", detail))
 }
 
 fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -227,13 +240,15 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
         }
     }
 
-    let detail = || {
-        let names: Vec<_> = bad.iter().copied().collect();
-        let uses = plural("uses", "use", bad.len());
-        let noun = plural("probe or lifecycle host", "probe or lifecycle hosts", values.len());
-        format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values))
-    };
-    (!bad.is_empty()).then(|| Violation::new("probe or lifecycle host", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let names: Vec<_> = bad.iter().copied().collect();
+    let uses = plural("uses", "use", bad.len());
+    let noun = plural("probe or lifecycle host", "probe or lifecycle hosts", values.len());
+    let detail = format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values));
+    Some(Violation::new("probe or lifecycle host", detail))
 }
 
 fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -241,9 +256,13 @@ fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
         one.context.is_some_and(|context| context.privileged == Some(true))
     };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
+    if bad.is_empty() {
+        return None;
+    }
+
     let detail =
-        || format!("{} must not set securityContext.privileged=true", format_containers(&bad));
-    (!bad.is_empty()).then(|| Violation::new("privileged", detail()))
+        format!("{} must not set securityContext.privileged=true", format_containers(&bad));
+    Some(Violation::new("privileged", detail))
 }
 
 /// `relaxed` exempts Pods in a user namespace.
@@ -266,14 +285,16 @@ pub(super) fn proc_mount(
         }
     }
 
-    let detail = || {
-        format!(
-            "{} must not set securityContext.procMount to {}",
-            format_containers(&bad),
-            quoted_set(&values)
-        )
-    };
-    (!bad.is_empty()).then(|| Violation::new("procMount", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must not set securityContext.procMount to {}",
+        format_containers(&bad),
+        quoted_set(&values)
+    );
+    Some(Violation::new("procMount", detail))
 }
 
 fn se_linux(

@@ -13,6 +13,7 @@ mod policy;
 mod restricted;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use crate::field_errors::Errors;
 use crate::registry::Template;
@@ -194,7 +195,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
     let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
 
     let total = pods.len();
-    let mut by_reasons: BTreeMap<String, (String, usize)> = BTreeMap::new();
+    let mut by_reasons: BTreeMap<String, Offenders<'_>> = BTreeMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
         let violations = evaluate(level, &pod.metadata, &pod.spec);
         if violations.is_empty() {
@@ -203,11 +204,9 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         let reasons =
             violations.iter().map(|violation| violation.reason).collect::<Vec<_>>().join(", ");
         let name = pod.metadata.name();
-        let entry = by_reasons.entry(reasons).or_insert_with(|| (name.to_owned(), 0));
-        entry.1 += 1;
-        if name < entry.0.as_str() {
-            entry.0 = name.to_owned();
-        }
+        let offenders = by_reasons.entry(reasons).or_insert(Offenders { first: name, count: 0 });
+        offenders.first = offenders.first.min(name);
+        offenders.count += 1;
     }
 
     if total > MAX_PODS {
@@ -223,14 +222,27 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         ctx.warnings.push(text.into());
     }
 
-    let line = |(reasons, (name, count)): (String, (String, usize))| match count {
-        1 => format!("{name}: {reasons}"),
-        2 => format!("{name} (and 1 other pod): {reasons}"),
-        _ => format!("{name} (and {} other pods): {reasons}", count - 1),
-    };
-    let mut lines: Vec<String> = by_reasons.into_iter().map(line).collect();
+    let mut lines: Vec<String> =
+        by_reasons.iter().map(|(reasons, pods)| format!("{pods}: {reasons}")).collect();
     lines.sort();
     ctx.warnings.extend(lines.into_iter().map(Into::into));
+}
+
+/// The Pods that fail the same checks.
+struct Offenders<'a> {
+    /// The name that sorts first.
+    first: &'a str,
+    count: usize,
+}
+
+impl fmt::Display for Offenders<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.count - 1 {
+            0 => f.write_str(self.first),
+            1 => write!(f, "{} (and 1 other pod)", self.first),
+            others => write!(f, "{} (and {others} other pods)", self.first),
+        }
+    }
 }
 
 #[cfg(test)]

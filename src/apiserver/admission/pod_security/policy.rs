@@ -65,48 +65,74 @@ pub(super) struct LabelError {
 impl Policy {
     /// Also returns an error for each invalid label. Source: `PolicyToEvaluate`.
     pub(super) fn from_labels(labels: &BTreeMap<String, String>) -> (Self, Vec<LabelError>) {
-        let mut errors = Vec::new();
-        let mut read = |mode: &str, fallback: Level| {
-            let label = |suffix: &str| format!("pod-security.kubernetes.io/{mode}{suffix}");
-            let mut report = |label: String, value: &str, detail| {
-                errors.push(LabelError { label, value: value.into(), detail })
-            };
-            let level = labels.get(&label("")).map(|value| {
-                parse_level(value).map_err(|detail| {
-                    report(label(""), value, detail);
-                    fallback
-                })
-            });
-            let version = labels.get(&label("-version")).map(|value| {
-                parse_version(value).unwrap_or_else(|detail| {
-                    report(label("-version"), value, detail);
-                    Version::LATEST
-                })
-            });
-            (level, version)
-        };
-
         // An invalid `enforce` label fails closed; invalid `audit` and `warn` labels fail open.
-        let enforce = read("enforce", Level::Restricted);
-        read("audit", Level::Privileged);
-        let warn = read("warn", Level::Privileged);
+        let mut errors = Vec::new();
+        let enforce = ModeLabels::read(labels, "enforce", Level::Restricted, &mut errors);
+        ModeLabels::read(labels, "audit", Level::Privileged, &mut errors);
+        let warn = ModeLabels::read(labels, "warn", Level::Privileged, &mut errors);
+        let mut policy = Self { enforce: enforce.or_defaults(), warn: warn.or_defaults() };
 
-        let level = |parsed: Option<Result<Level, Level>>| match parsed {
-            Some(Ok(level) | Err(level)) => level,
-            None => Level::Privileged,
-        };
-        let level_version = |(parsed, version): (Option<Result<Level, Level>>, Option<Version>)| {
-            LevelVersion { level: level(parsed), version: version.unwrap_or(Version::LATEST) }
-        };
-        let mut policy = Self { enforce: level_version(enforce), warn: level_version(warn) };
-
-        // Without a `warn` label, the warn level defaults to the enforce level.
-        if warn.0.is_none() && matches!(enforce.0, Some(Ok(level)) if level > policy.warn.level) {
+        // Without a `warn` label, the warn level defaults to a valid enforce level.
+        if warn.level.is_none()
+            && enforce.is_level_valid
+            && policy.enforce.level > policy.warn.level
+        {
             policy.warn.level = policy.enforce.level;
-            policy.warn.version = warn.1.unwrap_or(policy.enforce.version);
+            policy.warn.version = warn.version.unwrap_or(policy.enforce.version);
         }
 
         (policy, errors)
+    }
+}
+
+/// The two labels of one mode; `None` where a label is absent.
+struct ModeLabels {
+    level: Option<Level>,
+    is_level_valid: bool,
+    version: Option<Version>,
+}
+
+impl ModeLabels {
+    /// `fallback` stands in for an invalid level, and `latest` for an invalid version.
+    fn read(
+        labels: &BTreeMap<String, String>,
+        mode: &str,
+        fallback: Level,
+        errors: &mut Vec<LabelError>,
+    ) -> Self {
+        let mut read = Self { level: None, is_level_valid: false, version: None };
+
+        let label = format!("pod-security.kubernetes.io/{mode}");
+        if let Some(value) = labels.get(&label) {
+            let parsed = parse_level(value);
+            read.level = Some(parsed.unwrap_or(fallback));
+            read.is_level_valid = parsed.is_ok();
+            errors.extend(parsed.err().map(|detail| LabelError {
+                label,
+                value: value.clone(),
+                detail,
+            }));
+        }
+
+        let label = format!("pod-security.kubernetes.io/{mode}-version");
+        if let Some(value) = labels.get(&label) {
+            let parsed = parse_version(value);
+            read.version = Some(parsed.unwrap_or(Version::LATEST));
+            errors.extend(parsed.err().map(|detail| LabelError {
+                label,
+                value: value.clone(),
+                detail,
+            }));
+        }
+
+        read
+    }
+
+    fn or_defaults(&self) -> LevelVersion {
+        LevelVersion {
+            level: self.level.unwrap_or(Level::Privileged),
+            version: self.version.unwrap_or(Version::LATEST),
+        }
     }
 }
 

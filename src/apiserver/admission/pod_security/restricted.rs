@@ -58,13 +58,15 @@ fn privilege_escalation(containers: &[ContainerView<'_>]) -> Option<Violation> {
         one.context.and_then(|context| context.allow_privilege_escalation) != Some(false)
     };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
-    let detail = || {
-        format!(
-            "{} must set securityContext.allowPrivilegeEscalation=false",
-            format_containers(&bad)
-        )
-    };
-    (!bad.is_empty()).then(|| Violation::new("allowPrivilegeEscalation != false", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must set securityContext.allowPrivilegeEscalation=false",
+        format_containers(&bad)
+    );
+    Some(Violation::new("allowPrivilegeEscalation != false", detail))
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -116,14 +118,16 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
         }
     }
 
-    let detail = || {
-        let kinds: Vec<&str> = kinds.iter().map(String::as_str).collect();
-        let volumes = plural("volume", "volumes", bad.len());
-        let uses = plural("uses", "use", bad.len());
-        let noun = plural("restricted volume type", "restricted volume types", kinds.len());
-        format!("{volumes} {} {uses} {noun} {}", quoted(&bad), quoted(&kinds))
-    };
-    (!bad.is_empty()).then(|| Violation::new("restricted volume types", detail()))
+    if bad.is_empty() {
+        return None;
+    }
+
+    let kinds: Vec<&str> = kinds.iter().map(String::as_str).collect();
+    let volumes = plural("volume", "volumes", bad.len());
+    let uses = plural("uses", "use", bad.len());
+    let noun = plural("restricted volume type", "restricted volume types", kinds.len());
+    let detail = format!("{volumes} {} {uses} {noun} {}", quoted(&bad), quoted(&kinds));
+    Some(Violation::new("restricted volume types", detail))
 }
 
 /// The name of the volume's source field.
@@ -152,10 +156,13 @@ fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<V
 
     // A container that says nothing inherits the Pod's setting.
     let unset = names(None);
-    let detail = || {
-        format!("pod or {} must set securityContext.runAsNonRoot=true", format_containers(&unset))
-    };
-    (pod_level != Some(true) && !unset.is_empty()).then(|| Violation::new(REASON, detail()))
+    if pod_level == Some(true) || unset.is_empty() {
+        return None;
+    }
+
+    let detail =
+        format!("pod or {} must set securityContext.runAsNonRoot=true", format_containers(&unset));
+    Some(Violation::new(REASON, detail))
 }
 
 fn run_as_user(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -202,11 +209,13 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
     }
 
     // A container that says nothing inherits the Pod's profile.
-    let detail = || {
-        let offenders = format_containers(&unset);
-        format!(
-            "pod or {offenders} must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\""
-        )
-    };
-    (pod_level.is_none() && !unset.is_empty()).then(|| Violation::new(REASON, detail()))
+    if pod_level.is_some() || unset.is_empty() {
+        return None;
+    }
+
+    let offenders = format_containers(&unset);
+    let detail = format!(
+        "pod or {offenders} must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\""
+    );
+    Some(Violation::new(REASON, detail))
 }

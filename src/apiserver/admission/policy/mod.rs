@@ -66,9 +66,10 @@ pub(super) fn validate(
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
-            for denial in with_authorization(ctx, |authorizer| {
+            let denials = with_authorization(ctx, |authorizer| {
                 evaluate_policy(&spec, binding, attrs, ctx, authorizer)
-            }) {
+            });
+            for denial in denials {
                 let rejection = apply_validation_actions(name, binding, denial, attrs, ctx);
                 first_rejection = first_rejection.or(rejection);
             }

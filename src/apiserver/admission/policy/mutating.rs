@@ -82,18 +82,17 @@ pub(in crate::admission) fn mutate(
             });
             *object = new;
 
+            if spec.failure_policy.as_deref() == Some("Ignore") {
+                continue;
+            }
             let binding_name = binding.metadata.name();
-            errors.extend(
-                found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
-                    |error| {
-                        let message = format!(
-                            "policy '{name}' with binding '{binding_name}' denied request: {}",
-                            error.message
-                        );
-                        PolicyError { message, ..error }
-                    },
-                ),
-            );
+            for error in found {
+                let message = format!(
+                    "policy '{name}' with binding '{binding_name}' denied request: {}",
+                    error.message
+                );
+                errors.push(PolicyError { message, ..error });
+            }
         }
     }
 
