@@ -2,7 +2,6 @@
 //! `pkg/registry/core/{configmap,secret}/strategy.go`, `validation.go`.
 
 use crate::field_errors::Errors;
-use podlab_engine::SimTime;
 use podlab_model::core::{ConfigMap, Secret};
 use podlab_model::{ByteString, Meta, json_error, names};
 
@@ -71,8 +70,6 @@ impl Strategy for Secret {
         }
     }
 
-    fn prepare_for_create(&mut self, _now: SimTime) {}
-
     fn validate(&self, errors: &mut Errors) {
         let mut size = 0;
         for (key, value) in self.data.iter().flatten() {
@@ -83,7 +80,7 @@ impl Strategy for Secret {
         if size > SIZE_MAX {
             errors.too_long("data", SIZE_MAX);
         }
-        self.validate_type(errors);
+        validate_type(self, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -105,38 +102,32 @@ impl Strategy for Secret {
 }
 
 /// Checks that a Secret has the keys that its type requires. Source: `ValidateSecret`.
-trait ValidateSecretType {
-    fn validate_type(&self, errors: &mut Errors);
-}
-
-impl ValidateSecretType for Secret {
-    fn validate_type(&self, errors: &mut Errors) {
-        let value = |key: &str| self.data.as_ref().and_then(|data| data.get(key));
-        let mut require = |keys: &[&str]| {
-            for key in keys.iter().filter(|key| value(key).is_none()) {
-                errors.required(format_args!("data[{key}]"), "");
-            }
-        };
-
-        match self.type_.as_deref().unwrap_or_default() {
-            "kubernetes.io/tls" => require(&["tls.crt", "tls.key"]),
-            "kubernetes.io/ssh-auth" => require(&["ssh-privatekey"]),
-            // One of them is enough.
-            "kubernetes.io/basic-auth" if value("username").or(value("password")).is_none() => {
-                require(&["username", "password"]);
-            }
-            "kubernetes.io/dockercfg" => must_be_json(value(".dockercfg"), ".dockercfg", errors),
-            "kubernetes.io/dockerconfigjson" => {
-                must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors)
-            }
-            "kubernetes.io/service-account-token" => {
-                let account = "kubernetes.io/service-account.name";
-                if self.metadata.annotation(account).is_none_or(str::is_empty) {
-                    errors.required(format_args!("metadata.annotations[{account}]"), "");
-                }
-            }
-            _ => {}
+fn validate_type(secret: &Secret, errors: &mut Errors) {
+    let value = |key: &str| secret.data.as_ref().and_then(|data| data.get(key));
+    let mut require = |keys: &[&str]| {
+        for key in keys.iter().filter(|key| value(key).is_none()) {
+            errors.required(format_args!("data[{key}]"), "");
         }
+    };
+
+    match secret.type_.as_deref().unwrap_or_default() {
+        "kubernetes.io/tls" => require(&["tls.crt", "tls.key"]),
+        "kubernetes.io/ssh-auth" => require(&["ssh-privatekey"]),
+        // One of them is enough.
+        "kubernetes.io/basic-auth" if value("username").or(value("password")).is_none() => {
+            require(&["username", "password"]);
+        }
+        "kubernetes.io/dockercfg" => must_be_json(value(".dockercfg"), ".dockercfg", errors),
+        "kubernetes.io/dockerconfigjson" => {
+            must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors)
+        }
+        "kubernetes.io/service-account-token" => {
+            let account = "kubernetes.io/service-account.name";
+            if secret.metadata.annotation(account).is_none_or(str::is_empty) {
+                errors.required(format_args!("metadata.annotations[{account}]"), "");
+            }
+        }
+        _ => {}
     }
 }
 

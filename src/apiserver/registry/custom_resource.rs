@@ -55,7 +55,7 @@ impl Strategy for CustomObject {
         let root = Value::Object(self.fields.clone());
         schema_validation::check(&root, schema, errors);
         if can_evaluate_rules(schema, errors) {
-            custom_rules::check(&self.to_value(), None, schema, errors);
+            custom_rules::check(&self.to_value(), schema, errors);
         }
     }
 
@@ -91,7 +91,7 @@ pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors:
     errors.append_under("status", found);
 
     if can_evaluate_rules(schema, errors) {
-        custom_rules::check(&object.to_value(), None, schema, errors);
+        custom_rules::check(&object.to_value(), schema, errors);
         custom_rules::check_transition(&object.to_value(), &old.to_value(), schema, errors);
     }
 }

@@ -22,13 +22,8 @@ pub(super) fn has_rules(schema: &JSONSchemaProps) -> bool {
 }
 
 /// Evaluates the rules that do not use `oldSelf`, recursively.
-pub(super) fn check(
-    value: &Value,
-    old: Option<&Value>,
-    schema: &JSONSchemaProps,
-    errors: &mut Errors,
-) {
-    walk(value, old, schema, "", errors);
+pub(super) fn check(value: &Value, schema: &JSONSchemaProps, errors: &mut Errors) {
+    walk(value, None, schema, "", errors);
 }
 
 /// Evaluates the transition rules, which use `oldSelf`.

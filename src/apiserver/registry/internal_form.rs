@@ -201,22 +201,20 @@ pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> St
 /// The lines of a struct, indented by one space per level.
 fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
     let value = serde_json::to_value(value).unwrap_or_default();
-    let mut lines =
-        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: false };
-    lines.write_struct(
+    let mut writer = JsonWriter { is_compact: false, ..JsonWriter::default() };
+    writer.write_struct(
         name,
         &if name == "PodSpec" { move_to_security_context(value) } else { value },
     );
-    lines.finish_line();
-    lines.lines
+    writer.finish_line();
+    writer.lines
 }
 
 /// Compact JSON of a value of the Go struct `name`.
 pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
-    let mut lines =
-        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: true };
-    lines.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
-    lines.current_line
+    let mut writer = JsonWriter { is_compact: true, ..JsonWriter::default() };
+    writer.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
+    writer.current_line
 }
 
 /// Go inlines the metadata fields of a Pod template.
@@ -251,6 +249,7 @@ fn move_to_security_context(mut spec: Value) -> Value {
     spec
 }
 
+#[derive(Default)]
 struct JsonWriter {
     lines: Vec<String>,
     current_line: String,
@@ -313,9 +312,9 @@ impl JsonWriter {
             '{',
             '}',
             fields.split_whitespace().filter_map(|field| field.split_once(':')),
-            |lines, (go_name, shape)| {
-                lines.write_key(&format!("\"{go_name}\""));
-                lines.write_field(
+            |writer, (go_name, shape)| {
+                writer.write_key(&format!("\"{go_name}\""));
+                writer.write_field(
                     shape,
                     value.get(json_name(go_name)).filter(|value| !value.is_null()),
                 );
@@ -330,8 +329,8 @@ impl JsonWriter {
             ("b", None) => self.current_line.push_str("false"),
             ("s" | "i" | "b" | "*", Some(value)) => self.write_value(value),
             (_, Some(Value::Array(items))) if shape.starts_with("[]") => {
-                self.write_delimited('[', ']', items.iter(), |lines, item| {
-                    lines.write_struct(&shape[2..], item)
+                self.write_delimited('[', ']', items.iter(), |writer, item| {
+                    writer.write_struct(&shape[2..], item)
                 });
             }
             (_, Some(value)) => self.write_struct(shape.trim_start_matches('*'), value),
@@ -344,14 +343,13 @@ impl JsonWriter {
     fn write_value(&mut self, value: &Value) {
         match value {
             Value::Object(fields) => {
-                self.write_delimited('{', '}', fields.iter(), |lines, (name, value)| {
-                    lines.write_key(&Value::from(name.as_str()).to_string());
-                    lines.write_value(value);
+                self.write_delimited('{', '}', fields.iter(), |writer, (name, value)| {
+                    writer.write_key(&Value::from(name.as_str()).to_string());
+                    writer.write_value(value);
                 })
             }
-            Value::Array(items) => {
-                self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_value(item))
-            }
+            Value::Array(items) => self
+                .write_delimited('[', ']', items.iter(), |writer, item| writer.write_value(item)),
             other => {
                 // Go's JSON encoder escapes HTML characters.
                 let text = other

@@ -91,6 +91,13 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
     }
 }
 
+/// One amount of a limit, under the name that error messages give it.
+#[derive(Clone, Copy)]
+struct Bound<'a> {
+    name: &'static str,
+    amount: Option<&'a WireQuantity>,
+}
+
 fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors: &mut Errors) {
     let is_pod = item.type_ == "Pod";
     let amount = |amounts: &Option<ResourceList>| {
@@ -101,26 +108,28 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
 
-    // Lower bound, upper bound, and the field and value that the error reports.
-    let ordered = [
-        (("min value", &min), ("max value", &max), "min", &min),
-        (("min value", &min), ("default request value", &request), "defaultRequest", &request),
-        (("default request value", &request), ("max value", &max), "defaultRequest", &request),
-        (
-            ("default request value", &request),
-            ("default limit value", &default),
-            "defaultRequest",
-            &request,
-        ),
-        (("min value", &min), ("default value", &default), "default", &min),
-        (("default value", &default), ("max value", &max), "default", &max),
-    ];
+    let min_value = Bound { name: "min value", amount: min.as_ref() };
+    let max_value = Bound { name: "max value", amount: max.as_ref() };
+    let default_value = Bound { name: "default value", amount: default.as_ref() };
+    let default_limit = Bound { name: "default limit value", ..default_value };
+    let default_request = Bound { name: "default request value", amount: request.as_ref() };
 
-    for (low, high, at, reported) in ordered {
-        if let ((one, Some(least)), (other, Some(most)), Some(reported)) = (low, high, reported)
+    // Each pair must be in ascending order. The field and the value that the error names are
+    // upstream's choice, and do not always belong together.
+    let pairs = [
+        (min_value, max_value, "min", &min),
+        (min_value, default_request, "defaultRequest", &request),
+        (default_request, max_value, "defaultRequest", &request),
+        (default_request, default_limit, "defaultRequest", &request),
+        (min_value, default_value, "default", &min),
+        (default_value, max_value, "default", &max),
+    ];
+    for (low, high, at, reported) in pairs {
+        if let (Some(least), Some(most), Some(reported)) = (low.amount, high.amount, reported)
             && parse_quantity(least) > parse_quantity(most)
         {
-            let detail = format!("{one} {} is greater than {other} {}", least.0, most.0);
+            let detail =
+                format!("{} {} is greater than {} {}", low.name, least.0, high.name, most.0);
             errors.invalid(format_args!("{field}.{at}[{resource}]"), reported.0.as_str(), detail);
         }
     }

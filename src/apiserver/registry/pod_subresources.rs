@@ -3,19 +3,16 @@
 //! Source: `pkg/registry/core/pod/strategy.go` (`podEphemeralContainersStrategy`,
 //! `podResizeStrategy`), `ValidatePodEphemeralContainersUpdate`, `ValidatePodResize`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::status::Status;
-use podlab_model::core::{Container, EphemeralContainer, ResourceRequirements};
-use podlab_model::metav1::WireQuantity;
+use podlab_model::core::{Container, EphemeralContainer};
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Object, Pod};
 
 use super::{internal_form, pod_spec, qos, resources};
-
-type ResourceList = BTreeMap<String, WireQuantity>;
 
 /// The stored Pod with the ephemeral containers that were sent.
 ///
@@ -80,25 +77,14 @@ fn copy_resources(into: &mut [Container], sent: &[Container]) {
 /// Source: `ValidatePodResize`.
 fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
     if super::pod::is_mirror(old) {
-        errors.forbidden("", "static pods cannot be resized");
-        return;
+        return errors.forbidden("", "static pods cannot be resized");
     }
 
-    let lists = |pod: &Pod| {
-        [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()]
-    };
-    let pairs =
-        || ["initContainers", "containers"].into_iter().zip(lists(pod).into_iter().zip(lists(old)));
-    for (list, (new_containers, _)) in pairs() {
-        for (index, new) in new_containers.iter().enumerate() {
-            let field = Path::new("spec");
-            let field = field.child(list);
-            resources::validate(
-                new.resources.as_ref(),
-                field.index(index).child("resources"),
-                errors,
-            );
-        }
+    // Each rule is checked for all containers before the next, which is upstream's order of errors.
+    let resizes = Resize::all(pod, old);
+    for resize in &resizes {
+        let field = Path::new(&resize.field);
+        resources::validate(resize.new.resources.as_ref(), field.child("resources"), errors);
     }
 
     // The QoS class is fixed when the Pod is created.
@@ -107,52 +93,77 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
 
-    for (list, (new_containers, old_containers)) in pairs() {
-        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
-            let field = format!("spec.{list}[{index}].resources");
-            let any_removed = |pick: fn(&ResourceRequirements) -> Option<&ResourceList>| {
-                let list_of = |one: &Container| {
-                    one.resources.as_ref().and_then(pick).cloned().unwrap_or_default()
-                };
-                let left = list_of(new);
-                list_of(old).keys().any(|name| !left.contains_key(name))
-            };
-            if any_removed(|all| all.requests.as_ref()) {
-                errors.forbidden(
-                    format_args!("{field}.requests"),
-                    "resource requests cannot be removed",
-                );
-            }
-            if any_removed(|all| all.limits.as_ref()) {
-                errors
-                    .forbidden(format_args!("{field}.limits"), "resource limits cannot be removed");
+    for resize in &resizes {
+        resize.forbid_removals(errors);
+    }
+    for resize in &resizes {
+        resize.forbid_other_changes(errors);
+    }
+}
+
+/// One container before and after a resize.
+struct Resize<'a> {
+    field: String,
+    is_init: bool,
+    new: &'a Container,
+    old: &'a Container,
+}
+
+impl<'a> Resize<'a> {
+    /// Init containers first. A resize adds and removes none, so they pair up by position.
+    fn all(pod: &'a Pod, old: &'a Pod) -> Vec<Self> {
+        let inits = pod.spec.init_containers.iter().flatten();
+        let inits = inits.zip(old.spec.init_containers.iter().flatten());
+        let regular = pod.spec.containers.iter().zip(&old.spec.containers);
+
+        let mut all = Vec::new();
+        for (index, (new, old)) in inits.enumerate() {
+            all.push(Self {
+                field: format!("spec.initContainers[{index}]"),
+                is_init: true,
+                new,
+                old,
+            });
+        }
+        for (index, (new, old)) in regular.enumerate() {
+            all.push(Self { field: format!("spec.containers[{index}]"), is_init: false, new, old });
+        }
+        all
+    }
+
+    fn forbid_removals(&self, errors: &mut Errors) {
+        let Some(old) = &self.old.resources else { return };
+        let new = self.new.resources.clone().unwrap_or_default();
+
+        let lists =
+            [("requests", &old.requests, new.requests), ("limits", &old.limits, new.limits)];
+        for (name, before, after) in lists {
+            let after = after.unwrap_or_default();
+            if before.iter().flatten().any(|(resource, _)| !after.contains_key(resource)) {
+                let detail = format!("resource {name} cannot be removed");
+                errors.forbidden(format_args!("{}.resources.{name}", self.field), &detail);
             }
         }
     }
 
-    for (list, (new_containers, old_containers)) in pairs() {
-        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
-            let is_init = list == "initContainers";
-            let restarts = || {
-                new.resize_policy
-                    .iter()
-                    .flatten()
-                    .any(|one| one.restart_policy == "RestartContainer")
-            };
-            if !is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
+    fn forbid_other_changes(&self, errors: &mut Errors) {
+        let changes_more = without_cpu_and_memory(self.new) != without_cpu_and_memory(self.old);
+        if !self.is_init {
+            if changes_more {
                 errors.forbidden("spec", "only cpu and memory resources are mutable");
-            } else if is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
-                let detail =
-                    "only cpu and memory resources for init or sidecar containers are mutable";
-                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
-            } else if is_init
-                && new != old
-                && new.restart_policy.as_deref() != Some("Always")
-                && restarts()
-            {
-                let detail = "non-sidecar init containers with a resize policy of RestartContainer cannot be resized";
-                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
             }
+            return;
+        }
+
+        let mut policies = self.new.resize_policy.iter().flatten();
+        let restarts = policies.any(|policy| policy.restart_policy == "RestartContainer");
+        if changes_more {
+            let detail = "only cpu and memory resources for init or sidecar containers are mutable";
+            errors.forbidden(&self.field, detail);
+        } else if self.new != self.old && restarts && !is_sidecar(self.new) {
+            let detail = "non-sidecar init containers with a resize policy of RestartContainer \
+                cannot be resized";
+            errors.forbidden(&self.field, detail);
         }
     }
 }

@@ -3,14 +3,14 @@
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
-use podlab_model::core::{ResourceQuota, ResourceQuotaStatus};
+use podlab_model::core::{ResourceQuota, ResourceQuotaSpec, ResourceQuotaStatus};
 use podlab_model::{Quantity, names};
 
 use super::{Strategy, internal_form};
 
-/// Resources without a prefix that a quota may limit. Source: `standardQuotaResources`,
+/// The amounts without a prefix that a quota may limit. Source: `standardQuotaResources`,
 /// `standardResources`.
-const STANDARD_RESOURCES: [&str; 21] = [
+const MEASURED_RESOURCES: [&str; 11] = [
     "cpu",
     "memory",
     "ephemeral-storage",
@@ -21,6 +21,10 @@ const STANDARD_RESOURCES: [&str; 21] = [
     "limits.cpu",
     "limits.memory",
     "limits.ephemeral-storage",
+    "storage",
+];
+/// The numbers of objects without a prefix that a quota may limit.
+const COUNTED_RESOURCES: [&str; 9] = [
     "pods",
     "resourcequotas",
     "services",
@@ -30,8 +34,6 @@ const STANDARD_RESOURCES: [&str; 21] = [
     "configmaps",
     "services.nodeports",
     "services.loadbalancers",
-    "storage",
-    "count/pods",
 ];
 
 impl Strategy for ResourceQuota {
@@ -52,11 +54,10 @@ impl Strategy for ResourceQuota {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        let hard = self.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
-        for (resource, amount) in hard {
+        let Some(spec) = &self.spec else { return };
+        for (resource, amount) in spec.hard.iter().flatten() {
             let field = format!("spec.hard[{resource}]");
-            let is_known =
-                STANDARD_RESOURCES.contains(&resource.as_str()) || resource.contains('/');
+            let is_known = is_standard(resource) || resource.contains('/');
             errors.all_invalid(&field, resource, names::label_key(resource));
             if !is_known {
                 errors.invalid(
@@ -76,7 +77,8 @@ impl Strategy for ResourceQuota {
             }
         }
 
-        validate_scopes(self, errors);
+        validate_scopes(spec, errors);
+        validate_scope_selector(spec, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -106,86 +108,76 @@ const POD_RESOURCES: [&str; 7] =
 /// Resources allowed with the `VolumeAttributesClass` scope.
 const CLAIM_RESOURCES: [&str; 2] = ["persistentvolumeclaims", "requests.storage"];
 
-/// Source: `validateResourceQuotaScopes`, `validateScopedResourceSelectorRequirement`.
-fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
-    let Some(spec) = &quota.spec else { return };
+/// Source: `validateResourceQuotaScopes`.
+fn validate_scopes(spec: &ResourceQuotaSpec, errors: &mut Errors) {
     let scopes = spec.scopes.as_deref().unwrap_or_default();
-    let has_unsupported_resource = |scope: &str| {
-        let mut standard = spec
-            .hard
-            .iter()
-            .flatten()
-            .map(|(name, _)| name.as_str())
-            .filter(|it| STANDARD_RESOURCES.contains(it));
-        standard.any(|resource| !is_scope_valid_for(scope, resource))
-    };
-
     for scope in scopes {
         if !SCOPES.contains(&scope.as_str()) {
-            errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope");
+            errors.invalid("spec.scopes", scopes, "unsupported scope");
         }
-        if has_unsupported_resource(scope) {
-            errors.invalid(
-                "spec.scopes",
-                serde_json::json!(scopes),
-                "unsupported scope applied to resource",
-            );
+        if has_unsupported_resource(spec, scope) {
+            errors.invalid("spec.scopes", scopes, "unsupported scope applied to resource");
         }
     }
 
-    let both = |one: &str, other: &str| {
-        [one, other].iter().all(|it| scopes.iter().any(|scope| scope == it))
-    };
-    if both("BestEffort", "NotBestEffort") || both("Terminating", "NotTerminating") {
-        errors.invalid("spec.scopes", serde_json::json!(scopes), "conflicting scopes");
+    // An object must be in every scope, and none can be in two opposite ones.
+    let has = |wanted: &str| scopes.iter().any(|scope| scope == wanted);
+    if (has("BestEffort") && has("NotBestEffort")) || (has("Terminating") && has("NotTerminating"))
+    {
+        errors.invalid("spec.scopes", scopes, "conflicting scopes");
     }
+}
 
-    let expressions =
-        spec.scope_selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten());
-    for one in expressions {
-        let field = "spec.scopeSelector.matchExpressions";
-        let scope = one.scope_name.as_str();
-        let operator = one.operator.as_str();
+/// Source: `validateScopedResourceSelectorRequirement`.
+fn validate_scope_selector(spec: &ResourceQuotaSpec, errors: &mut Errors) {
+    const FIELD: &str = "spec.scopeSelector.matchExpressions";
+    let Some(selector) = &spec.scope_selector else { return };
+
+    for expression in selector.match_expressions.iter().flatten() {
+        let scope = expression.scope_name.as_str();
         if !SCOPES.contains(&scope) {
-            errors.invalid(format_args!("{field}.scopeName"), scope, "unsupported scope");
+            errors.invalid(format_args!("{FIELD}.scopeName"), scope, "unsupported scope");
         }
-        if has_unsupported_resource(scope) {
-            let rendered = internal_form::to_json("ScopeSelector", &spec.scope_selector);
-            errors.invalid_preformatted(field, &rendered, "unsupported scope applied to resource");
+        if has_unsupported_resource(spec, scope) {
+            let rendered = internal_form::to_json("ScopeSelector", selector);
+            errors.invalid_preformatted(FIELD, &rendered, "unsupported scope applied to resource");
         }
 
-        if !["PriorityClass", "VolumeAttributesClass"].contains(&scope)
-            && SCOPES.contains(&scope)
-            && operator != "Exists"
-        {
+        // Only the scopes that name a class have values to compare.
+        let operator = expression.operator.as_str();
+        let names_class = matches!(scope, "PriorityClass" | "VolumeAttributesClass");
+        if !names_class && SCOPES.contains(&scope) && operator != "Exists" {
             let detail = "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, \
-                          ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, \
-                          ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
-            errors.invalid(format_args!("{field}.operator"), operator, detail);
+                ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, \
+                ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
+            errors.invalid(format_args!("{FIELD}.operator"), operator, detail);
         }
 
-        let has_values = one.values.as_ref().is_some_and(|values| !values.is_empty());
+        let values = expression.values.as_deref().unwrap_or_default();
         match operator {
-            "In" | "NotIn" if !has_values => {
-                let detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector";
-                errors.required(format_args!("{field}.values"), detail);
+            "In" | "NotIn" if values.is_empty() => {
+                let detail = "must be at least one value when `operator` is 'In' or 'NotIn' for \
+                    scope selector";
+                errors.required(format_args!("{FIELD}.values"), detail);
             }
-            "Exists" | "DoesNotExist" if has_values => {
-                let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector";
-                errors.invalid(
-                    format_args!("{field}.values"),
-                    serde_json::json!(one.values),
-                    detail,
-                );
+            "Exists" | "DoesNotExist" if !values.is_empty() => {
+                let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for \
+                    scope selector";
+                errors.invalid(format_args!("{FIELD}.values"), values, detail);
             }
             "In" | "NotIn" | "Exists" | "DoesNotExist" => {}
-            _ => errors.invalid(
-                format_args!("{field}.operator"),
-                operator,
-                "not a valid selector operator",
-            ),
+            _ => {
+                let detail = "not a valid selector operator";
+                errors.invalid(format_args!("{FIELD}.operator"), operator, detail);
+            }
         }
     }
+}
+
+/// Whether the quota limits a standard resource that objects in `scope` do not use.
+fn has_unsupported_resource(spec: &ResourceQuotaSpec, scope: &str) -> bool {
+    let mut resources = spec.hard.iter().flatten().map(|(name, _)| name.as_str());
+    resources.any(|name| is_standard(name) && !is_scope_valid_for(scope, name))
 }
 
 /// Source: `IsResourceQuotaScopeValidForResource`.
@@ -198,5 +190,11 @@ fn is_scope_valid_for(scope: &str, resource: &str) -> bool {
 }
 
 fn counts_objects(resource: &str) -> bool {
-    resource.starts_with("count/") || STANDARD_RESOURCES[10..19].contains(&resource)
+    resource.starts_with("count/") || COUNTED_RESOURCES.contains(&resource)
+}
+
+fn is_standard(resource: &str) -> bool {
+    MEASURED_RESOURCES.contains(&resource)
+        || COUNTED_RESOURCES.contains(&resource)
+        || resource == "count/pods"
 }

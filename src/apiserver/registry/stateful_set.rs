@@ -76,36 +76,7 @@ impl Strategy for StatefulSet {
             );
         }
 
-        if let Some(strategy) = &spec.update_strategy {
-            let kind = strategy.type_.as_deref().unwrap_or_default();
-            if !["RollingUpdate", "OnDelete"].contains(&kind) {
-                let detail = "must be 'RollingUpdate' or 'OnDelete'";
-                errors.invalid_preformatted(
-                    "spec.updateStrategy",
-                    &internal_form::to_json("StatefulSetUpdateStrategy", strategy),
-                    detail,
-                );
-            } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
-                let detail = "only allowed for updateStrategy 'RollingUpdate'";
-                let rendered = internal_form::to_json(
-                    "RollingUpdateStatefulSetStrategy",
-                    &strategy.rolling_update,
-                );
-                errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
-            }
-
-            let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
-            errors.non_negative("spec.updateStrategy.rollingUpdate.partition", partition);
-            if let Some(unavailable) = max_unavailable(self) {
-                let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
-                validate_int_or_percent(unavailable, field, errors);
-                if int_or_percent_value(unavailable) == Some(0) {
-                    errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
-                }
-                validate_at_most_100_percent(unavailable, field, errors);
-            }
-        }
-
+        validate_update_strategy(spec, errors);
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
@@ -154,6 +125,37 @@ impl Strategy for StatefulSet {
         if mask_mutable_fields(old, new) != *old {
             errors.forbidden("spec", UPDATE_FORBIDDEN);
         }
+    }
+}
+
+fn validate_update_strategy(spec: &StatefulSetSpec, errors: &mut Errors) {
+    let Some(strategy) = &spec.update_strategy else { return };
+    let kind = strategy.type_.as_deref().unwrap_or_default();
+    if !["RollingUpdate", "OnDelete"].contains(&kind) {
+        let detail = "must be 'RollingUpdate' or 'OnDelete'";
+        errors.invalid_preformatted(
+            "spec.updateStrategy",
+            &internal_form::to_json("StatefulSetUpdateStrategy", strategy),
+            detail,
+        );
+    } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
+        let detail = "only allowed for updateStrategy 'RollingUpdate'";
+        let rendered =
+            internal_form::to_json("RollingUpdateStatefulSetStrategy", &strategy.rolling_update);
+        errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
+    }
+
+    let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
+    errors.non_negative("spec.updateStrategy.rollingUpdate.partition", partition);
+    if let Some(unavailable) =
+        strategy.rolling_update.as_ref().and_then(|rolling| rolling.max_unavailable.as_ref())
+    {
+        let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
+        validate_int_or_percent(unavailable, field, errors);
+        if int_or_percent_value(unavailable) == Some(0) {
+            errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
+        }
+        validate_at_most_100_percent(unavailable, field, errors);
     }
 }
 
