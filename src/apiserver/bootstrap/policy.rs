@@ -64,13 +64,13 @@ struct BindingEntry {
 /// Each role precedes its bindings.
 pub(super) fn objects() -> &'static [Object] {
     static OBJECTS: OnceLock<Vec<Object>> = OnceLock::new();
-    OBJECTS.get_or_init(|| parse_policy().map(|policy| policy.objects()).unwrap_or_default())
+    OBJECTS.get_or_init(|| parse_policy().objects())
 }
 
-/// A test ensures that this succeeds.
-fn parse_policy() -> Option<Policy> {
-    let documents = yaml::read("bootstrap-policy.yaml", POLICY_YAML).ok()?;
-    podlab_model::from_value(documents.into_iter().next()?.value).ok()
+fn parse_policy() -> Policy {
+    let mut documents =
+        yaml::read("bootstrap-policy.yaml", POLICY_YAML).expect("the asset is YAML");
+    podlab_model::from_value(documents.remove(0).value).expect("the asset holds a policy")
 }
 
 impl Policy {
@@ -186,7 +186,6 @@ mod tests {
 
     #[test]
     fn the_policy_can_be_read_and_holds_what_every_cluster_has() {
-        assert!(parse_policy().is_some());
         let named = |kind: Kind, name: &str| {
             objects().iter().any(|object| object.kind() == kind && object.name() == name)
         };

@@ -193,8 +193,7 @@ impl Ownership {
         if managers.is_empty() {
             return Self::default();
         }
-        // Serialising plain data cannot fail.
-        let text = serde_json::to_string(&managers.encode()).unwrap_or_default();
+        let text = serde_json::to_string(&managers.encode()).expect("entries are plain data");
         Self(Some(Arc::new(Node::Computed(text.into()))))
     }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::deprecation;
 use crate::effect::{Ctx, Effect, Inbound};
-use crate::request::{List, Payload, Request, Response, Verb};
+use crate::request::{CallId, Caller, List, Payload, Request, Response, Verb};
 use crate::selection::Selection;
 use crate::status::{Reason, Status};
 use crate::stored::Stored;
@@ -149,21 +149,7 @@ impl ApiServer {
             WatchStart::Now => Vec::new(),
             WatchStart::After(wanted) => {
                 let Some(missed) = watch::changes_since(ctx.store, &selection, wanted) else {
-                    let message =
-                        format!("too old resource version: {wanted} ({})", ctx.store.compacted());
-                    let expired = Box::new(Status::new(410, Reason::Expired, message));
-                    // Once a watch is accepted, errors are delivered as watch events. Source:
-                    // `Cacher.Watch`, `newErrWatcher`.
-                    ctx.effects.push(Effect::Respond {
-                        caller,
-                        call_id,
-                        outcome: Ok(Payload::Watching.into()),
-                    });
-                    ctx.effects.push(Effect::WatchClosed {
-                        caller,
-                        call_id,
-                        status: Some(expired),
-                    });
+                    close_as_expired(caller, call_id, wanted, ctx);
                     return Ok(());
                 };
                 missed
@@ -206,4 +192,13 @@ impl ApiServer {
         self.convert_watch_events(ctx);
         Ok(())
     }
+}
+
+/// Once a watch is accepted, errors are delivered as watch events. Source: `Cacher.Watch`,
+/// `newErrWatcher`.
+fn close_as_expired(caller: Caller, call_id: CallId, wanted: Revision, ctx: &mut Ctx<'_>) {
+    let message = format!("too old resource version: {wanted} ({})", ctx.store.compacted());
+    let status = Some(Box::new(Status::new(410, Reason::Expired, message)));
+    ctx.effects.push(Effect::Respond { caller, call_id, outcome: Ok(Payload::Watching.into()) });
+    ctx.effects.push(Effect::WatchClosed { caller, call_id, status });
 }

@@ -76,7 +76,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     ctx.record_cause("bind", &old, Some(entry), text);
     let bound = bound.into();
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &bound);
-    let step = update::store(ctx, entry, &old, bound, Change { ownership, ..Change::new("bind") })?;
+    let step = update::store(ctx, entry, &old, bound, Change::new("bind", ownership))?;
     Ok(step.with_reply(Reply::Fixed(Box::new(created_status()))))
 }
 

@@ -48,16 +48,12 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
     let propagation = options.propagation.or_else(|| default_propagation(&old, ctx));
     set_propagation(object.meta_mut(), propagation);
-    if let (true, Object::Pod(pod)) = (is_eviction, &mut object) {
+    if is_eviction && let Object::Pod(pod) = &mut object {
         set_disruption_condition(Arc::make_mut(pod), ctx);
     }
 
     let grace = grace_period_seconds(&object, options);
-    let must_wait = grace > 0
-        || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
-    let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
-        if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
-    if !must_wait && !has_namespace_finalizers {
+    if grace <= 0 && !has_finalizers(&object) {
         // The response shows the Pod with its `deletionTimestamp`.
         if matches!(object, Object::Pod(_)) {
             mark_terminating(&mut object, 0, ctx);
@@ -73,7 +69,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
-    let step = update::store(ctx, entry, &old, object, Change { ownership, ..Change::new(verb) })?;
+    let step = update::store(ctx, entry, &old, object, Change::new(verb, ownership))?;
     Ok(if is_eviction {
         step.with_reply(Reply::Fixed(Box::new(super::binding::created_status())))
     } else {
@@ -109,22 +105,23 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
 /// Whether an object that is being deleted has nothing left to wait for.
 pub(super) fn is_removable(object: &Object) -> bool {
     let meta = object.common();
-    if !meta.is_terminating()
-        || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty())
-    {
+    if !meta.is_terminating() || has_finalizers(object) {
         return false;
     }
 
-    match object {
-        // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
-        Object::Pod(_) => meta.deletion_grace_period_seconds == Some(0),
-        Object::Namespace(namespace) => namespace
-            .spec
-            .as_ref()
-            .and_then(|spec| spec.finalizers.as_ref())
-            .is_none_or(Vec::is_empty),
-        _ => true,
-    }
+    // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
+    !matches!(object, Object::Pod(_)) || meta.deletion_grace_period_seconds == Some(0)
+}
+
+/// A Namespace has a second list of finalizers, in its spec.
+fn has_finalizers(object: &Object) -> bool {
+    let in_spec = match object {
+        Object::Namespace(namespace) => {
+            namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref())
+        }
+        _ => None,
+    };
+    object.common().finalizers.iter().chain(in_spec).any(|finalizers| !finalizers.is_empty())
 }
 
 /// Builds the transaction that removes an object from etcd.

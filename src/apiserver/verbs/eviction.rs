@@ -53,13 +53,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let charged = charge(budget, pod, ctx)?;
-    let key = storage_key::for_object(
-        Kind::PodDisruptionBudget,
-        budget.metadata.namespace(),
-        budget.metadata.name(),
-    );
-    let entry = Arc::clone(entry);
-    let compared = key.clone();
+
     let mut step = delete::attempt(ctx, current)?;
 
     // One transaction, so that two evictions cannot both use the last allowed disruption.
@@ -67,10 +61,12 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         let cause = ctx.cause.unwrap_or_default();
         let ownership = entry.value.ownership().clone();
         let value = Stored::with_ownership(Record::Object(charged.into()), cause, ownership);
-        let unchanged =
-            Compare { key: compared, condition: Condition::ModRevision(entry.mod_revision) };
+        let unchanged = Compare {
+            key: Arc::clone(&entry.key),
+            condition: Condition::ModRevision(entry.mod_revision),
+        };
         write.txn.compare.push(unchanged);
-        write.txn.success.push(Op::Put { key, value, lease: None });
+        write.txn.success.push(Op::Put { key: Arc::clone(&entry.key), value, lease: None });
     }
     Ok(step)
 }
@@ -121,7 +117,7 @@ fn charge(
     ctx: &WriteCtx<'_>,
 ) -> Result<PodDisruptionBudget, Box<Status>> {
     let name = budget.metadata.name();
-    let status = budget.status.clone().unwrap_or_default();
+    let mut status = budget.status.clone().unwrap_or_default();
     // A status from before the last change of the budget cannot be trusted.
     if status.observed_generation.unwrap_or(0) < budget.metadata.generation.unwrap_or(0) {
         let detail =
@@ -158,7 +154,6 @@ fn charge(
     }
 
     let mut charged = PodDisruptionBudget::clone(budget);
-    let mut status = status;
     status.disruptions_allowed = Some(allowed - 1);
     if allowed == 1 {
         for condition in

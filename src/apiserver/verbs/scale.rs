@@ -56,22 +56,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let mut object = old.clone();
-    match &mut object {
-        Object::Deployment(deployment) => {
-            Arc::make_mut(deployment).spec_mut().replicas = Some(desired);
-        }
-        Object::ReplicaSet(set) => Arc::make_mut(set).spec_mut().replicas = Some(desired),
-        Object::StatefulSet(set) => {
-            Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(desired)
-        }
-        Object::ReplicationController(controller) => {
-            Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(desired);
-        }
-        Object::Custom(custom) => {
-            set_custom_replicas(Arc::make_mut(custom), desired).ok_or_else(|| ctx.not_found())?
-        }
-        _ => return Err(ctx.not_found()),
-    }
+    set_replicas(&mut object, desired).ok_or_else(|| ctx.not_found())?;
 
     let scale_json =
         |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
@@ -92,16 +77,35 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Some(ownership) => ownership,
         None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
     };
-    Ok(
-        match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })?
-        {
-            step @ Step::Write(_) => step.with_reply(Reply::Scale),
-            Step::Respond(Payload::Object(object)) => {
-                Payload::Scale(from_object(&object).ok_or_else(|| ctx.not_found())?).into()
-            }
-            other => other,
-        },
-    )
+    let step = update::store(ctx, entry, &old, object, Change::new("scale", ownership))?;
+
+    // The client gets a Scale back, whether or not anything is written.
+    match step {
+        Step::Respond(Payload::Object(object)) => {
+            let scale = from_object(&object).ok_or_else(|| ctx.not_found())?;
+            Ok(Payload::Scale(scale).into())
+        }
+        step => Ok(step.with_reply(Reply::Scale)),
+    }
+}
+
+/// `None` for kinds that cannot be scaled.
+fn set_replicas(object: &mut Object, desired: i32) -> Option<()> {
+    match object {
+        Object::Deployment(deployment) => {
+            Arc::make_mut(deployment).spec_mut().replicas = Some(desired);
+        }
+        Object::ReplicaSet(set) => Arc::make_mut(set).spec_mut().replicas = Some(desired),
+        Object::StatefulSet(set) => {
+            Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(desired)
+        }
+        Object::ReplicationController(controller) => {
+            Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(desired);
+        }
+        Object::Custom(custom) => set_custom_replicas(Arc::make_mut(custom), desired)?,
+        _ => return None,
+    }
+    Some(())
 }
 
 /// A Scale has no lists, so a strategic merge patch equals a merge patch.

@@ -72,7 +72,7 @@ fn patch_status(
     let mut object = registry::with_status_of(old, sent);
     admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
     let ownership = ctx.ownership_after_update(entry, old, Submitted::Subresource, &object);
-    store(ctx, entry, old, object, Change { ownership, ..Change::new("patch status") })
+    store(ctx, entry, old, object, Change::new("patch status", ownership))
 }
 
 /// Replaces `old` with `object`, which must already be defaulted.
@@ -119,14 +119,14 @@ fn admit_and_store(
             registry::validate_status_update(&object, old)?;
 
             let verb = if request.verb == Verb::Patch { "patch status" } else { "update status" };
-            store(ctx, entry, old, object, Change { ownership, ..Change::new(verb) })
+            store(ctx, entry, old, object, Change::new(verb, ownership))
         }
         Subresource::Finalize => {
             let mut result = old.clone();
             if let (Object::Namespace(result), Object::Namespace(sent)) = (&mut result, &object) {
                 Arc::make_mut(result).spec.clone_from(&sent.spec);
             }
-            store(ctx, entry, old, result, Change { ownership, ..Change::new("finalize") })
+            store(ctx, entry, old, result, Change::new("finalize", ownership))
         }
         Subresource::Approval => {
             let (
@@ -140,18 +140,12 @@ fn admit_and_store(
                 registry::certificate_signing_request::update_approval(sent, before, ctx.now)?
                     .into();
             admission::validate_approval(before, &ctx.admission_ctx())?;
-            store(ctx, entry, old, object, Change { ownership, ..Change::new("decide") })
+            store(ctx, entry, old, object, Change::new("decide", ownership))
         }
         Subresource::EphemeralContainers => {
             let object = registry::pod_subresources::with_ephemeral_containers(&object, old)?;
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
-            store(
-                ctx,
-                entry,
-                old,
-                object,
-                Change { ownership, ..Change::new("add ephemeral containers") },
-            )
+            store(ctx, entry, old, object, Change::new("add ephemeral containers", ownership))
         }
         Subresource::Resize => {
             let object = registry::pod_subresources::resized(&object, old)?;
@@ -197,9 +191,9 @@ pub(super) struct Change {
 }
 
 impl Change {
-    /// A change without quota charges or managers.
-    pub(super) fn new(verb: &'static str) -> Self {
-        Self { verb, charges: Vec::new(), ownership: Ownership::default() }
+    /// A change without quota charges.
+    pub(super) fn new(verb: &'static str, ownership: Ownership) -> Self {
+        Self { verb, charges: Vec::new(), ownership }
     }
 }
 

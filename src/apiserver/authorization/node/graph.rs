@@ -82,26 +82,15 @@ impl Graph {
         store: &Store<Stored>,
     ) -> bool {
         // A volume is reached through its claim.
-        let claim;
-        let (kind, namespace, name) = match kind {
-            Kind::PersistentVolume => {
-                let Some((claim_namespace, bound)) = bound_claim(name, store) else { return false };
-                claim = (claim_namespace, bound);
-                (Kind::PersistentVolumeClaim, claim.0.as_str(), claim.1.as_str())
-            }
-            _ => (kind, namespace, name),
-        };
+        if kind == Kind::PersistentVolume {
+            let Some((namespace, claim)) = bound_claim(name, store) else { return false };
+            return self.has_path(node, Kind::PersistentVolumeClaim, &namespace, &claim, store);
+        }
 
-        let keys = self.pod_keys(node);
-        let mut pods =
-            keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));
-        pods.any(|pod| {
-            pod.metadata.namespace() == namespace
-                && if kind == Kind::Pod {
-                    pod.metadata.name() == name
-                } else {
-                    references::refers_to(&pod, kind, name)
-                }
+        let pods = self.pod_keys(node).filter_map(|key| Stored::read_as::<Pod>(store.get(key)?));
+        pods.filter(|pod| pod.metadata.namespace() == namespace).any(|pod| match kind {
+            Kind::Pod => pod.metadata.name() == name,
+            _ => references::refers_to(&pod, kind, name),
         })
     }
 }
