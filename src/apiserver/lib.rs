@@ -40,6 +40,7 @@ mod object_cell;
 mod options;
 mod pack_queue;
 mod pod_interner;
+mod pod_totals;
 mod quota_writes;
 mod registry;
 pub mod request;

@@ -5,12 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use podlab_model::core::{
-    Container, PersistentVolumeClaim, PodSpec, ResourceRequirements, Service,
-};
-use podlab_model::metav1::WireQuantity;
+use podlab_model::core::{PersistentVolumeClaim, Service};
 use podlab_model::{Kind, Object, Pod, Quantity};
 
+use crate::pod_totals;
 use crate::registry::ServiceSpecExt;
 
 /// Quantities by quota resource name.
@@ -55,8 +53,9 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
         return;
     }
     usage.insert("pods".into(), Quantity::from_value(1));
-    let (requests, limits) = pod_resources(&pod.spec);
-    for (resource, amount) in requests {
+
+    // A quota may name a built-in request with or without `requests.`, an extended one only with it.
+    for (resource, amount) in pod_totals::requests(&pod.spec) {
         if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage")
             || resource.starts_with("hugepages-")
         {
@@ -64,76 +63,8 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
         }
         usage.insert(format!("requests.{resource}"), amount);
     }
-    for (resource, amount) in limits {
+    for (resource, amount) in pod_totals::limits(&pod.spec) {
         usage.insert(format!("limits.{resource}"), amount);
-    }
-}
-
-/// Requests and limits of a whole Pod: its containers together, or the largest init container if
-/// that is more.
-fn pod_resources(spec: &PodSpec) -> (Usage, Usage) {
-    let mut requests = Usage::new();
-    let mut limits = Usage::new();
-    for container in &spec.containers {
-        add_all(&mut requests, container_quantities(container, |all| all.requests.as_ref()));
-        add_all(&mut limits, container_quantities(container, |all| all.limits.as_ref()));
-    }
-    let mut init_requests = Usage::new();
-    let mut init_limits = Usage::new();
-    let mut sidecar_requests = Usage::new();
-    let mut sidecar_limits = Usage::new();
-    for container in spec.init_containers.iter().flatten() {
-        let container_requests = container_quantities(container, |all| all.requests.as_ref());
-        let container_limits = container_quantities(container, |all| all.limits.as_ref());
-        if container.restart_policy.as_deref() == Some("Always") {
-            add_all(&mut sidecar_requests, container_requests);
-            add_all(&mut sidecar_limits, container_limits);
-            max_into(&mut init_requests, &sidecar_requests);
-            max_into(&mut init_limits, &sidecar_limits);
-        } else {
-            let sum = |mut one: Usage, other: &Usage| {
-                add_all(&mut one, other.clone());
-                one
-            };
-            max_into(&mut init_requests, &sum(container_requests, &sidecar_requests));
-            max_into(&mut init_limits, &sum(container_limits, &sidecar_limits));
-        }
-    }
-    add_all(&mut requests, sidecar_requests);
-    add_all(&mut limits, sidecar_limits);
-    max_into(&mut requests, &init_requests);
-    max_into(&mut limits, &init_limits);
-    let overhead = parse_quantities(spec.overhead.as_ref());
-    add_all(&mut requests, overhead);
-    (requests, limits)
-}
-
-fn container_quantities(
-    container: &Container,
-    pick: impl FnOnce(&ResourceRequirements) -> Option<&BTreeMap<String, WireQuantity>>,
-) -> Usage {
-    parse_quantities(container.resources.as_ref().and_then(pick))
-}
-
-fn parse_quantities(map: Option<&BTreeMap<String, WireQuantity>>) -> Usage {
-    let read = |(name, amount): (&String, &WireQuantity)| {
-        Some((name.clone(), Quantity::parse(&amount.0).ok()?))
-    };
-    map.into_iter().flatten().filter_map(read).collect()
-}
-
-fn add_all(usage: &mut Usage, more: Usage) {
-    for (resource, amount) in more {
-        usage.entry(resource).and_modify(|sum| *sum += amount).or_insert(amount);
-    }
-}
-
-fn max_into(usage: &mut Usage, other: &Usage) {
-    for (resource, amount) in other {
-        usage
-            .entry(resource.clone())
-            .and_modify(|most| *most = (*most).max(*amount))
-            .or_insert(*amount);
     }
 }
 
@@ -148,9 +79,8 @@ fn service_usage(service: &Service, usage: &mut Usage) {
 
 fn claim_usage(claim: &PersistentVolumeClaim, usage: &mut Usage) {
     let Some(spec) = &claim.spec else { return };
-    let requested =
-        parse_quantities(spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()));
-    let storage = requested.get("storage").copied();
+    let requests = spec.resources.as_ref().and_then(|resources| resources.requests.as_ref());
+    let storage = requests.and_then(|all| Quantity::try_from(all.get("storage")?).ok());
     if let Some(storage) = storage {
         usage.insert("requests.storage".into(), storage);
     }

@@ -7,13 +7,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_model::core::{Container, ResourceQuota};
+use podlab_model::core::{Container, PodSpec, ResourceQuota};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity};
 
 pub use super::quota_scopes::applies;
 pub use super::quota_usage::{Usage, usage_of};
 use super::{AdmissionCtx, lookup_all};
+use crate::pod_totals;
 
 /// The usage that a write adds to one quota.
 #[derive(Clone, Debug)]
@@ -138,14 +139,18 @@ fn limited_usage(hard: Option<&BTreeMap<String, WireQuantity>>, usage: &Usage) -
         .collect()
 }
 
-/// A quota on requests or limits requires every container to specify them. Source:
-/// `podEvaluator.Constraints`.
+/// A quota on requests or limits requires every container to specify them, unless the Pod has
+/// resources of its own. Source: `podEvaluator.Constraints`.
 fn check_required(
     quota: &ResourceQuota,
     hard: &BTreeMap<String, WireQuantity>,
     object: &Object,
 ) -> Result<(), String> {
     let Object::Pod(pod) = object else { return Ok(()) };
+    if has_pod_level_resources(&pod.spec) {
+        return Ok(());
+    }
+
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for container in pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()) {
         for resource in hard
@@ -165,6 +170,12 @@ fn check_required(
     });
     let details: Vec<_> = details.collect();
     Err(format!("failed quota: {}: must specify {}", quota.metadata.name(), details.join("; ")))
+}
+
+/// Source: `IsPodLevelResourcesSet`.
+fn has_pod_level_resources(spec: &PodSpec) -> bool {
+    let lists = spec.resources.iter().flat_map(|all| all.requests.iter().chain(&all.limits));
+    lists.flat_map(BTreeMap::keys).any(|name| pod_totals::is_pod_level(name))
 }
 
 fn must_be_specified(resource: &str) -> bool {

@@ -6,6 +6,7 @@ mod lifecycle;
 mod listing;
 mod managed_fields;
 mod pod_events;
+mod pod_resources;
 mod refusals;
 mod statuses;
 mod watching;

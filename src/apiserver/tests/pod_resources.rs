@@ -1,0 +1,60 @@
+//! What quotas, LimitRanges and the QoS class make of the resources of a whole Pod.
+
+use serde_json::{Value, json};
+
+use super::{cluster, create, patch, pod, rejection};
+use crate::admission::resource_quota::usage_of;
+use crate::standalone::Standalone;
+use crate::{PatchType, Subresource};
+use podlab_model::{Kind, Object};
+
+/// Creates a quota, and fills in its status as the controller would.
+fn add_quota(cluster: &mut Standalone, hard: Value) {
+    let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "compute"},
+        "spec": {"hard": hard}});
+    create(cluster, quota).unwrap();
+
+    let status = json!({"status": {"hard": hard}});
+    let request = patch(Kind::ResourceQuota, "compute", PatchType::Merge, status);
+    cluster.call(request.part(Subresource::Status)).unwrap();
+}
+
+fn pod_with_own_resources(name: &str, resources: Value) -> Value {
+    let mut pod = pod(name);
+    pod["spec"]["resources"] = resources;
+    pod
+}
+
+#[test]
+fn a_quota_is_charged_with_the_resources_of_the_whole_pod() {
+    let mut cluster = cluster();
+    add_quota(&mut cluster, json!({"requests.cpu": "1", "limits.memory": "1Gi"}));
+    let resources = json!({"requests": {"cpu": "600m"}, "limits": {"memory": "768Mi"}});
+
+    create(&mut cluster, pod_with_own_resources("fits", resources.clone())).unwrap();
+
+    assert_eq!(
+        rejection(create(&mut cluster, pod_with_own_resources("over", resources))),
+        "pods \"over\" is forbidden: exceeded quota: compute, \
+         requested: limits.memory=768Mi,requests.cpu=600m, \
+         used: limits.memory=768Mi,requests.cpu=600m, limited: limits.memory=1Gi,requests.cpu=1"
+    );
+}
+
+#[test]
+fn usage_keeps_the_units_of_the_containers_and_adds_overhead_to_limits_that_are_set() {
+    let container = json!({"name": "app", "resources": {
+        "requests": {"memory": "300Mi", "ephemeral-storage": "500M"}, "limits": {"cpu": "1"}}});
+    let pod = json!({"spec": {"containers": [container, container],
+        "overhead": {"cpu": "250m", "memory": "100Mi"}}});
+    let pod = Object::from_value(Kind::Pod, pod, &mut Vec::new()).unwrap();
+
+    let usage = usage_of(&pod);
+
+    let amount = |name: &str| usage.get(name).map(ToString::to_string);
+    assert_eq!(amount("requests.memory").unwrap(), "700Mi");
+    assert_eq!(amount("requests.ephemeral-storage").unwrap(), "1G");
+    assert_eq!(amount("requests.cpu").unwrap(), "250m");
+    assert_eq!(amount("limits.cpu").unwrap(), "2250m");
+    assert_eq!(amount("limits.memory"), None);
+}
