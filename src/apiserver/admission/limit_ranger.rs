@@ -6,11 +6,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::pod_totals::{self, Totals};
 use crate::status::{Status, aggregate};
 use podlab_model::core::{Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, PodSpec};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::quantity::Quantity;
-use podlab_model::{Object, Pod, core};
+use podlab_model::{Object, Pod};
 
 use super::{AdmissionCtx, display_name, lookup_all};
 
@@ -125,33 +126,16 @@ fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
     }
 
     for item in items_of_type(range, "Pod") {
-        let total =
-            |pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>| total(spec, pick);
-        check(item, &total(|all| all.requests.as_ref()), &total(|all| all.limits.as_ref()), errors);
+        // Unlike a quota, a LimitRange does not count the overhead of the RuntimeClass.
+        let spec = PodSpec { overhead: None, ..spec.clone() };
+        let requests = to_list(pod_totals::requests(&spec));
+        let limits = to_list(pod_totals::limits(&spec));
+        check(item, &requests, &limits, errors);
     }
 }
 
-/// The Pod's total: the sum over its containers or the largest init container value, whichever is
-/// greater.
-fn total(
-    spec: &PodSpec,
-    pick: fn(&core::ResourceRequirements) -> Option<&ResourceList>,
-) -> ResourceList {
-    let amounts = |container: &Container| {
-        container.resources.as_ref().and_then(pick).cloned().unwrap_or_default()
-    };
-    let mut sums: BTreeMap<String, Quantity> = BTreeMap::new();
-    for (name, amount) in spec.containers.iter().flat_map(amounts) {
-        let Ok(amount) = Quantity::parse(&amount.0) else { continue };
-        sums.entry(name).and_modify(|sum| *sum += amount).or_insert(amount);
-    }
-
-    for (name, amount) in spec.init_containers.iter().flatten().flat_map(amounts) {
-        let Ok(amount) = Quantity::parse(&amount.0) else { continue };
-        sums.entry(name).and_modify(|most| *most = (*most).max(amount)).or_insert(amount);
-    }
-
-    sums.into_iter().map(|(name, sum)| (name, WireQuantity(sum.to_string()))).collect()
+fn to_list(totals: Totals) -> ResourceList {
+    totals.into_iter().map(|(name, total)| (name, total.into())).collect()
 }
 
 fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut Vec<String>) {

@@ -58,3 +58,23 @@ fn usage_keeps_the_units_of_the_containers_and_adds_overhead_to_limits_that_are_
     assert_eq!(amount("limits.cpu").unwrap(), "2250m");
     assert_eq!(amount("limits.memory"), None);
 }
+
+#[test]
+fn a_limit_range_for_pods_counts_sidecars_and_the_resources_of_the_whole_pod() {
+    let mut cluster = cluster();
+    let range = json!({"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "pods"},
+        "spec": {"limits": [{"type": "Pod", "max": {"cpu": "1"}}]}});
+    create(&mut cluster, range).unwrap();
+    let resources = json!({"limits": {"cpu": "600m"}});
+
+    create(&mut cluster, pod_with_own_resources("whole", resources.clone())).unwrap();
+
+    let mut two = pod("two");
+    two["spec"]["containers"][0]["resources"] = resources.clone();
+    two["spec"]["initContainers"] = json!([
+        {"name": "proxy", "image": "nginx:1.27", "restartPolicy": "Always", "resources": resources}]);
+    assert_eq!(
+        rejection(create(&mut cluster, two)),
+        "pods \"two\" is forbidden: maximum cpu usage per Pod is 1, but limit is 1200m"
+    );
+}
