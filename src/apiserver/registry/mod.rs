@@ -84,7 +84,6 @@ pub(super) mod pod_subresources;
 mod pod_template;
 mod priority_class;
 mod probe;
-mod qos;
 mod rbac;
 mod replica_set;
 mod replication_controller;

@@ -12,9 +12,10 @@ use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus,
     Toleration,
 };
+use podlab_model::resources::qos_class;
 use podlab_model::{LazyPodStatus, Meta, Pod, time};
 
-use super::{Strategy, internal_form, pod_spec, pod_subresources, qos, resources};
+use super::{Strategy, internal_form, pod_spec, pod_subresources, resources};
 
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than `spec.containers[*].image`,\
@@ -30,6 +31,7 @@ impl Strategy for Pod {
         {
             resources::default_requests(container);
         }
+        resources::default_pod_requests(spec);
         pod_spec::set_defaults(spec);
 
         for container in spec.ephemeral_containers.iter_mut().flatten() {
@@ -43,7 +45,7 @@ impl Strategy for Pod {
     fn prepare_for_create(&mut self, now: SimTime) {
         pod_spec::fill_in_label_keys(self);
 
-        let qos_class = Some(qos::class_of(&self.spec).to_owned());
+        let qos_class = Some(qos_class(&self.spec).as_str().to_owned());
         let mut status =
             PodStatus { phase: Some("Pending".into()), qos_class, ..PodStatus::default() };
         if self.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {

@@ -9,10 +9,10 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::status::Status;
 use podlab_model::core::{Container, EphemeralContainer};
-use podlab_model::resources::is_sidecar;
+use podlab_model::resources::{is_sidecar, qos_class};
 use podlab_model::{Meta, Object, Pod};
 
-use super::{internal_form, pod_spec, qos, resources};
+use super::{internal_form, pod_spec, resources};
 
 /// The stored Pod with the ephemeral containers that were sent.
 ///
@@ -88,8 +88,8 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
     }
 
     // The QoS class is fixed when the Pod is created.
-    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos::class_of(&old.spec));
-    if before != qos::class_of(&pod.spec) {
+    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos_class(&old.spec).as_str());
+    if before != qos_class(&pod.spec).as_str() {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
 

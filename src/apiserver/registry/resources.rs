@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use crate::pod_totals;
 use podlab_model::Quantity;
-use podlab_model::core::{Container, ResourceRequirements};
+use podlab_model::core::{Container, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::names;
 
@@ -33,6 +34,24 @@ pub(super) fn default_requests(container: &mut Container) {
     let requests = resources.requests.get_or_insert_default();
     for (resource, limit) in limits {
         requests.entry(resource.clone()).or_insert_with(|| limit.clone());
+    }
+}
+
+/// In a Pod with limits of its own, a missing request is that of its containers together, or else
+/// the limit. The containers must have their defaults already. Source: `defaultPodRequests`.
+pub(super) fn default_pod_requests(spec: &mut PodSpec) {
+    let limits = spec.resources.as_ref().and_then(|resources| resources.limits.clone());
+    let Some(limits) = limits.filter(|limits| !limits.is_empty()) else { return };
+
+    // Huge pages cannot be overcommitted, so their request always comes from the limit.
+    let containers = PodSpec { resources: None, overhead: None, ..spec.clone() };
+    let sums = pod_totals::requests(&containers).into_iter();
+    let sums = sums.filter(|(resource, _)| !resource.starts_with(HUGE_PAGES));
+
+    let defaults = sums.map(|(resource, sum)| (resource, sum.into())).chain(limits);
+    let resources = spec.resources.get_or_insert_default();
+    for (resource, amount) in defaults.filter(|(resource, _)| pod_totals::is_pod_level(resource)) {
+        resources.requests.get_or_insert_default().entry(resource).or_insert(amount);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{cluster, create, patch, pod, rejection};
+use super::{cluster, create, object, patch, pod, rejection};
 use crate::admission::resource_quota::usage_of;
 use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
@@ -77,4 +77,21 @@ fn a_limit_range_for_pods_counts_sidecars_and_the_resources_of_the_whole_pod() {
         rejection(create(&mut cluster, two)),
         "pods \"two\" is forbidden: maximum cpu usage per Pod is 1, but limit is 1200m"
     );
+}
+
+#[test]
+fn limits_of_the_whole_pod_give_it_requests_and_its_class() {
+    let mut cluster = cluster();
+    let limits = json!({"cpu": "1", "memory": "1Gi"});
+    let whole = pod_with_own_resources("whole", json!({"limits": limits}));
+    let mut mixed = pod_with_own_resources("mixed", json!({"limits": limits}));
+    mixed["spec"]["containers"][0]["resources"] = json!({"requests": {"cpu": "200m"}});
+
+    let whole = object(create(&mut cluster, whole)).to_value();
+    let mixed = object(create(&mut cluster, mixed)).to_value();
+
+    assert_eq!(whole["spec"]["resources"]["requests"], limits);
+    assert_eq!(whole["status"]["qosClass"], "Guaranteed");
+    assert_eq!(mixed["spec"]["resources"]["requests"], json!({"cpu": "200m", "memory": "1Gi"}));
+    assert_eq!(mixed["status"]["qosClass"], "Burstable");
 }

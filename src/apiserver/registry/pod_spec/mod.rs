@@ -2,7 +2,7 @@
 //! upstream's order.
 //!
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows,
-//! AppArmor and resources of the whole Pod.
+//! AppArmor and the validation of the resources of the whole Pod.
 
 mod affinity;
 mod container;
