@@ -95,3 +95,15 @@ fn limits_of_the_whole_pod_give_it_requests_and_its_class() {
     assert_eq!(mixed["spec"]["resources"]["requests"], json!({"cpu": "200m", "memory": "1Gi"}));
     assert_eq!(mixed["status"]["qosClass"], "Burstable");
 }
+
+#[test]
+fn a_quota_may_limit_huge_pages_and_count_pods_in_a_scope() {
+    let huge = json!({"hard": {"hugepages-2Mi": "1Gi", "requests.hugepages-1Gi": "2Gi"}});
+    let scoped = json!({"hard": {"count/pods": "3"}, "scopes": ["BestEffort"]});
+
+    for spec in [huge, scoped] {
+        let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"},
+            "spec": spec});
+        create(&mut cluster(), quota).unwrap();
+    }
+}
