@@ -13,6 +13,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use podlab_model::decode::DecodeError;
+use podlab_model::quantity::QuantityError;
 use podlab_model::{Kind, Object, Quantity, omit_empty};
 
 use super::request::{Body, FieldValidation, Options, Request};
@@ -32,7 +33,9 @@ const QUANTITY_MAPS: [&str; 8] = [
 /// Fields that are quantity maps only in a LimitRange.
 const LIMIT_RANGE_MAPS: [&str; 5] =
     ["min", "max", "default", "defaultRequest", "maxLimitRequestRatio"];
-const QUANTITY_FIELDS: [&str; 2] = ["sizeLimit", "divisor"];
+/// Single quantities, as parent and field. The field's name alone could be a key of a user's map.
+const QUANTITY_FIELDS: [(&str, &str); 2] =
+    [("emptyDir", "sizeLimit"), ("resourceFieldRef", "divisor")];
 const INVALID_QUANTITY: &str =
     "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
@@ -71,7 +74,7 @@ pub(super) fn manifest(
     }
 
     canonicalize_quantities(kind, &mut value)
-        .map_err(|()| cannot_be_handled(kind, INVALID_QUANTITY))?;
+        .map_err(|_| cannot_be_handled(kind, INVALID_QUANTITY))?;
     omit_empty::strip(kind, &mut value);
 
     let mut unknown = Vec::new();
@@ -127,7 +130,7 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
 /// Decodes the result of a patch; also returns the paths of unknown fields.
 pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<String>), DecodeError> {
     canonicalize_quantities(kind, &mut value)
-        .map_err(|()| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
+        .map_err(|_| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
     omit_empty::strip(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)?;
@@ -155,44 +158,43 @@ fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
 
 /// Rewrites every quantity, including JSON numbers, in canonical form, as decoding a
 /// `resource.Quantity` does.
-fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
+fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), QuantityError> {
     // Users choose the field names of custom kinds, and the `allocatable` of a CSINode holds a
     // plain integer.
     if matches!(kind, Kind::Custom(_) | Kind::CustomResourceDefinition | Kind::CSINode) {
         return Ok(());
     }
-    match value {
-        Value::Object(fields) => {
-            for (name, field) in fields.iter_mut() {
-                match field {
-                    Value::Object(map)
-                        if QUANTITY_MAPS.contains(&name.as_str())
-                            || kind == Kind::LimitRange
-                                && LIMIT_RANGE_MAPS.contains(&name.as_str()) =>
-                    {
-                        map.values_mut()
-                            .try_for_each(|value| canonicalize_quantity(kind, value))?;
-                    }
-                    Value::String(_) | Value::Number(_)
-                        if QUANTITY_FIELDS.contains(&name.as_str()) =>
-                    {
-                        canonicalize_quantity(kind, field)?
-                    }
-                    // Free-form user data holds no quantities.
-                    _ if matches!(name.as_str(), "annotations" | "labels" | "data") => {}
-                    _ => canonicalize_quantities(kind, field)?,
-                }
-            }
-            Ok(())
-        }
-        Value::Array(items) => {
-            items.iter_mut().try_for_each(|item| canonicalize_quantities(kind, item))
-        }
-        _ => Ok(()),
-    }
+    canonicalize_below(kind, "", value)
 }
 
-fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), ()> {
+/// `parent` is the name of the field that holds `value`; empty for an element of a list.
+fn canonicalize_below(kind: Kind, parent: &str, value: &mut Value) -> Result<(), QuantityError> {
+    let is_quantity_map = QUANTITY_MAPS.contains(&parent)
+        || (kind == Kind::LimitRange && LIMIT_RANGE_MAPS.contains(&parent));
+
+    match value {
+        // Free-form user data holds no quantities.
+        _ if matches!(parent, "annotations" | "labels" | "data") => {}
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if is_quantity_map || QUANTITY_FIELDS.contains(&(parent, name)) {
+                    canonicalize_quantity(kind, field)?;
+                } else {
+                    canonicalize_below(kind, name, field)?;
+                }
+            }
+        }
+        Value::Array(items) => {
+            for item in items {
+                canonicalize_below(kind, "", item)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), QuantityError> {
     let text = match value {
         Value::String(text) => text.clone(),
         Value::Number(number) => number.to_string(),
@@ -200,6 +202,6 @@ fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), ()> {
         // A nested structure is not a quantity, but may contain some.
         other => return canonicalize_quantities(kind, other),
     };
-    *value = Value::String(Quantity::canonical(&text).map_err(|_| ())?);
+    *value = Value::String(Quantity::canonical(&text)?);
     Ok(())
 }

@@ -2,6 +2,7 @@
 
 mod changes;
 mod custom_resources;
+mod defaults;
 mod lifecycle;
 mod listing;
 mod managed_fields;
