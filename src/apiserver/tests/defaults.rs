@@ -2,7 +2,9 @@
 
 use serde_json::json;
 
-use super::{cluster, create, object, pod};
+use super::{cluster, create, object, patch, pod};
+use crate::PatchType;
+use podlab_model::Kind;
 
 #[test]
 fn only_fields_of_the_api_are_read_as_quantities() {
@@ -18,4 +20,25 @@ fn only_fields_of_the_api_are_read_as_quantities() {
 
     assert_eq!(pod["spec"]["nodeSelector"]["sizeLimit"], "1024Mi");
     assert_eq!(pod["spec"]["volumes"][0]["emptyDir"]["sizeLimit"], "1Gi");
+}
+
+#[test]
+fn a_port_keeps_its_node_port_by_name() {
+    let mut cluster = cluster();
+    let service = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"},
+        "spec": {"type": "NodePort", "ports": [{"name": "http", "port": 80, "nodePort": 30080}]}});
+    create(&mut cluster, service).unwrap();
+    let mut replace_ports = |ports| {
+        let change = json!({"spec": {"ports": ports}});
+        let request = patch(Kind::Service, "web", PatchType::Merge, change);
+        object(cluster.call(request)).to_value()["spec"]["ports"].take()
+    };
+
+    let renumbered = replace_ports(json!([{"name": "http", "port": 8080}]));
+    assert_eq!(renumbered[0]["nodePort"], 30080);
+
+    let other = json!({"name": "admin", "port": 9090, "nodePort": 30080});
+    let moved = replace_ports(json!([{"name": "http", "port": 8080}, other]));
+    assert_ne!(moved[0]["nodePort"], 30080);
+    assert_eq!(moved[1]["nodePort"], 30080);
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use podlab_model::core::{ServicePort, ServiceSpec};
+use podlab_model::core::ServiceSpec;
 
 use super::{ServiceSpecExt, is_externally_accessible};
 
@@ -72,12 +72,7 @@ pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
     }
 
     if new.needs_node_ports() && old.needs_node_ports() {
-        for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
-            let same_port =
-                |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
-            port.node_port =
-                old.ports.iter().flatten().find(same_port).and_then(|one| one.node_port);
-        }
+        keep_node_ports(new, old);
     }
 }
 
@@ -95,5 +90,20 @@ pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
                 *first = address.to_owned();
             }
         }
+    }
+}
+
+/// A port is recognised by its name, so it keeps its node port when its number changes.
+fn keep_node_ports(new: &mut ServiceSpec, old: &ServiceSpec) {
+    // The client may have given one of the old node ports to another port.
+    let taken: BTreeSet<i32> =
+        new.ports.iter().flatten().filter_map(|port| port.node_port).collect();
+
+    for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
+        let name = port.name.as_deref().unwrap_or_default();
+        let before =
+            old.ports.iter().flatten().find(|one| one.name.as_deref().unwrap_or_default() == name);
+        port.node_port =
+            before.and_then(|one| one.node_port).filter(|number| !taken.contains(number));
     }
 }
