@@ -42,3 +42,20 @@ fn a_port_keeps_its_node_port_by_name() {
     assert_ne!(moved[0]["nodePort"], 30080);
     assert_eq!(moved[1]["nodePort"], 30080);
 }
+
+#[test]
+fn the_tag_latest_is_always_pulled_even_with_a_digest() {
+    let digest = format!("sha256:{}", "0".repeat(64));
+    for (image, policy) in [
+        (format!("nginx:latest@{digest}"), "Always"),
+        (format!("nginx@{digest}"), "IfNotPresent"),
+        ("registry.example:5000/nginx".to_owned(), "Always"),
+    ] {
+        let mut pod = pod("web");
+        pod["spec"]["containers"][0]["image"] = json!(image);
+
+        let pod = object(create(&mut cluster(), pod)).to_value();
+
+        assert_eq!(pod["spec"]["containers"][0]["imagePullPolicy"], policy, "{image}");
+    }
+}

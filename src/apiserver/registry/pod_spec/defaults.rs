@@ -64,9 +64,9 @@ pub(in crate::registry) fn default_pull_policy(image: Option<&str>) -> String {
 /// Whether an image is named without a tag or digest, or with the tag `latest`.
 fn is_latest(image: &str) -> bool {
     let name = image.rsplit('/').next().unwrap_or_default();
-    match (name.split_once('@'), name.split_once(':')) {
-        (Some(_), _) => false,
-        (None, Some((_, tag))) => tag == "latest",
-        (None, None) => true,
+    let (name, digest) = name.split_once('@').unwrap_or((name, ""));
+    match name.split_once(':') {
+        Some((_, tag)) => tag == "latest",
+        None => digest.is_empty(),
     }
 }
