@@ -30,17 +30,23 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         .and_then(|class| class.preemption_policy.as_deref())
         .unwrap_or(DEFAULT_PREEMPTION_POLICY);
 
-    // A Pod may repeat the priority of its class, but not choose another.
+    // A Pod may repeat what its class says, but not contradict it.
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
         return Err(forbidden(format!(
             "the integer value of priority ({given}) must not be provided in pod spec; priority \
              admission controller computed {value} from the given PriorityClass name"
         )));
     }
+    if let Some(given) = pod.spec.preemption_policy.as_deref().filter(|given| *given != policy) {
+        return Err(forbidden(format!(
+            "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; \
+             priority admission controller computed {policy} from the given PriorityClass name"
+        )));
+    }
 
     let spec = pod.spec_mut();
     spec.priority = Some(value);
-    spec.preemption_policy.get_or_insert_with(|| policy.into());
+    spec.preemption_policy = Some(policy.into());
     if let Some(class) = class {
         spec.priority_class_name = Some(class.metadata.name().to_owned());
     }

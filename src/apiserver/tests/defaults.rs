@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{cluster, create, object, patch, pod};
+use super::{cluster, create, object, patch, pod, rejection};
 use crate::PatchType;
 use podlab_model::Kind;
 
@@ -58,4 +58,17 @@ fn the_tag_latest_is_always_pulled_even_with_a_digest() {
 
         assert_eq!(pod["spec"]["containers"][0]["imagePullPolicy"], policy, "{image}");
     }
+}
+
+#[test]
+fn a_pod_cannot_choose_its_preemption_policy() {
+    let mut pod = pod("web");
+    pod["spec"]["preemptionPolicy"] = json!("Never");
+
+    assert_eq!(
+        rejection(create(&mut cluster(), pod)),
+        "pods \"web\" is forbidden: the string value of PreemptionPolicy (Never) must not be \
+         provided in pod spec; priority admission controller computed PreemptLowerPriority from \
+         the given PriorityClass name"
+    );
 }
