@@ -263,7 +263,7 @@ fn update_last_applied(object: &mut Value, configuration: &Value) {
     }
 
     let mut applied = configuration.clone();
-    if let Some(annotations) = applied["metadata"]["annotations"].as_object_mut() {
+    if let Some(Value::Object(annotations)) = applied.pointer_mut("/metadata/annotations") {
         annotations.remove(LAST_APPLIED);
     }
     object["metadata"]["annotations"][LAST_APPLIED] = (json_text::compact(&applied) + "\n").into();

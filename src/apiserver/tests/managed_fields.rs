@@ -362,3 +362,18 @@ fn applying_a_scale_detects_conflicts() {
     ));
     assert!(rejected.contains("fieldManager: Required value"), "{rejected}");
 }
+
+#[test]
+fn the_last_applied_annotation_holds_only_what_was_applied() {
+    const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+    let mut cluster = cluster();
+    let manifest = config(json!({"a": "1"}));
+    let mut annotated = manifest.clone();
+    annotated["metadata"]["annotations"] = json!({LAST_APPLIED: manifest.to_string()});
+    create(&mut cluster, annotated).unwrap();
+
+    let applied = object(apply(&mut cluster, &manifest, "kubectl")).to_value();
+
+    let recorded = applied["metadata"]["annotations"][LAST_APPLIED].as_str().unwrap();
+    assert_eq!(serde_json::from_str::<Value>(recorded).unwrap(), manifest);
+}
