@@ -201,3 +201,25 @@ fn a_definition_must_be_structural() {
          specified object fields]"
     );
 }
+
+#[test]
+fn the_paths_of_a_scale_must_lead_into_spec_and_status() {
+    let mut definition = definition();
+    definition["spec"]["versions"][0]["subresources"]["scale"] = json!({
+        "specReplicasPath": ".kind.size", "statusReplicasPath": "", "labelSelectorPath": ".x"});
+
+    let causes = create(&mut cluster(), definition).unwrap_err().details.unwrap().causes;
+
+    let actual: Vec<_> =
+        causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    assert_eq!(
+        actual,
+        [
+            "spec.subresources.scale.specReplicasPath: Invalid value: \".kind.size\": \
+             should be a json path under .spec",
+            "spec.subresources.scale.statusReplicasPath: Required value",
+            "spec.subresources.scale.labelSelectorPath: Invalid value: \".x\": \
+             should be a json path under either .spec or .status",
+        ]
+    );
+}

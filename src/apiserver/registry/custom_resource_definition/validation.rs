@@ -47,6 +47,9 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
         if all_versions_share(spec, |version| &version.schema) && first.schema.is_some() {
             validate_schema(first.schema.as_ref(), "spec.validation.openAPIV3Schema", errors);
         }
+        if all_versions_share(spec, |version| &version.subresources) {
+            validate_scale(first, "spec", errors);
+        }
         if all_versions_share(spec, |version| &version.additional_printer_columns) {
             validate_columns(first.additional_printer_columns.as_deref(), "spec", errors);
         }
@@ -165,6 +168,10 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
             );
         }
 
+        if !all_versions_share(spec, |version| &version.subresources) {
+            validate_scale(version, &field, errors);
+        }
+
         let is_shared = all_versions_share(spec, |version| &version.selectable_fields);
         validate_selectable_fields(version, if is_shared { "spec" } else { &field }, errors);
         if has_columns {
@@ -238,6 +245,34 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     if names.list_kind.as_deref() == Some(names.kind.as_str()) {
         let detail = "kind and listKind may not be the same";
         errors.invalid("spec.names.listKind", names.kind.as_str(), detail);
+    }
+}
+
+/// Source: `ValidateCustomResourceDefinitionSubresources`.
+fn validate_scale(version: &CustomResourceDefinitionVersion, field: &str, errors: &mut Errors) {
+    let Some(scale) = version.subresources.as_ref().and_then(|all| all.scale.as_ref()) else {
+        return;
+    };
+
+    let mut paths: Vec<(&str, &str, &[&str])> = vec![
+        ("specReplicasPath", &scale.spec_replicas_path, &["spec"]),
+        ("statusReplicasPath", &scale.status_replicas_path, &["status"]),
+    ];
+    if let Some(path) = scale.label_selector_path.as_deref().filter(|path| !path.is_empty()) {
+        paths.push(("labelSelectorPath", path, &["spec", "status"]));
+    }
+
+    for (name, path, roots) in paths {
+        let field = format!("{field}.subresources.scale.{name}");
+        if path.is_empty() {
+            errors.required(field, "");
+        } else if !path.starts_with('.') {
+            errors.invalid(field, path, "must be a simple json path starting with .");
+        } else if !roots.iter().any(|root| path.starts_with(&format!(".{root}."))) {
+            let either = if roots.len() > 1 { "either " } else { "" };
+            let detail = format!("should be a json path under {either}.{}", roots.join(" or ."));
+            errors.invalid(field, path, detail);
+        }
     }
 }
 
