@@ -1,7 +1,7 @@
 //! The objects that a Pod refers to by name. Source: `pkg/api/v1/pod/util.go`,
 //! `VisitPodSecretNames`, `VisitPodConfigmapNames`.
 
-use podlab_model::core::{Container, PodSpec, Volume, VolumeProjection};
+use podlab_model::core::{EnvFromSource, EnvVarSource, PodSpec, Volume, VolumeProjection};
 use podlab_model::{Kind, Meta, Pod};
 
 use crate::registry::pod::is_mirror;
@@ -34,8 +34,17 @@ pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
     }
 }
 
-fn containers(spec: &PodSpec) -> impl Iterator<Item = &Container> {
-    spec.init_containers.iter().flatten().chain(&spec.containers)
+fn env_from(spec: &PodSpec) -> impl Iterator<Item = &EnvFromSource> {
+    let regular = spec.init_containers.iter().flatten().chain(&spec.containers);
+    let ephemeral = spec.ephemeral_containers.iter().flatten().map(|one| &one.env_from);
+    regular.map(|one| &one.env_from).chain(ephemeral).flatten().flatten()
+}
+
+fn value_from(spec: &PodSpec) -> impl Iterator<Item = &EnvVarSource> {
+    let regular = spec.init_containers.iter().flatten().chain(&spec.containers);
+    let ephemeral = spec.ephemeral_containers.iter().flatten().map(|one| &one.env);
+    let variables = regular.map(|one| &one.env).chain(ephemeral).flatten().flatten();
+    variables.filter_map(|variable| variable.value_from.as_ref())
 }
 
 fn volumes(spec: &PodSpec) -> impl Iterator<Item = &Volume> {
@@ -50,11 +59,8 @@ fn projections(spec: &PodSpec) -> impl Iterator<Item = &VolumeProjection> {
 
 fn secrets(spec: &PodSpec) -> impl Iterator<Item = &str> {
     let pull_secrets = spec.image_pull_secrets.iter().flatten().map(|one| one.name.as_str());
-    let env_from = containers(spec).flat_map(|container| container.env_from.iter().flatten());
-    let env_from = env_from.filter_map(|one| Some(one.secret_ref.as_ref()?.name.as_str()));
-    let env = containers(spec).flat_map(|container| container.env.iter().flatten());
-    let env =
-        env.filter_map(|one| Some(one.value_from.as_ref()?.secret_key_ref.as_ref()?.name.as_str()));
+    let env_from = env_from(spec).filter_map(|one| Some(one.secret_ref.as_ref()?.name.as_str()));
+    let env = value_from(spec).filter_map(|one| Some(one.secret_key_ref.as_ref()?.name.as_str()));
     let mounted = volumes(spec).filter_map(|volume| volume.secret.as_ref()?.secret_name.as_deref());
     let projected = projections(spec).filter_map(|one| Some(one.secret.as_ref()?.name.as_str()));
     let csi = volumes(spec).filter_map(|volume| {
@@ -66,12 +72,10 @@ fn secrets(spec: &PodSpec) -> impl Iterator<Item = &str> {
 }
 
 fn config_maps(spec: &PodSpec) -> impl Iterator<Item = &str> {
-    let env_from = containers(spec).flat_map(|container| container.env_from.iter().flatten());
-    let env_from = env_from.filter_map(|one| Some(one.config_map_ref.as_ref()?.name.as_str()));
-    let env = containers(spec).flat_map(|container| container.env.iter().flatten());
-    let env = env.filter_map(|one| {
-        Some(one.value_from.as_ref()?.config_map_key_ref.as_ref()?.name.as_str())
-    });
+    let env_from =
+        env_from(spec).filter_map(|one| Some(one.config_map_ref.as_ref()?.name.as_str()));
+    let env =
+        value_from(spec).filter_map(|one| Some(one.config_map_key_ref.as_ref()?.name.as_str()));
     let mounted =
         volumes(spec).filter_map(|volume| Some(volume.config_map.as_ref()?.name.as_str()));
     let projected =
