@@ -54,7 +54,8 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
     }
     usage.insert("pods".into(), Quantity::from_value(1));
 
-    // A quota may name a built-in request with or without `requests.`, an extended one only with it.
+    // A quota may name a built-in request with or without `requests.`, an extended one only with
+    // it.
     for (resource, amount) in pod_totals::requests(&pod.spec) {
         if matches!(resource.as_str(), "cpu" | "memory" | "ephemeral-storage")
             || resource.starts_with("hugepages-")

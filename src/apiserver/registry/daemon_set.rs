@@ -9,7 +9,7 @@ use podlab_model::Meta;
 use podlab_model::apps::{DaemonSet, DaemonSetStatus, RollingUpdateDaemonSet};
 use podlab_model::metav1::IntOrString;
 
-use super::deployment::{
+use super::int_or_percent::{
     int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
 };
 use super::{Strategy, internal_form, pod_template};

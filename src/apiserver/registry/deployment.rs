@@ -6,8 +6,10 @@ use podlab_model::apps::{
     Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment,
 };
 use podlab_model::metav1::IntOrString;
-use podlab_model::names;
 
+use super::int_or_percent::{
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
+};
 use super::{Strategy, pod_template};
 
 impl Strategy for Deployment {
@@ -105,42 +107,8 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
     validate_int_or_percent(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
     // With both at zero, a rollout could never take a step.
     if int_or_percent_value(unavailable) == Some(0) && int_or_percent_value(surge) == Some(0) {
-        errors.invalid(field, to_json(unavailable), "may not be 0 when `maxSurge` is 0");
+        errors.invalid(field, serde_json::json!(unavailable), "may not be 0 when `maxSurge` is 0");
     }
 
     validate_at_most_100_percent(unavailable, field, errors);
-}
-
-pub(super) fn validate_at_most_100_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
-    if matches!(value, IntOrString::String(_))
-        && int_or_percent_value(value).is_some_and(|percent| percent > 100)
-    {
-        errors.invalid(field, to_json(value), "must not be greater than 100%");
-    }
-}
-
-/// Rejects a negative number or a malformed percentage.
-pub(super) fn validate_int_or_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
-    match value {
-        IntOrString::String(text) if !names::percent(text).is_empty() => {
-            for message in names::percent(text) {
-                errors.invalid(field, text.as_str(), message);
-            }
-        }
-        IntOrString::Int(number) if *number < 0 => {
-            errors.invalid(field, *number, "must be greater than or equal to 0");
-        }
-        _ => {}
-    }
-}
-
-pub(super) fn int_or_percent_value(value: &IntOrString) -> Option<i32> {
-    match value {
-        IntOrString::Int(number) => Some(*number),
-        IntOrString::String(text) => text.strip_suffix('%')?.parse().ok(),
-    }
-}
-
-fn to_json(value: &IntOrString) -> serde_json::Value {
-    serde_json::to_value(value).unwrap_or_default()
 }

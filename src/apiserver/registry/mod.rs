@@ -65,6 +65,7 @@ pub(crate) mod event;
 mod flow_control;
 mod horizontal_pod_autoscaler;
 mod ingress;
+mod int_or_percent;
 mod internal_form;
 mod job;
 mod label_selector;

@@ -6,7 +6,7 @@ use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 
-use super::deployment::{validate_at_most_100_percent, validate_int_or_percent};
+use super::int_or_percent::{validate_at_most_100_percent, validate_int_or_percent};
 use super::{Strategy, internal_form, label_selector};
 
 impl Strategy for PodDisruptionBudget {

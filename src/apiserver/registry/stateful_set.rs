@@ -14,7 +14,7 @@ use podlab_model::core::{
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, names};
 
-use super::deployment::{
+use super::int_or_percent::{
     int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
 };
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
@@ -77,6 +77,7 @@ impl Strategy for StatefulSet {
         }
 
         validate_update_strategy(spec, errors);
+
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
@@ -130,6 +131,7 @@ impl Strategy for StatefulSet {
 
 fn validate_update_strategy(spec: &StatefulSetSpec, errors: &mut Errors) {
     let Some(strategy) = &spec.update_strategy else { return };
+
     let kind = strategy.type_.as_deref().unwrap_or_default();
     if !["RollingUpdate", "OnDelete"].contains(&kind) {
         let detail = "must be 'RollingUpdate' or 'OnDelete'";

@@ -53,7 +53,6 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let charged = charge(budget, pod, ctx)?;
-
     let mut step = delete::attempt(ctx, current)?;
 
     // One transaction, so that two evictions cannot both use the last allowed disruption.

@@ -48,8 +48,8 @@ impl<C> Log<C> {
         last >= EntryId { term: self.last_term(), index: self.last_index() }
     }
 
-    /// The last entry with neither a greater index nor a later term than `bound`: where two logs may
-    /// agree again.
+    /// The last entry with neither a greater index nor a later term than `bound`: where two logs
+    /// may agree again.
     pub(super) fn find_conflict_by_term(&self, bound: EntryId) -> EntryId {
         let mut index = bound.index.min(self.last_index());
         while let Some(term) = self.term_at(index) {
