@@ -64,28 +64,22 @@ pub(super) struct Flow {
 }
 
 impl Configuration {
+    /// `None` while flow control is off.
     pub(super) fn load(store: &Store<Stored>, limits: Limits) -> Option<Self> {
         if !limits.has_fairness {
-            let limited = [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)]
-                .into_iter()
-                .filter(|(_, seats)| *seats > 0);
-            let levels = limited.map(|(name, seats)| {
-                (name.into(), Capacity { seats: seats.into(), ..Capacity::default() })
-            });
-            return Some(Self { schemas: None, levels: levels.collect() });
+            return Some(Self::without_fairness(limits));
         }
-
         if limits == Limits::default()
-            && store.iter(&storage_key::range(Kind::FlowSchema, "")).next().is_none()
+            && store.count(&storage_key::range(Kind::FlowSchema, "")) == 0
         {
             return None;
         }
 
+        // A schema whose level does not exist matches nothing.
         let levels = in_force::<PriorityLevelConfiguration>(store);
-        let specs = in_force::<FlowSchema>(store)
+        let mut schemas: Vec<_> = in_force::<FlowSchema>(store)
             .into_iter()
-            .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)));
-        let mut schemas: Vec<_> = specs
+            .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)))
             .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
             .collect();
         // The sort is stable, so schemas of equal precedence stay in order of their names.
@@ -102,6 +96,17 @@ impl Configuration {
             .collect();
 
         Some(Self { schemas: Some(schemas), levels })
+    }
+
+    /// Two levels without queues. A limit of zero means no limit.
+    fn without_fairness(limits: Limits) -> Self {
+        let mut levels = BTreeMap::new();
+        for (name, seats) in [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)] {
+            if seats > 0 {
+                levels.insert(name.into(), Capacity { seats: seats.into(), ..Capacity::default() });
+            }
+        }
+        Self { schemas: None, levels }
     }
 
     /// `None` if the request is exempt.

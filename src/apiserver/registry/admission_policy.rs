@@ -4,7 +4,7 @@
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
-    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding,
+    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation,
     ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
 };
 use podlab_model::cel;
@@ -178,38 +178,7 @@ impl Strategy for MutatingAdmissionPolicy {
         errors.one_of("spec.reinvocationPolicy", spec.reinvocation_policy.as_deref(), policies);
 
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
-            let types = &["ApplyConfiguration", "JSONPatch"];
-            errors.one_of(
-                format_args!("spec.mutations[{index}].patchType"),
-                Some(&one.patch_type),
-                types,
-            );
-
-            let (field, source) = match one.patch_type.as_str() {
-                "ApplyConfiguration" => (
-                    "applyConfiguration",
-                    one.apply_configuration.as_ref().map(|it| &it.expression),
-                ),
-                "JSONPatch" => ("jsonPatch", one.json_patch.as_ref().map(|it| &it.expression)),
-                _ => continue,
-            };
-
-            let path = format!("spec.mutations[{index}].{field}");
-            match source {
-                None => errors.required(
-                    &path,
-                    &format!("must be specified when patchType is {}", one.patch_type),
-                ),
-                Some(source) => {
-                    match source.as_deref().map(str::trim).filter(|source| !source.is_empty()) {
-                        None => errors
-                            .required(format!("{path}.expression"), "expression is not specified"),
-                        Some(source) => {
-                            validate_expression(source, format_args!("{path}.expression"), errors)
-                        }
-                    }
-                }
-            }
+            validate_mutation(one, &format!("spec.mutations[{index}]"), errors);
         }
 
         for (index, one) in spec.variables.iter().flatten().enumerate() {
@@ -226,6 +195,32 @@ impl Strategy for MutatingAdmissionPolicy {
                 errors,
             );
         }
+    }
+}
+
+fn validate_mutation(mutation: &Mutation, field: &str, errors: &mut Errors) {
+    // The patch type says which of the two fields must hold the expression.
+    let patch_type = mutation.patch_type.as_str();
+    let (name, patch) = match patch_type {
+        "ApplyConfiguration" => {
+            ("applyConfiguration", mutation.apply_configuration.as_ref().map(|it| &it.expression))
+        }
+        "JSONPatch" => ("jsonPatch", mutation.json_patch.as_ref().map(|it| &it.expression)),
+        other => {
+            let types = ["ApplyConfiguration", "JSONPatch"];
+            return errors.unsupported(format_args!("{field}.patchType"), other, &types);
+        }
+    };
+
+    let field = format!("{field}.{name}");
+    let Some(expression) = patch else {
+        return errors
+            .required(field, &format!("must be specified when patchType is {patch_type}"));
+    };
+
+    match expression.as_deref().unwrap_or_default().trim() {
+        "" => errors.required(format_args!("{field}.expression"), "expression is not specified"),
+        source => validate_expression(source, format_args!("{field}.expression"), errors),
     }
 }
 

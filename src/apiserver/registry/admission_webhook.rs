@@ -36,51 +36,16 @@ macro_rules! webhooks {
             fn validate(&self, errors: &mut Errors) {
                 for (index, webhook) in self.webhooks.iter().flatten().enumerate() {
                     let field = format!("webhooks[{index}]");
-                    let faults = podlab_model::names::dns1123_subdomain(&webhook.name);
-                    if webhook.name.split('.').count() < 3 {
-                        let detail =
-                            "should be a domain with at least three segments separated by dots";
-                        errors.invalid(format_args!("{field}.name"), webhook.name.as_str(), detail);
-                    }
-                    errors.all_invalid(format_args!("{field}.name"), &webhook.name, faults);
-
+                    validate_name(&webhook.name, &field, errors);
                     validate_rules(webhook.rules.as_deref(), &field, errors);
-                    let policies = ["Fail", "Ignore"];
+
                     let policy = webhook.failure_policy.as_deref();
-                    errors.one_of(format_args!("{field}.failurePolicy"), policy, &policies);
+                    errors.one_of(format!("{field}.failurePolicy"), policy, &["Fail", "Ignore"]);
+                    let policy = webhook.match_policy.as_deref();
+                    errors.one_of(format!("{field}.matchPolicy"), policy, &["Equivalent", "Exact"]);
 
-                    let policies = ["Equivalent", "Exact"];
-                    errors.one_of(
-                        format_args!("{field}.matchPolicy"),
-                        webhook.match_policy.as_deref(),
-                        &policies,
-                    );
-
-                    if webhook.side_effects.is_empty() {
-                        let detail = "must specify one of None, NoneOnDryRun";
-                        errors.required(format_args!("{field}.sideEffects"), detail);
-                    } else {
-                        let effects = ["None", "NoneOnDryRun"];
-                        errors.one_of(
-                            format_args!("{field}.sideEffects"),
-                            Some(&webhook.side_effects),
-                            &effects,
-                        );
-                    }
-
-                    if let Some(seconds) =
-                        webhook.timeout_seconds.filter(|seconds| !(1..=30).contains(seconds))
-                    {
-                        let detail = "the timeout value must be between 1 and 30 seconds";
-                        errors.invalid(format_args!("{field}.timeoutSeconds"), seconds, detail);
-                    }
-
-                    if webhook.client_config.url.is_some()
-                        == webhook.client_config.service.is_some()
-                    {
-                        let detail = "exactly one of url or service is required";
-                        errors.required(format_args!("{field}.clientConfig"), detail);
-                    }
+                    validate_side_effects(&webhook.side_effects, &field, errors);
+                    validate_call(&webhook.client_config, webhook.timeout_seconds, &field, errors);
 
                     for (index, one) in webhook.match_conditions.iter().flatten().enumerate() {
                         let at = format_args!("{field}.matchConditions[{index}].expression");
@@ -109,6 +74,40 @@ fn default_parts(client: &mut WebhookClientConfig, rules: Option<&mut [RuleWithO
     }
     for rule in rules.into_iter().flatten() {
         rule.scope.get_or_insert_with(|| "*".into());
+    }
+}
+
+fn validate_name(name: &str, field: &str, errors: &mut Errors) {
+    let field = format!("{field}.name");
+    if name.split('.').count() < 3 {
+        let detail = "should be a domain with at least three segments separated by dots";
+        errors.invalid(&field, name, detail);
+    }
+    errors.all_invalid(field, name, podlab_model::names::dns1123_subdomain(name));
+}
+
+fn validate_side_effects(side_effects: &str, field: &str, errors: &mut Errors) {
+    let field = format!("{field}.sideEffects");
+    if side_effects.is_empty() {
+        errors.required(field, "must specify one of None, NoneOnDryRun");
+    } else {
+        errors.one_of(field, Some(side_effects), &["None", "NoneOnDryRun"]);
+    }
+}
+
+fn validate_call(
+    client: &WebhookClientConfig,
+    timeout_seconds: Option<i32>,
+    field: &str,
+    errors: &mut Errors,
+) {
+    if let Some(seconds) = timeout_seconds.filter(|seconds| !(1..=30).contains(seconds)) {
+        let detail = "the timeout value must be between 1 and 30 seconds";
+        errors.invalid(format_args!("{field}.timeoutSeconds"), seconds, detail);
+    }
+    if client.url.is_some() == client.service.is_some() {
+        let detail = "exactly one of url or service is required";
+        errors.required(format_args!("{field}.clientConfig"), detail);
     }
 }
 

@@ -177,29 +177,26 @@ impl WriteCtx<'_> {
         if let Some(cause) = *self.cause {
             return cause;
         }
-
         let parent = self.inbound.cause;
-        let cause = if self.trace.is_recording() {
-            // Most texts are empty, and the default needs no allocation.
-            let text =
-                Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
-            // The trace is never shortened, and most of a long one is the renewals of the same
-            // leases.
-            let path = key().path();
-            let known = entry
-                .and_then(|entry| self.trace.get(entry.value.cause()))
-                .map(|cause| &cause.object);
-            let object = known
-                .filter(|known| ***known == *path)
-                .map_or_else(|| path.as_str().into(), Arc::clone);
-            let actor = Arc::clone(&self.inbound.actor);
-            self.trace.record(Cause { parent, at: self.now, actor, verb, object, text })
-        } else {
-            parent
+        if !self.trace.is_recording() {
+            return *self.cause.insert(parent);
+        }
+
+        // Most texts are empty, and the default needs no allocation.
+        let text = text();
+        let text = if text.is_empty() { Arc::default() } else { text.into() };
+
+        // The trace is never shortened, and most of a long one is the renewals of the same leases. So
+        // a write shares the path of its object with the write before.
+        let path = key().path();
+        let object = match entry.and_then(|entry| self.trace.get(entry.value.cause())) {
+            Some(previous) if *previous.object == *path => Arc::clone(&previous.object),
+            _ => path.as_str().into(),
         };
 
-        *self.cause = Some(cause);
-        cause
+        let actor = Arc::clone(&self.inbound.actor);
+        let cause = self.trace.record(Cause { parent, at: self.now, actor, verb, object, text });
+        *self.cause.insert(cause)
     }
 
     /// Whether the user may grant what this role or binding grants.

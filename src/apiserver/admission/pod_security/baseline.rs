@@ -100,35 +100,38 @@ fn app_armor(
         }
     }
 
-    let is_allowed = |value: &str| {
-        value.is_empty() || value == "runtime/default" || value.starts_with("localhost/")
-    };
-    let annotations =
-        meta.annotations.iter().flatten().filter(|(key, value)| {
-            key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed(value)
-        });
-    let annotations: Vec<String> =
-        annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
-
+    let annotations = forbidden_app_armor_annotations(meta);
     let mut offenders: Vec<String> =
         format_offenders(pod_level.is_some(), &bad).into_iter().collect();
     if !annotations.is_empty() {
         offenders.push(plural("annotation", "annotations", annotations.len()).to_owned());
     }
-
-    let values: Vec<&str> =
-        values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
-    let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
     if offenders.is_empty() {
         return None;
     }
 
+    let values: Vec<&str> =
+        values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
+    let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
     let detail = format!(
         "{} must not set AppArmor profile type to {}",
         offenders.join(" and "),
         quoted(&values)
     );
     Some(Violation::new(reason, detail))
+}
+
+/// Each as `key="value"`.
+fn forbidden_app_armor_annotations(meta: &ObjectMeta) -> Vec<String> {
+    let mut forbidden = Vec::new();
+    for (key, value) in meta.annotations.iter().flatten() {
+        let is_allowed =
+            matches!(value.as_str(), "" | "runtime/default") || value.starts_with("localhost/");
+        if key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed {
+            forbidden.push(format!("{key}=\"{value}\""));
+        }
+    }
+    forbidden
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -302,43 +305,65 @@ fn se_linux(
     containers: &[ContainerView<'_>],
     version: Version,
 ) -> Option<Violation> {
-    let mut types = BTreeSet::new();
-    let mut user = false;
-    let mut role = false;
-    let mut is_bad = |options: &SELinuxOptions| {
-        let kind = options.type_.clone().unwrap_or_default();
-        let is_known =
-            matches!(kind.as_str(), "" | "container_t" | "container_init_t" | "container_kvm_t")
-                || (version.is_at_least(31) && kind == "container_engine_t");
-        let sets = |value: &Option<String>| value.as_ref().is_some_and(|value| !value.is_empty());
-        if !is_known {
-            types.insert(kind);
-        }
-        user |= sets(&options.user);
-        role |= sets(&options.role);
-        !is_known || sets(&options.user) || sets(&options.role)
-    };
-
+    let mut found = ForbiddenSeLinux::default();
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
-    let pod_is_bad = pod_level.is_some_and(&mut is_bad);
-    let options = |one: &&ContainerView<'_>| {
-        one.context.and_then(|context| context.se_linux_options.as_ref()).is_some_and(&mut is_bad)
-    };
-    let bad: Vec<_> = containers.iter().filter(options).map(|one| one.name).collect();
-    let offenders = format_offenders(pod_is_bad, &bad)?;
+    let pod_is_bad = pod_level.is_some_and(|options| found.add(options, version));
 
-    let mut details = Vec::new();
-    if !types.is_empty() {
-        let types: BTreeSet<&str> = types.iter().map(String::as_str).collect();
-        details.push(format!("{} {}", plural("type", "types", types.len()), quoted_set(&types)));
+    let mut bad = Vec::new();
+    for one in containers {
+        let options = one.context.and_then(|context| context.se_linux_options.as_ref());
+        if options.is_some_and(|options| found.add(options, version)) {
+            bad.push(one.name);
+        }
     }
-    details.extend(user.then(|| "user may not be set".to_owned()));
-    details.extend(role.then(|| "role may not be set".to_owned()));
 
+    let offenders = format_offenders(pod_is_bad, &bad)?;
     let detail =
-        format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
+        format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", found.describe());
     Some(Violation::new("seLinuxOptions", detail))
+}
+
+/// The forbidden SELinux options of a Pod and its containers together.
+#[derive(Default)]
+struct ForbiddenSeLinux<'a> {
+    types: BTreeSet<&'a str>,
+    has_user: bool,
+    has_role: bool,
+}
+
+impl<'a> ForbiddenSeLinux<'a> {
+    /// Returns whether any of these options is forbidden.
+    fn add(&mut self, options: &'a SELinuxOptions, version: Version) -> bool {
+        let type_ = options.type_.as_deref().unwrap_or_default();
+        let is_allowed_type =
+            matches!(type_, "" | "container_t" | "container_init_t" | "container_kvm_t")
+                || (version.is_at_least(31) && type_ == "container_engine_t");
+        let has_user = options.user.as_ref().is_some_and(|user| !user.is_empty());
+        let has_role = options.role.as_ref().is_some_and(|role| !role.is_empty());
+
+        if !is_allowed_type {
+            self.types.insert(type_);
+        }
+        self.has_user |= has_user;
+        self.has_role |= has_role;
+        !is_allowed_type || has_user || has_role
+    }
+
+    fn describe(&self) -> String {
+        let mut details = Vec::new();
+        if !self.types.is_empty() {
+            let noun = plural("type", "types", self.types.len());
+            details.push(format!("{noun} {}", quoted_set(&self.types)));
+        }
+        if self.has_user {
+            details.push("user may not be set".to_owned());
+        }
+        if self.has_role {
+            details.push("role may not be set".to_owned());
+        }
+        details.join("; ")
+    }
 }
 
 /// Before v1.19 profiles were annotations, which no API server takes any more.
