@@ -195,7 +195,8 @@ fn allocate_cluster_ip(
             }
             Ok(address) if !in_range(address) => {
                 let detail = format!(
-                    "failed to allocate IP {given}: the provided network does not match the current range"
+                    "failed to allocate IP {given}: the provided network does not match the \
+                     current range"
                 );
                 errors.invalid("spec.clusterIPs", cluster_ips, detail);
             }

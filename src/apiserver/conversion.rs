@@ -156,7 +156,8 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
         let received = text(&value[field]);
         if received != expected {
             return Err(format!(
-                "returned invalid object at index 0: invalid {name} (expected {expected}, received {received})"
+                "returned invalid object at index 0: invalid {name} (expected {expected}, received \
+                 {received})"
             ));
         }
     }

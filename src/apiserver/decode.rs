@@ -149,7 +149,8 @@ fn cannot_be_handled(kind: Kind, reason: &str) -> Box<Status> {
 
 fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
     let message = format!(
-        "{given} in version \"{}\" cannot be handled as a {}: no kind \"{given}\" is registered for this resource",
+        "{given} in version \"{}\" cannot be handled as a {}: no kind \"{given}\" is registered \
+         for this resource",
         kind.info().version,
         kind.name()
     );

@@ -185,7 +185,9 @@ impl Flags<'_> {
         };
 
         if limits.has_fairness && limits.total() == 0 {
-            return Err("invalid configuration: MaxRequestsInFlight=0 and MaxMutatingRequestsInFlight=0; they must add up to something positive".into());
+            return Err("invalid configuration: MaxRequestsInFlight=0 and \
+                MaxMutatingRequestsInFlight=0; they must add up to something positive"
+                .into());
         }
         Ok(limits)
     }

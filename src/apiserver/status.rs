@@ -188,7 +188,8 @@ impl Status {
     /// 409 after a stale resourceVersion.
     #[must_use]
     pub fn modified(key: &ObjectKey) -> Self {
-        let detail = "the object has been modified; please apply your changes to the latest version and try again";
+        let detail = "the object has been modified; please apply your changes to the latest \
+            version and try again";
         Self::conflict(key.kind, &key.name, detail)
     }
 

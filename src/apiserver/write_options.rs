@@ -1,7 +1,8 @@
 //! Validation of the options of a write request, from the URL or from the body of a deletion.
 //!
 //! Source:
-//! `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `Validate{Create,Update,Patch,Delete}Options`.
+//! `apimachinery/pkg/apis/meta/v1/validation/validation.go`,
+//! `Validate{Create,Update,Patch,Delete}Options`.
 
 use super::field_errors::Errors;
 use super::request::Verb;

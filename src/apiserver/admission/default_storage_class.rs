@@ -1,7 +1,8 @@
 //! DefaultStorageClass: a claim that names no class gets the default one, if there is any.
 //!
 //! Source:
-//! `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`, `component-helpers/storage/volume`.
+//! `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`,
+//! `component-helpers/storage/volume`.
 
 use podlab_model::Meta;
 use podlab_model::core::PersistentVolumeClaim;

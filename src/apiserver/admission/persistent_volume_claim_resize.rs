@@ -30,7 +30,8 @@ pub(super) fn validate(
     match lookup::<StorageClass>(ctx.store, "", class) {
         Some(class) if class.allow_volume_expansion == Some(true) => Ok(()),
         _ => forbidden(
-            "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize",
+            "only dynamically provisioned pvc can be resized and the storageclass that provisions \
+             the pvc must support resize",
         ),
     }
 }

@@ -1,7 +1,8 @@
 //! ResourceQuota scopes, which select the objects that a quota counts.
 //!
 //! Source:
-//! `pkg/quota/v1/evaluator/core/{pods,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic/evaluator.go`.
+//! `pkg/quota/v1/evaluator/core/{pods,persistent_volume_claims}.go`,
+//! `apiserver/pkg/quota/v1/generic/evaluator.go`.
 
 use podlab_model::core::{PersistentVolumeClaim, PodAffinityTerm, ResourceQuota};
 use podlab_model::{Object, Pod};

@@ -1,7 +1,8 @@
 //! Quota evaluators: the resource usage of an object. The quota controller uses them too.
 //!
 //! Source:
-//! `pkg/quota/v1/evaluator/core/{pods,services,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic`.
+//! `pkg/quota/v1/evaluator/core/{pods,services,persistent_volume_claims}.go`,
+//! `apiserver/pkg/quota/v1/generic`.
 
 use std::collections::BTreeMap;
 

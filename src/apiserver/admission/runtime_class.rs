@@ -40,7 +40,8 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         let selector = spec.node_selector.get_or_insert_default();
         if let Some(given) = selector.get(key).filter(|given| *given != wanted) {
             return Err(forbidden(&format!(
-                "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {wanted}; pod.spec.nodeSelector[{key}] = {given}"
+                "conflict: runtimeClass.scheduling.nodeSelector[{key}] = {wanted}; \
+                 pod.spec.nodeSelector[{key}] = {given}"
             )));
         }
         selector.insert(key.clone(), wanted.clone());

@@ -43,7 +43,8 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
 
     let Some(account) = lookup::<ServiceAccount>(ctx.store, namespace, &name) else {
         let reason = format!(
-            "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found"
+            "error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not \
+             found"
         );
         return Err(Box::new(Status::forbidden(Kind::Pod, &pod_name, &reason)));
     };

@@ -19,7 +19,8 @@ impl TokenFile {
             let columns = columns(line);
             let [token, name, uid, rest @ ..] = columns.as_slice() else {
                 return Err(format!(
-                    "token file '{path}' must have at least 3 columns (token, user name, user uid), found {}",
+                    "token file '{path}' must have at least 3 columns (token, user name, user \
+                     uid), found {}",
                     columns.len()
                 ));
             };

@@ -210,7 +210,8 @@ impl BoundObject {
             let pod_account = pod.spec.service_account_name.as_deref().unwrap_or_default();
             if *pod_account != *request.name {
                 let message = format!(
-                    "cannot bind token for serviceaccount \"{}\" to pod running with serviceaccount \"{pod_account}\"",
+                    "cannot bind token for serviceaccount \"{}\" to pod running with \
+                     serviceaccount \"{pod_account}\"",
                     request.name
                 );
                 return Err(Box::new(Status::bad_request(message)));
@@ -222,8 +223,8 @@ impl BoundObject {
             reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid)
         {
             let reason = format!(
-                "the UID in the bound object reference ({given}) does not match the UID in record. The object might have been \
-                 deleted and then recreated"
+                "the UID in the bound object reference ({given}) does not match the UID in record. \
+                 The object might have been deleted and then recreated"
             );
             return Err(Box::new(Status::conflict(kind, name, &reason)));
         }

@@ -1,7 +1,8 @@
 //! Authorisation attributes (`authorizer.Attributes`): the user, verb and resource of a request.
 //!
 //! Source:
-//! `apiserver/pkg/authorization/authorizer/interfaces.go`, `apiserver/pkg/endpoints/request/requestinfo.go`.
+//! `apiserver/pkg/authorization/authorizer/interfaces.go`,
+//! `apiserver/pkg/endpoints/request/requestinfo.go`.
 
 use crate::request::{Request, User};
 use crate::status::Status;

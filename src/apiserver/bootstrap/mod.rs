@@ -2,7 +2,8 @@
 //! with its endpoints, roles and bindings. The cluster creates them through the ordinary pipeline.
 //!
 //! Source:
-//! `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`, `pkg/registry/scheduling/rest/storage_scheduling.go`.
+//! `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`,
+//! `pkg/registry/scheduling/rest/storage_scheduling.go`.
 
 mod policy;
 

@@ -1,7 +1,8 @@
 //! The RBAC bootstrap policy: the default roles and bindings.
 //!
 //! Source:
-//! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in `assets/kubernetes/bootstrap-policy.yaml`.
+//! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in
+//! `assets/kubernetes/bootstrap-policy.yaml`.
 
 use std::sync::OnceLock;
 

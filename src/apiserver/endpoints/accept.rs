@@ -69,8 +69,8 @@ impl Accept {
         let others: Vec<&str> =
             header.split(',').filter(|range| !range.contains("as=Table")).collect();
         if others.is_empty() {
-            let message = "only the following media types are accepted: application/json, application/yaml, \
-                           application/vnd.kubernetes.protobuf";
+            let message = "only the following media types are accepted: application/json, \
+                application/yaml, application/vnd.kubernetes.protobuf";
             return Err(Box::new(Status::new(406, Reason::NotAcceptable, message)));
         }
         Ok(Self::parse(&others.join(",")))

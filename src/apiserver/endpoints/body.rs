@@ -18,8 +18,9 @@ use super::query::{Query, propagation};
 /// The request body limit. Source: the default of `--max-request-body-bytes`, 3 MiB.
 pub const BYTES_MAX: usize = 3 * 1024 * 1024;
 /// The accepted patch media types, as listed in the 415 response.
-const PATCH_TYPES: &str = "application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, \
-                           application/apply-patch+yaml, application/apply-patch+cbor";
+const PATCH_TYPES: &str = "application/json-patch+json, application/merge-patch+json, \
+    application/strategic-merge-patch+json, application/apply-patch+yaml, \
+    application/apply-patch+cbor";
 
 /// Decodes the body according to verb and subresource, and notes in `options` what field validation
 /// needs of its text.
@@ -91,8 +92,9 @@ fn parse_document(
         }
         other => {
             let message = format!(
-                "the body of the request was in an unknown format - accepted media types include: application/json, \
-                 application/yaml, application/vnd.kubernetes.protobuf (got {other})"
+                "the body of the request was in an unknown format - accepted media types include: \
+                 application/json, application/yaml, application/vnd.kubernetes.protobuf (got \
+                 {other})"
             );
             Err(Box::new(Status::new(415, Reason::UnsupportedMediaType, message)))
         }
@@ -159,7 +161,8 @@ fn patch(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Body
         "application/apply-patch+yaml" => (PatchType::Apply, yaml(bytes, options)?),
         _ => {
             let message = format!(
-                "the body of the request was in an unknown format - accepted media types include: {PATCH_TYPES}"
+                "the body of the request was in an unknown format - accepted media types include: \
+                 {PATCH_TYPES}"
             );
             return Err(Box::new(Status::new(415, Reason::UnsupportedMediaType, message)));
         }

@@ -82,7 +82,8 @@ impl Query {
                 // Only lists prefix the message; watches report just the field error.
                 let what = if verb == Verb::List { "invalid resource version: " } else { "" };
                 let why = format!(
-                    "{what}resourceVersion: Invalid value: \"{text}\": strconv.ParseUint: parsing \"{text}\": invalid syntax"
+                    "{what}resourceVersion: Invalid value: \"{text}\": strconv.ParseUint: parsing \
+                     \"{text}\": invalid syntax"
                 );
                 Box::new(Status::bad_request(why))
             })?),

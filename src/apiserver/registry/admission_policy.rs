@@ -252,8 +252,8 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
         }
 
         if ["Deny", "Warn"].iter().all(|action| actions.iter().any(|one| one == action)) {
-            let detail = "must not contain both Deny and Warn (repeating the same validation failure information in the API \
-                          response and headers serves no purpose)";
+            let detail = "must not contain both Deny and Warn (repeating the same validation \
+                failure information in the API response and headers serves no purpose)";
             errors.invalid("spec.validationActions", serde_json::json!(actions), detail);
         }
     }

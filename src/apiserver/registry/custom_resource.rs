@@ -14,8 +14,8 @@ use podlab_model::{CustomObject, Resource};
 use super::{Strategy, custom_rules, schema_validation};
 
 /// Reported when schema errors prevent the evaluation of CEL rules.
-const NOT_CHECKED: &str = "some validation rules were not checked because the object was invalid; correct the existing errors \
-                           to complete validation";
+const NOT_CHECKED: &str = "some validation rules were not checked because the object was invalid; \
+    correct the existing errors to complete validation";
 
 impl Strategy for CustomObject {
     const HAS_GENERATION: bool = true;

@@ -95,7 +95,8 @@ impl Strategy for HorizontalPodAutoscaler {
         let allows_zero =
             |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
         if min == 0 && !spec.metrics.iter().flatten().any(allows_zero) {
-            let detail = "must specify at least one Object or External metric to support scaling to zero replicas";
+            let detail = "must specify at least one Object or External metric to support scaling \
+                to zero replicas";
             errors.forbidden(metrics, detail);
         }
 

@@ -16,20 +16,23 @@ use podlab_model::{json_text, unified_diff};
 const STRUCTS: &[(&str, &str)] = &[
     (
         "PodSpec",
-        "Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer \
-         RestartPolicy:s \
-         TerminationGracePeriodSeconds:* ActiveDeadlineSeconds:* DNSPolicy:s NodeSelector:* ServiceAccountName:s \
-         AutomountServiceAccountToken:* NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]Reference Hostname:s \
-         Subdomain:s SetHostnameAsFQDN:* Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias \
-         PriorityClassName:s Priority:* PreemptionPolicy:* DNSConfig:*PodDNSConfig ReadinessGates:* RuntimeClassName:* Overhead:* \
-         EnableServiceLinks:* TopologySpreadConstraints:[]TopologySpreadConstraint OS:* SchedulingGates:[]Reference \
+        "Volumes:[]Volume InitContainers:[]Container Containers:[]Container \
+         EphemeralContainers:[]EphemeralContainer RestartPolicy:s TerminationGracePeriodSeconds:* \
+         ActiveDeadlineSeconds:* DNSPolicy:s NodeSelector:* ServiceAccountName:s \
+         AutomountServiceAccountToken:* NodeName:s SecurityContext:*PodSecurityContext \
+         ImagePullSecrets:[]Reference Hostname:s Subdomain:s SetHostnameAsFQDN:* \
+         Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias \
+         PriorityClassName:s Priority:* PreemptionPolicy:* DNSConfig:*PodDNSConfig \
+         ReadinessGates:* RuntimeClassName:* Overhead:* EnableServiceLinks:* \
+         TopologySpreadConstraints:[]TopologySpreadConstraint OS:* SchedulingGates:[]Reference \
          ResourceClaims:* Resources:*ResourceRequirements HostnameOverride:*",
     ),
     (
         "Volume",
-        "Name:s HostPath:*HostPath EmptyDir:*EmptyDir GCEPersistentDisk:* AWSElasticBlockStore:* GitRepo:* Secret:*Secret NFS:*NFS \
-         ISCSI:* Glusterfs:* PersistentVolumeClaim:*Claim RBD:* Quobyte:* FlexVolume:* Cinder:* CephFS:* Flocker:* \
-         DownwardAPI:*DownwardAPI FC:* AzureFile:* ConfigMap:*ConfigMap VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* \
+        "Name:s HostPath:*HostPath EmptyDir:*EmptyDir GCEPersistentDisk:* AWSElasticBlockStore:* \
+         GitRepo:* Secret:*Secret NFS:*NFS ISCSI:* Glusterfs:* PersistentVolumeClaim:*Claim RBD:* \
+         Quobyte:* FlexVolume:* Cinder:* CephFS:* Flocker:* DownwardAPI:*DownwardAPI FC:* \
+         AzureFile:* ConfigMap:*ConfigMap VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* \
          Projected:*Projected PortworxVolume:* ScaleIO:* StorageOS:* CSI:* Ephemeral:* Image:*",
     ),
     ("HostPath", "Path:s Type:*"),
@@ -42,8 +45,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Projected", "Sources:[]Projection DefaultMode:*"),
     (
         "Projection",
-        "Secret:*SecretProjection DownwardAPI:*DownwardProjection ConfigMap:*SecretProjection ServiceAccountToken:*TokenProjection \
-         ClusterTrustBundle:* PodCertificate:*",
+        "Secret:*SecretProjection DownwardAPI:*DownwardProjection ConfigMap:*SecretProjection \
+         ServiceAccountToken:*TokenProjection ClusterTrustBundle:* PodCertificate:*",
     ),
     ("SecretProjection", "Name:s Items:[]KeyToPath Optional:*"),
     ("DownwardProjection", "Items:[]DownwardFile"),
@@ -54,19 +57,21 @@ const STRUCTS: &[(&str, &str)] = &[
     ("ResourceFieldRef", "ContainerName:s Resource:s Divisor:s"),
     (
         "Container",
-        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom Env:[]EnvVar \
-         Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* RestartPolicyRules:* VolumeMounts:[]VolumeMount \
-         VolumeDevices:* LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle \
-         TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b \
-         TTY:b",
+        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom \
+         Env:[]EnvVar Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* \
+         RestartPolicyRules:* VolumeMounts:[]VolumeMount VolumeDevices:* LivenessProbe:*Probe \
+         ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s \
+         TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b \
+         StdinOnce:b TTY:b",
     ),
     (
         "EphemeralContainer",
-        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom Env:[]EnvVar \
-         Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* RestartPolicyRules:* VolumeMounts:[]VolumeMount \
-         VolumeDevices:* LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle \
-         TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b \
-         TTY:b TargetContainerName:s",
+        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom \
+         Env:[]EnvVar Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* \
+         RestartPolicyRules:* VolumeMounts:[]VolumeMount VolumeDevices:* LivenessProbe:*Probe \
+         ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s \
+         TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b \
+         StdinOnce:b TTY:b TargetContainerName:s",
     ),
     ("ContainerPort", "Name:s HostPort:i ContainerPort:i Protocol:s HostIP:s"),
     ("EnvFrom", "Prefix:s ConfigMapRef:*OptionalRef SecretRef:*OptionalRef"),
@@ -74,18 +79,21 @@ const STRUCTS: &[(&str, &str)] = &[
     ("EnvVar", "Name:s Value:s ValueFrom:*EnvVarSource"),
     (
         "EnvVarSource",
-        "FieldRef:*FieldRef ResourceFieldRef:*ResourceFieldRef ConfigMapKeyRef:*KeySelector SecretKeyRef:*KeySelector FileKeyRef:*",
+        "FieldRef:*FieldRef ResourceFieldRef:*ResourceFieldRef ConfigMapKeyRef:*KeySelector \
+         SecretKeyRef:*KeySelector FileKeyRef:*",
     ),
     ("KeySelector", "Name:s Key:s Optional:*"),
     ("ResourceRequirements", "Limits:* Requests:* Claims:*"),
     (
         "VolumeMount",
-        "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* SubPathExpr:s",
+        "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* \
+         SubPathExpr:s",
     ),
     (
         "Probe",
-        "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket GRPC:*GRPC InitialDelaySeconds:i TimeoutSeconds:i PeriodSeconds:i \
-         SuccessThreshold:i FailureThreshold:i TerminationGracePeriodSeconds:*",
+        "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket GRPC:*GRPC InitialDelaySeconds:i \
+         TimeoutSeconds:i PeriodSeconds:i SuccessThreshold:i FailureThreshold:i \
+         TerminationGracePeriodSeconds:*",
     ),
     ("Lifecycle", "PostStart:*Hook PreStop:*Hook StopSignal:*"),
     ("Hook", "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket Sleep:*Sleep"),
@@ -97,34 +105,38 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Sleep", "Seconds:i"),
     (
         "SecurityContext",
-        "Capabilities:*Capabilities Privileged:* SELinuxOptions:* WindowsOptions:* RunAsUser:* RunAsGroup:* RunAsNonRoot:* \
-         ReadOnlyRootFilesystem:* AllowPrivilegeEscalation:* ProcMount:* SeccompProfile:* AppArmorProfile:*",
+        "Capabilities:*Capabilities Privileged:* SELinuxOptions:* WindowsOptions:* RunAsUser:* \
+         RunAsGroup:* RunAsNonRoot:* ReadOnlyRootFilesystem:* AllowPrivilegeEscalation:* \
+         ProcMount:* SeccompProfile:* AppArmorProfile:*",
     ),
     ("Capabilities", "Add:* Drop:*"),
     (
         "PodSecurityContext",
-        "HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:* HostUsers:* SELinuxOptions:* WindowsOptions:* RunAsUser:* \
-         RunAsGroup:* RunAsNonRoot:* SupplementalGroups:* SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* \
-         SeccompProfile:* AppArmorProfile:* SELinuxChangePolicy:*",
+        "HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:* HostUsers:* SELinuxOptions:* \
+         WindowsOptions:* RunAsUser:* RunAsGroup:* RunAsNonRoot:* SupplementalGroups:* \
+         SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* SeccompProfile:* \
+         AppArmorProfile:* SELinuxChangePolicy:*",
     ),
     ("Reference", "Name:s"),
     (
         "PersistentVolumeClaimSpec",
-        "AccessModes:* Selector:* Resources:VolumeResourceRequirements VolumeName:s StorageClassName:* VolumeMode:* DataSource:* \
-         DataSourceRef:* VolumeAttributesClassName:*",
+        "AccessModes:* Selector:* Resources:VolumeResourceRequirements VolumeName:s \
+         StorageClassName:* VolumeMode:* DataSource:* DataSourceRef:* VolumeAttributesClassName:*",
     ),
     ("VolumeResourceRequirements", "Limits:* Requests:*"),
     (
         "PersistentVolumeSource",
-        "GCEPersistentDisk:* AWSElasticBlockStore:* HostPath:*HostPath Glusterfs:* NFS:*NFS RBD:* Quobyte:* ISCSI:* FlexVolume:* \
-         Cinder:* CephFS:* FC:* Flocker:* AzureFile:* VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* PortworxVolume:* ScaleIO:* \
+        "GCEPersistentDisk:* AWSElasticBlockStore:* HostPath:*HostPath Glusterfs:* NFS:*NFS RBD:* \
+         Quobyte:* ISCSI:* FlexVolume:* Cinder:* CephFS:* FC:* Flocker:* AzureFile:* \
+         VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* PortworxVolume:* ScaleIO:* \
          Local:*LocalVolume StorageOS:* CSI:*CSIVolume",
     ),
     ("LocalVolume", "Path:s FSType:*"),
     (
         "CSIVolume",
-        "Driver:s VolumeHandle:s ReadOnly:b FSType:s VolumeAttributes:* ControllerPublishSecretRef:* NodeStageSecretRef:* \
-         NodePublishSecretRef:* ControllerExpandSecretRef:* NodeExpandSecretRef:*",
+        "Driver:s VolumeHandle:s ReadOnly:b FSType:s VolumeAttributes:* \
+         ControllerPublishSecretRef:* NodeStageSecretRef:* NodePublishSecretRef:* \
+         ControllerExpandSecretRef:* NodeExpandSecretRef:*",
     ),
     ("VolumeNodeAffinity", "Required:*NodeSelector"),
     ("NodeSelector", "NodeSelectorTerms:[]NodeSelectorTerm"),
@@ -147,7 +159,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("PodFailurePolicy", "Rules:[]PodFailurePolicyRule"),
     (
         "PodFailurePolicyRule",
-        "Action:s OnExitCodes:*PodFailurePolicyOnExitCodes OnPodConditions:[]PodFailurePolicyOnPodCondition",
+        "Action:s OnExitCodes:*PodFailurePolicyOnExitCodes \
+         OnPodConditions:[]PodFailurePolicyOnPodCondition",
     ),
     ("PodFailurePolicyOnExitCodes", "ContainerName:* Operator:s Values:*"),
     ("PodFailurePolicyOnPodCondition", "Type:s Status:s"),
@@ -156,8 +169,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Taint", "Key:s Value:s Effect:s TimeAdded:*"),
     (
         "CustomResourceDefinitionVersion",
-        "Name:s Served:b Storage:b Deprecated:b DeprecationWarning:* Schema:* Subresources:* AdditionalPrinterColumns:* \
-         SelectableFields:*",
+        "Name:s Served:b Storage:b Deprecated:b DeprecationWarning:* Schema:* Subresources:* \
+         AdditionalPrinterColumns:* SelectableFields:*",
     ),
     (
         "Affinity",
@@ -176,7 +189,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ),
     (
         "PodAffinityTerm",
-        "LabelSelector:* Namespaces:* TopologyKey:s NamespaceSelector:* MatchLabelKeys:* MismatchLabelKeys:*",
+        "LabelSelector:* Namespaces:* TopologyKey:s NamespaceSelector:* MatchLabelKeys:* \
+         MismatchLabelKeys:*",
     ),
     ("WeightedPodAffinityTerm", "Weight:i PodAffinityTerm:PodAffinityTerm"),
     ("Toleration", "Key:s Operator:s Value:s Effect:s TolerationSeconds:*"),
@@ -184,8 +198,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("PodDNSConfig", "Nameservers:* Searches:* Options:*"),
     (
         "TopologySpreadConstraint",
-        "MaxSkew:i TopologyKey:s WhenUnsatisfiable:s LabelSelector:* MinDomains:* NodeAffinityPolicy:* NodeTaintsPolicy:* \
-         MatchLabelKeys:*",
+        "MaxSkew:i TopologyKey:s WhenUnsatisfiable:s LabelSelector:* MinDomains:* \
+         NodeAffinityPolicy:* NodeTaintsPolicy:* MatchLabelKeys:*",
     ),
 ];
 

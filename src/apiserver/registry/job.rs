@@ -312,7 +312,8 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
         spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX)
     {
         let detail = format!(
-            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is Indexed"
+            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is \
+             Indexed"
         );
         errors.invalid(at("parallelism"), parallelism, detail);
     }

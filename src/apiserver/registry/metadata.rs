@@ -111,7 +111,8 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
             .collect();
         if !added.is_empty() {
             let detail = format!(
-                "no new finalizers can be added if the object is being deleted, found new finalizers []string{{{}}}",
+                "no new finalizers can be added if the object is being deleted, found new \
+                 finalizers []string{{{}}}",
                 added.join(", ")
             );
             errors.forbidden("metadata.finalizers", &detail);

@@ -1,5 +1,6 @@
 //! PersistentVolumeClaims. Source:
-//! `pkg/registry/core/persistentvolumeclaim/strategy.go`, `validation.ValidatePersistentVolumeClaim`.
+//! `pkg/registry/core/persistentvolumeclaim/strategy.go`,
+//! `validation.ValidatePersistentVolumeClaim`.
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
@@ -12,7 +13,8 @@ use podlab_model::{Quantity, names};
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
 use super::{Strategy, internal_form, label_selector};
 
-const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
+const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.requests and \
+    volumeAttributesClassName for bound claims";
 
 impl Strategy for PersistentVolumeClaim {
     fn set_defaults(&mut self) {

@@ -18,9 +18,10 @@ use podlab_model::{LazyPodStatus, Meta, Pod, time};
 use super::{Strategy, internal_form, pod_spec, pod_subresources, resources};
 
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
-const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than `spec.containers[*].image`,\
-    `spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),\
-    `spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
+const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than \
+    `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` \
+    (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be \
+    set to 1 if it was previously negative)";
 
 impl Strategy for Pod {
     const HAS_GENERATION: bool = true;

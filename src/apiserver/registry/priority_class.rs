@@ -1,5 +1,6 @@
 //! PriorityClasses. Source:
-//! `pkg/registry/scheduling/priorityclass/strategy.go`, `pkg/apis/scheduling/{helpers.go,validation}`.
+//! `pkg/registry/scheduling/priorityclass/strategy.go`,
+//! `pkg/apis/scheduling/{helpers.go,validation}`.
 
 use crate::field_errors::Errors;
 use podlab_model::Meta;
@@ -19,7 +20,8 @@ pub(crate) const SYSTEM_CLASSES: [(&str, i32, &str); 2] = [
     (
         "system-cluster-critical",
         2_000_000_000,
-        "Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.",
+        "Used for system critical pods that must run in the cluster, but can be moved to another \
+         node if necessary.",
     ),
 ];
 
@@ -34,7 +36,8 @@ impl Strategy for PriorityClass {
         let name = self.metadata.name();
         let value = self.value.unwrap_or(0);
         if name.starts_with("system-") {
-            let reserved = "priority class names with 'system-' prefix are reserved for system use only. error";
+            let reserved = "priority class names with 'system-' prefix are reserved for system use \
+                only. error";
             match SYSTEM_CLASSES.iter().find(|(system, ..)| *system == name) {
                 Some((_, number, _)) if *number == value => {}
                 Some((_, number, _)) => {

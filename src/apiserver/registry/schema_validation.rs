@@ -1,7 +1,8 @@
 //! Validation of custom resources against the OpenAPI schema of their CRD.
 //!
 //! Source:
-//! `apiextensions-apiserver/pkg/apiserver/{validation,schema/listtype}`; the texts of `kube-openapi/pkg/validation/errors`.
+//! `apiextensions-apiserver/pkg/apiserver/{validation,schema/listtype}`; the texts of
+//! `kube-openapi/pkg/validation/errors`.
 
 use serde_json::{Map, Value};
 

@@ -86,7 +86,8 @@ fn reject_uid(ctx: &WriteCtx<'_>, configuration: &Value) -> Result<(), Box<Statu
         None => Ok(()),
         Some(uid) => {
             let detail = format!(
-                "uid mismatch: the provided object specified uid {uid}, and no existing object was found"
+                "uid mismatch: the provided object specified uid {uid}, and no existing object was \
+                 found"
             );
             Err(Box::new(Status::conflict(request.kind, &request.name, &detail)))
         }

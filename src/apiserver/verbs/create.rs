@@ -206,7 +206,8 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
         if given.is_empty() {
             object.meta_mut().namespace = Some(request.namespace.to_string());
         } else if *given != *request.namespace {
-            let message = "the namespace of the provided object does not match the namespace sent on the request";
+            let message = "the namespace of the provided object does not match the namespace sent \
+                on the request";
             return Err(Box::new(Status::bad_request(message)));
         }
     } else if object.meta().namespace.is_some() {

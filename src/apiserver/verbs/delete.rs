@@ -201,8 +201,8 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
     let key = old.key();
     if let Some(uid) = options.uid.as_deref().filter(|uid| *uid != old.uid()) {
         let reason = format!(
-            "the UID in the precondition ({uid}) does not match the UID in record ({}). The object might have been \
-             deleted and then recreated",
+            "the UID in the precondition ({uid}) does not match the UID in record ({}). The object \
+             might have been deleted and then recreated",
             old.uid()
         );
         return Err(precondition_failed(&key, &reason));
@@ -211,8 +211,8 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
     if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision())
     {
         let reason = format!(
-            "the ResourceVersion in the precondition ({revision}) does not match the ResourceVersion in record ({}). \
-             The object might have been modified",
+            "the ResourceVersion in the precondition ({revision}) does not match the \
+             ResourceVersion in record ({}). The object might have been modified",
             old.revision()
         );
         return Err(precondition_failed(&key, &reason));
@@ -237,8 +237,9 @@ fn default_propagation(old: &Object, ctx: &mut WriteCtx<'_>) -> Option<Propagati
         return None;
     }
     if matches!(old, Object::Job(_)) {
-        let warning = "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them \
-                       or set propagationPolicy=Orphan to suppress this warning";
+        let warning = "child pods are preserved by default when jobs are deleted; set \
+            propagationPolicy=Background to remove them or set propagationPolicy=Orphan to \
+            suppress this warning";
         ctx.warnings.push(warning.into());
     }
     let has_policy = old.has_finalizer(ORPHAN_FINALIZER) || old.has_finalizer(FOREGROUND_FINALIZER);

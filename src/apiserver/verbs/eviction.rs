@@ -43,7 +43,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         [] => return delete::attempt(ctx, current),
         [only] => only,
         _ => {
-            let message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.";
+            let message = "This pod has more than one PodDisruptionBudget, which the eviction \
+                subresource does not support.";
             return Err(Box::new(Status::new(500, Reason::Unknown, message)));
         }
     };
@@ -140,7 +141,8 @@ fn charge(
             status.conditions.iter().flatten().find(|one| one.type_ == DISRUPTION_ALLOWED);
         let detail = match condition.filter(|one| one.reason == "SyncFailed") {
             Some(failed) => format!(
-                "The disruption budget {name} does not allow evicting pods currently because it failed sync: {}",
+                "The disruption budget {name} does not allow evicting pods currently because it \
+                 failed sync: {}",
                 failed.message
             ),
             None => format!(

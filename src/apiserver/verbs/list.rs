@@ -19,9 +19,10 @@ use crate::stored::Stored;
 use podlab_etcd::{KeyRange, KeyValue, Revision, Store};
 use podlab_model::Kind;
 
-const CONTINUE_EXPIRED: &str = "The provided continue parameter is too old to display a consistent list result. You can start a new \
-    list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. \
-    Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted \
+const CONTINUE_EXPIRED: &str = "The provided continue parameter is too old to display a consistent \
+    list result. You can start a new list without the continue parameter, or use the continue \
+    token in this response to retrieve the remainder of the results. Continuing with the provided \
+    token results in an inconsistent list - objects that were created, modified, or deleted \
     between the time the first chunk was returned and now may show up in the list.";
 const REVISION_EXPIRED: &str = "The resourceVersion for the provided list is too old.";
 

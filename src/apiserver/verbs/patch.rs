@@ -129,14 +129,16 @@ fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
     let Value::Array(operations) = patch else {
         let found = if patch.is_object() { "object" } else { "string" };
         let message = format!(
-            "error decoding patch: json: cannot unmarshal {found} into Go value of type []handlers.jsonPatchOp"
+            "error decoding patch: json: cannot unmarshal {found} into Go value of type \
+             []handlers.jsonPatchOp"
         );
         return Err(Box::new(Status::bad_request(message)));
     };
 
     if operations.len() > OPERATIONS_MAX {
         let message = format!(
-            "Request entity too large: The allowed maximum operations in a JSON patch is {OPERATIONS_MAX}, got {}",
+            "Request entity too large: The allowed maximum operations in a JSON patch is \
+             {OPERATIONS_MAX}, got {}",
             operations.len()
         );
         return Err(Box::new(Status::new(413, Reason::RequestEntityTooLarge, message)));
@@ -246,7 +248,8 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
 
 /// Custom objects have no merge keys. Source: `negotiation.NewUnsupportedMediaTypeError`.
 fn strategic_merge_unsupported() -> Box<Status> {
-    let message = "the body of the request was in an unknown format - accepted media types include: \
-                   application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
+    let message = "the body of the request was in an unknown format - accepted media types \
+        include: application/json-patch+json, application/merge-patch+json, \
+        application/apply-patch+yaml";
     Box::new(Status::new(415, Reason::UnsupportedMediaType, message))
 }

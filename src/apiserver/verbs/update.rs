@@ -279,7 +279,8 @@ pub(super) fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(),
         if object.namespace().is_empty() {
             object.meta_mut().namespace = Some(request.namespace.to_string());
         } else if *object.namespace() != *request.namespace {
-            let message = "the namespace of the provided object does not match the namespace sent on the request";
+            let message = "the namespace of the provided object does not match the namespace sent \
+                on the request";
             return Err(Box::new(Status::bad_request(message)));
         }
     }
@@ -324,8 +325,8 @@ fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<S
 fn uid_precondition(object: &Object, old: &Object) -> Box<Status> {
     let key = old.key();
     let reason = format!(
-        "StorageError: invalid object, Code: 4, Key: {}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: \
-         UID in precondition: {}, UID in object meta: {}",
+        "StorageError: invalid object, Code: 4, Key: {}, ResourceVersion: 0, AdditionalErrorMsg: \
+         Precondition failed: UID in precondition: {}, UID in object meta: {}",
         storage_key::for_object(key.kind, &key.namespace, &key.name),
         object.uid(),
         old.uid()

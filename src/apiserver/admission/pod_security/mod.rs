@@ -211,13 +211,15 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
 
     if total > MAX_PODS {
         let text = format!(
-            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} existing pods"
+            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} \
+             existing pods"
         );
         ctx.warnings.push(text.into());
     }
     if !by_reasons.is_empty() {
         let text = format!(
-            "existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \"{level}\""
+            "existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \
+             \"{level}\""
         );
         ctx.warnings.push(text.into());
     }

@@ -215,7 +215,8 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
 
     let offenders = format_containers(&unset);
     let detail = format!(
-        "pod or {offenders} must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\""
+        "pod or {offenders} must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \
+         \"Localhost\""
     );
     Some(Violation::new(REASON, detail))
 }

@@ -94,13 +94,15 @@ fn apply_validation_actions(
         match action.as_str() {
             "Deny" => {
                 let error = format!(
-                    "ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}' denied request: {message}"
+                    "ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}' denied \
+                     request: {message}"
                 );
                 rejection = Some(denial_status(attrs, error, denial.reason.as_deref()));
             }
             "Warn" => {
                 let text = format!(
-                    "Validation failed for ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}': {message}"
+                    "Validation failed for ValidatingAdmissionPolicy '{policy}' with binding \
+                     '{binding_name}': {message}"
                 );
                 ctx.warnings.push(text.into());
             }
@@ -286,7 +288,8 @@ fn evaluate_validation(
                 .find(|(name, _)| expression.contains(&format!("variables.{name}")));
             let message = match failed_variable {
                 Some((name, cause)) => format!(
-                    "expression '{expression}' resulted in error: composited variable \"{name}\" fails to evaluate: {cause}"
+                    "expression '{expression}' resulted in error: composited variable \"{name}\" \
+                     fails to evaluate: {cause}"
                 ),
                 None => error,
             };

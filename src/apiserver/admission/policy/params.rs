@@ -42,7 +42,9 @@ pub(super) fn collect(
             );
         }
         (true, "") if !attrs.request.kind.is_namespaced() => {
-            return Err("cannot use namespaced paramRef in policy binding that matches cluster-scoped resources".into());
+            return Err("cannot use namespaced paramRef in policy binding that matches \
+                cluster-scoped resources"
+                .into());
         }
         (true, "") => attrs.request.namespace.to_string(),
         (true, given) => given.to_owned(),

@@ -122,7 +122,8 @@ pub(super) fn consult_mutating(
         {
             let name = &hook.name.webhook;
             return Err(Box::new(Status::internal(&format!(
-                "admission webhook \"{name}\" attempted to modify the object, which is not supported for this operation"
+                "admission webhook \"{name}\" attempted to modify the object, which is not \
+                 supported for this operation"
             ))));
         }
     }

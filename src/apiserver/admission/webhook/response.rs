@@ -1,7 +1,8 @@
 //! Parses and interprets the AdmissionReview response of a webhook.
 //!
 //! Source:
-//! `apiserver/pkg/admission/plugin/webhook/{errors/statuserror.go,request/admissionreview.go}`, `client-go/rest/request.go`.
+//! `apiserver/pkg/admission/plugin/webhook/{errors/statuserror.go,request/admissionreview.go}`,
+//! `client-go/rest/request.go`.
 
 use std::sync::Arc;
 
@@ -102,7 +103,8 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
         }
         other => {
             return failed(format!(
-                "the server responded with the status code {other} but did not return more information"
+                "the server responded with the status code {other} but did not return more \
+                 information"
             ));
         }
     }
@@ -127,7 +129,8 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
         ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
     if (version, kind) != (sent_version, sent_kind) {
         return invalid(format!(
-            "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, Kind={kind}"
+            "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, \
+             Kind={kind}"
         ));
     }
 

@@ -2,7 +2,8 @@
 //! holds, unless the writer has the verb `escalate` or `bind`.
 //!
 //! Source:
-//! `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`, `component-helpers/auth/rbac/validation/policy_comparator.go`.
+//! `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`,
+//! `component-helpers/auth/rbac/validation/policy_comparator.go`.
 
 use std::collections::BTreeSet;
 
@@ -118,7 +119,8 @@ impl EscalationCheck<'_> {
         let texts: Vec<String> = texts.into_iter().collect();
         let groups: Vec<String> = user.groups.iter().map(|group| format!("\"{group}\"")).collect();
         let mut reason = format!(
-            "user \"{}\" (groups=[{}]) is attempting to grant RBAC permissions not currently held:\n{}",
+            "user \"{}\" (groups=[{}]) is attempting to grant RBAC permissions not currently \
+             held:\n{}",
             user.name,
             groups.join(" "),
             texts.join("\n")

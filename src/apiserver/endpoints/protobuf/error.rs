@@ -27,7 +27,8 @@ pub enum DecodeError {
     #[error("Object 'apiVersion' is missing in 'unknown'")]
     MissingVersion,
     #[error(
-        "no kind \"{kind}\" is registered for version \"{api_version}\" in scheme \"pkg/api/legacyscheme/scheme.go:30\""
+        "no kind \"{kind}\" is registered for version \"{api_version}\" in scheme \
+         \"pkg/api/legacyscheme/scheme.go:30\""
     )]
     UnknownKind { api_version: String, kind: String },
     /// The envelope has a content encoding, which no Kubernetes client uses.

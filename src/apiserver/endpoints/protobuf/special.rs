@@ -1,7 +1,8 @@
 //! Decoding of protobuf types with a custom JSON form: times, quantities, raw JSON and unions.
 //!
 //! Sources:
-//! `apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go`, `pkg/util/intstr`, `pkg/api/resource`, `apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go`.
+//! `apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go`, `pkg/util/intstr`,
+//! `pkg/api/resource`, `apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go`.
 
 use jiff::Timestamp;
 use serde_json::{Map, Value};

@@ -1,5 +1,6 @@
 //! CustomResourceDefinitions. Source:
-//! `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`, `pkg/controller/{status,establish}`.
+//! `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`,
+//! `pkg/controller/{status,establish}`.
 //!
 //! Simplified: a CRD is accepted and established in the write that creates it; upstream, two
 //! controllers do so asynchronously. Name conflicts are rejected in that write too.

@@ -1,7 +1,8 @@
 //! Validation of CustomResourceDefinitions, in upstream's order.
 //!
 //! Source:
-//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`.
+//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`,
+//! `pkg/apiserver/schema/validation.go`.
 //! The internal type moves fields that all versions share to the top level, so their errors have
 //! paths such as `spec.validation.openAPIV3Schema`.
 
@@ -124,8 +125,9 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
     // What is left was stored once, but is no longer among the versions.
     for (index, name) in left {
         let detail = format!(
-            "missing from spec.versions; {name} was previously a storage version, and must remain in spec.versions until a \
-             storage migration ensures no data remains persisted in {name} and removes {name} from status.storedVersions"
+            "missing from spec.versions; {name} was previously a storage version, and must remain \
+             in spec.versions until a storage migration ensures no data remains persisted in \
+             {name} and removes {name} from status.storedVersions"
         );
         errors.invalid(format_args!("{FIELD}[{index}]"), name.as_str(), detail);
     }
@@ -311,8 +313,8 @@ fn validate_selectable_fields(
     field: &str,
     errors: &mut Errors,
 ) {
-    const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum string fields and strings \
-                              with formats are allowed.";
+    const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum \
+        string fields and strings with formats are allowed.";
     let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref())
     else {
         return;

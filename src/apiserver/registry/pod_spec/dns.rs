@@ -49,7 +49,8 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     }
     if searches.join(" ").len() > SEARCHES_LENGTH_MAX {
         let detail = format!(
-            "must not have more than {SEARCHES_LENGTH_MAX} characters (including spaces) in the search list"
+            "must not have more than {SEARCHES_LENGTH_MAX} characters (including spaces) in the \
+             search list"
         );
         errors.invalid(list, searches, detail);
     }

@@ -106,7 +106,8 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     let count = others.iter().filter(|given| **given).count()
         + keys.iter().filter(|(_, pair)| pair.is_some()).count();
     if count == 0 {
-        let detail = "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`";
+        let detail = "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, \
+            `secretKeyRef` or `fileKeyRef`";
         errors.invalid(field, "", detail);
     } else if has_value {
         errors.invalid(field, "", "may not be specified when `value` is not empty");

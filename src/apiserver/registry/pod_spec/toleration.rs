@@ -23,7 +23,8 @@ pub(in crate::registry) fn validate(
         if !key.is_empty() {
             errors.all_invalid(field.child("key"), &key, names::label_key(&key));
         } else if operator != "Exists" {
-            let detail = "operator must be Exists when `key` is empty, which means \"match all values and all keys\"";
+            let detail = "operator must be Exists when `key` is empty, which means \"match all \
+                values and all keys\"";
             errors.invalid(field.child("operator"), operator.as_str(), detail);
         }
         if toleration.toleration_seconds.is_some() && effect != "NoExecute" {

@@ -56,7 +56,8 @@ fn warn_name(object: &Object, warnings: &mut Vec<String>) {
     if !messages.is_empty() {
         let messages = messages.join(" ");
         warnings.push(format!(
-            "metadata.name: {usage}, which can result in surprising behavior; a DNS label is recommended: [{messages}]"
+            "metadata.name: {usage}, which can result in surprising behavior; a DNS label is \
+             recommended: [{messages}]"
         ));
     }
 }
@@ -107,8 +108,8 @@ fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
         volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     if policy == Some("Recycle") {
         warnings.push(
-            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is \
-             to use dynamic provisioning."
+            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. \
+             Instead, the recommended approach is to use dynamic provisioning."
                 .into(),
         );
     }

@@ -191,7 +191,8 @@ fn warn_shadowed_env(path: &str, variables: &[EnvVar], warnings: &mut Vec<String
         if is_known && hides {
             let name = &one.name;
             warnings.push(format!(
-                "{path}.env[{index}]: hides previous definition of \"{name}\", which may be dropped when using apply"
+                "{path}.env[{index}]: hides previous definition of \"{name}\", which may be \
+                 dropped when using apply"
             ));
         }
     }
